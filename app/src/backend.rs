@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Records};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreFault, Window};
+use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::LookupKey;
 
 /// Maximum concurrent writes during a full scan. The embedded store batches them into one commit.
-pub const WRITES_AT_ONCE: usize = 128;
+pub const MAX_CONCURRENT_WRITES: usize = 128;
 
 /// Multiplier from the per-network rate limit to the limit of an IPv6 /48.
 const SITE_FACTOR: u32 = 10;
@@ -22,7 +22,7 @@ const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_m
 const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
 /// How long a TOTP code used just before a restore could be replayed: three time steps of the longest period.
-pub(crate) const CODES_LAST: Duration = Duration::from_mins(3);
+pub(crate) const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);
 
 /// The services that the portal gets from the process.
 #[derive(Clone)]
@@ -30,7 +30,7 @@ pub struct Adapters {
     pub store: Arc<dyn Store>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
-    pub heavy: Arc<dyn BlockingPool>,
+    pub blocking_pool: Arc<dyn BlockingPool>,
     /// Called after an email was queued, so that the worker does not wait for its next poll.
     pub on_email_queued: Arc<dyn Fn() + Send + Sync>,
 }
@@ -50,9 +50,9 @@ pub struct Settings {
     /// How long a trusted browser may skip the second factor; `None` disables trusted browsers.
     pub browser_trust: Option<Duration>,
     /// How long an account's activity is kept.
-    pub activity_lasts: Duration,
+    pub activity_retention: Duration,
     /// How long an unused account is kept; `None`: forever.
-    pub unused_lasts: Option<Duration>,
+    pub unused_account_ttl: Option<Duration>,
     /// The identity of the store that was in use before, if known. Any other store is refused, and so is an empty one.
     pub expected_store: Option<String>,
     /// The maximum number of emails that one network may request per hour.
@@ -70,8 +70,8 @@ impl Default for Settings {
             sign_up: SignUp::Open,
             require_second_factor: false,
             browser_trust: Some(Duration::from_hours(30 * 24)),
-            activity_lasts: Duration::from_hours(90 * 24),
-            unused_lasts: None,
+            activity_retention: Duration::from_hours(90 * 24),
+            unused_account_ttl: None,
             expected_store: None,
             emails_per_network: 20,
             emails_per_hour: Some(10_000),
@@ -85,7 +85,7 @@ pub struct Backend {
     pub(crate) store: Arc<dyn Store>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) entropy: Arc<dyn Entropy>,
-    pub(crate) heavy: Arc<dyn BlockingPool>,
+    pub(crate) blocking_pool: Arc<dyn BlockingPool>,
     pub(crate) records: Records,
     pub(crate) lookup: LookupKey,
     /// Set if the store was restored from a backup shortly before startup.
@@ -106,7 +106,7 @@ impl Backend {
         now: Timestamp,
     ) -> Result<Count, InternalError> {
         let mut count = Count::Within(0);
-        for (key, window) in self.windows_of(network, counter, *window) {
+        for (key, window) in self.network_windows(network, counter, *window) {
             count = self.store.count(&key, &window, now).await?;
             if let Count::Over(_) = count {
                 break;
@@ -120,7 +120,7 @@ impl Backend {
     ///
     /// Valid requests are never counted or throttled, so knowing a credential's id is not enough to lock its owner out.
     /// The limits only protect against load.
-    pub(crate) async fn count_refusal(
+    pub(crate) async fn count_auth_failure(
         &self,
         network: Network,
         counter: &str,
@@ -140,7 +140,7 @@ impl Backend {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn network_full_until(
+    pub async fn network_limited_until(
         &self,
         network: Network,
         counter: &str,
@@ -148,14 +148,14 @@ impl Backend {
         now: Timestamp,
     ) -> Result<Option<Timestamp>, InternalError> {
         let mut full_until = None;
-        for (key, window) in self.windows_of(network, counter, *window) {
+        for (key, window) in self.network_windows(network, counter, *window) {
             full_until = full_until.max(self.store.full_until(&key, &window, now).await?);
         }
         Ok(full_until)
     }
 
     /// Returns the windows in which the events of a network are counted: its own and, for IPv6, that of its /48.
-    pub(crate) fn windows_of(
+    pub(crate) fn network_windows(
         &self,
         network: Network,
         counter: &str,
@@ -182,8 +182,8 @@ impl Backend {
     /// used.
     pub(crate) fn check_codes_expired(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
-            Some(at) if at <= now && now < at + CODES_LAST => {
-                Err(StoreFault("it was restored just now, and codes used before could be accepted again".to_owned())
+            Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {
+                Err(StoreError("it was restored just now, and codes used before could be accepted again".to_owned())
                     .into())
             }
             _ => Ok(()),

@@ -1,6 +1,6 @@
 //! Tests of rules that hold on every page in every state.
 
-use crate::i18n::write_in;
+use crate::i18n::with_language;
 use postern_core::model::Language;
 
 /// Returns the name and the document of every sample.
@@ -56,7 +56,7 @@ fn pages_have_doctype_language_one_h1_and_one_main() {
 #[test]
 fn every_page_renders_in_german() {
     let english = all_pages();
-    let german = write_in(Language::German, all_pages);
+    let german = with_language(Language::German, all_pages);
     assert_eq!(english.len(), german.len());
     for (name, html) in german {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"de\">"), "{name}");
@@ -73,7 +73,7 @@ fn german_pages_contain_no_english() {
     const ENGLISH: [&str; 10] = ["the", "your", "you", "with", "this", "and", "is", "for", "of", "to"];
     let mut found = Vec::new();
     // The emails in the outbox are in English.
-    let pages = write_in(Language::German, all_pages).into_iter().filter(|(name, _)| !name.starts_with("outbox"));
+    let pages = with_language(Language::German, all_pages).into_iter().filter(|(name, _)| !name.starts_with("outbox"));
     for (name, html) in pages {
         let content = html.split("<main").nth(1).unwrap_or_default();
         // Each piece begins with text, up to the next tag.

@@ -6,9 +6,9 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use postern::workers::Workers;
-use postern_core::model::{Network, StretchCost};
+use postern_core::model::{Argon2Params, Network};
 use postern_core::port::{BlockingPool, WorkError, WorkOrder, WorkPriority};
-use postern_core::seal::stretch;
+use postern_core::seal::hash_secret;
 
 const CONCURRENT_JOBS: u32 = 40;
 const CODES_PER_SET: u8 = 10;
@@ -20,7 +20,7 @@ fn peak_rss() -> String {
 
 fn hash_code_set() {
     for number in 0..CODES_PER_SET {
-        if let Err(error) = stretch(&[number; 16], &[number; 16], StretchCost::PRESENT) {
+        if let Err(error) = hash_secret(&[number; 16], &[number; 16], Argon2Params::CURRENT) {
             println!("{error}");
         }
     }
@@ -33,7 +33,9 @@ async fn main() -> std::io::Result<()> {
     let jobs = (0..CONCURRENT_JOBS).map(|number| {
         let network = Network::from(IpAddr::V4(Ipv4Addr::from(0x0a00_0000 + number)));
         let workers = Arc::clone(&workers);
-        tokio::spawn(async move { workers.answer(WorkOrder::new(WorkPriority::Creation, network), hash_code_set).await })
+        tokio::spawn(
+            async move { workers.execute(WorkOrder::new(WorkPriority::Creation, network), hash_code_set).await },
+        )
     });
     let mut refused = 0;
     for job in jobs.collect::<Vec<_>>() {

@@ -45,7 +45,7 @@ use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
 
 /// How long shutdown waits for requests in flight.
-pub const GRACE: Duration = Duration::from_secs(10);
+pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
 const METRICS_CONNECTIONS: Bounds = Bounds { total: 32, per_network: 32 };
 const REDIRECT_CONNECTIONS: usize = 256;
 const LOG_FILTER_POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -58,12 +58,12 @@ pub struct Platform {
     /// `None` when another subscriber writes the logs.
     pub logger: Option<Logger>,
     /// Kinds of second factor in addition to the built-in ones.
-    pub more_factors: Vec<Arc<dyn FactorModule>>,
+    pub extra_factors: Vec<Arc<dyn FactorModule>>,
 }
 
 impl Default for Platform {
     fn default() -> Self {
-        Self { clock: Arc::new(SystemClock), entropy: Arc::new(SystemEntropy), logger: None, more_factors: Vec::new() }
+        Self { clock: Arc::new(SystemClock), entropy: Arc::new(SystemEntropy), logger: None, extra_factors: Vec::new() }
     }
 }
 
@@ -178,8 +178,9 @@ impl App {
     fn set_up_routes(&mut self, config: &Config, platform: &Platform) {
         let operators = self.set_up_admin_api(config, platform);
         let services = &self.services;
-        let vaults =
-            Vaults::new(services.backend.clone()).within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
+        let vaults = Vaults::new(services.backend.clone())
+            .with_max_bytes(config.vault_max_bytes)
+            .with_unused_ttl(config.unused_vault_ttl);
         self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
         let streams = Streams::new(self.listener.bounds.per_network);
         let open_streams = streams.clone();
@@ -210,7 +211,7 @@ impl App {
             process: Box::new(RunningProcess { store: self.store.clone(), logger }),
             service: self.services.admin.clone(),
             clock: Arc::clone(&platform.clock),
-            started: platform.clock.now(),
+            started_at: platform.clock.now(),
         })))
     }
 
@@ -257,8 +258,8 @@ impl App {
         let mut tasks = JoinSet::from_iter(futures);
         tokio::select! {
             () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
-            () = shutdown.cancelled().then(|()| sleep(GRACE)) => tracing::warn!("stopping with requests in flight"),
-            reason = self.store.lost() => bail!("the store is lost: {reason}"),
+            () = shutdown.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => tracing::warn!("stopping with requests in flight"),
+            reason = self.store.wait_for_fatal_error() => bail!("the store is lost: {reason}"),
             reason = self.health.store.watch() => bail!("the store is lost: {reason}"),
         }
         while tasks.join_next().await.is_some() {}
@@ -289,12 +290,12 @@ async fn set_up_tls(
 
 /// Returns the master keys. Generates one only for a store that was never sealed.
 async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Platform) -> Result<Vec<MasterBytes>> {
-    if let Some(keys) = config.known_master_keys()? {
+    if let Some(keys) = config.existing_master_keys()? {
         return Ok(keys);
     }
     match maintenance::check(&*store.store(), &[], None, platform.clock.now()).await {
         Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
-        Err(OpenError::NoMasterKey) => Err(config.no_master_keys().into()),
+        Err(OpenError::NoMasterKey) => Err(config.missing_master_key_error().into()),
         Err(error) => Err(error.into()),
     }
 }
@@ -310,7 +311,7 @@ async fn open_services(
         store: store.store(),
         clock: Arc::clone(&platform.clock),
         entropy: Arc::clone(&platform.entropy),
-        heavy: Arc::new(Workers::per_core()?),
+        blocking_pool: Arc::new(Workers::per_core()?),
         on_email_queued: Arc::new(move || email_queued.notify_one()),
     };
     let settings = Settings {
@@ -320,8 +321,8 @@ async fn open_services(
         sign_up: config.sign_up.clone(),
         require_second_factor: config.require_second_factor,
         browser_trust: config.browser_trust,
-        activity_lasts: config.activity_lasts,
-        unused_lasts: config.unused_lasts,
+        activity_retention: config.activity_retention,
+        unused_account_ttl: config.unused_account_ttl,
         expected_store: store::read_marker(&config.data_dir)?,
         emails_per_network: config.emails_per_network,
         emails_per_hour: config.emails_per_hour,
@@ -341,8 +342,8 @@ async fn open_services(
 /// # Errors
 ///
 /// Fails if the store is unavailable or empty, or if the master key is missing or does not open it.
-pub async fn portal(config: &Config) -> Result<Arc<Services>> {
-    let keys = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
+pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
+    let keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let store = store::open(config).await?;
     if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
         bail!("the store is empty: start the portal first");
@@ -351,12 +352,16 @@ pub async fn portal(config: &Config) -> Result<Arc<Services>> {
 }
 
 /// Opens the services for a command on a store that is already open.
-pub(crate) async fn open_services_on_store(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<Arc<Services>> {
+pub(crate) async fn open_services_on_store(
+    config: &Config,
+    store: &OpenStore,
+    keys: &[MasterBytes],
+) -> Result<Arc<Services>> {
     open_services(config, store, &Platform::default(), keys, Arc::default()).await
 }
 
 fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {
-    factors::built_in(config.totp_skew.into()).with(platform.more_factors.iter().cloned())
+    factors::built_in(config.totp_skew.into()).with(platform.extra_factors.iter().cloned())
 }
 
 /// Applies log filters that an operator sets on other instances after `since`.

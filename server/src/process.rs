@@ -61,7 +61,7 @@ pub(crate) fn user_name(uid: u32) -> String {
 }
 
 /// Returns the name of the user that this process runs as.
-pub fn own_user() -> String {
+pub fn current_user_name() -> String {
     user_name(Uid::current().as_raw())
 }
 

@@ -69,7 +69,10 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         account::routes(&services.accounts, move || gate.has_applications()),
         gate::routes(dependencies.gate.clone()),
-        clients::routes(services.clients.clone().behind(config.gateway_key.clone()), services.email_codes.clone()),
+        clients::routes(
+            services.clients.clone().with_gateway_key(config.gateway_key.clone()),
+            services.email_codes.clone(),
+        ),
         vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js")),
         quorum::routes(quorum, dependencies.streams.clone()),
         walkthrough::routes(services.holders.clone(), dependencies.is_demo.then(|| services.demo.clone())),
@@ -103,7 +106,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     // The vault API has its own body limit.
     let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY_BYTES), BodyLimit(MAX_BODY_BYTES));
     let vault_api = openapi
-        .of(vault::api::routes().with_state(vaults))
+        .register(vault::api::routes().with_state(vaults))
         .layer(DefaultBodyLimit::max(MAX_VAULT_BODY_BYTES))
         .layer(shared(from_fn_with_state(limiter, body::large_layer)));
 
@@ -113,14 +116,14 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .layer(shared(CatchPanicLayer::custom(outcome::handle_panic)))
         .layer(shared(from_fn_with_state(Arc::clone(&forward_auth), gate::api::fast_path)));
     let gate_api = openapi
-        .of(gate::api::routes().with_state(forward_auth))
+        .register(gate::api::routes().with_state(forward_auth))
         .layer(body_limit.clone())
         .layer(middleware.clone())
         .layer(fast_path);
 
     mount(features, &mut openapi, &site, &sessions)
-        .merge(operators.map(|operators| openapi.of(admin::api::routes(operators))).unwrap_or_default())
-        .merge(openapi.of(health::routes(health)))
+        .merge(operators.map(|operators| openapi.register(admin::api::routes(operators))).unwrap_or_default())
+        .merge(openapi.register(health::routes(health)))
         .merge(asset_routes)
         .merge(well_known(&site.origin))
         .route("/robots.txt", get(async || ROBOTS))
@@ -150,7 +153,7 @@ fn mount(routes: Routes, openapi: &mut Description, site: &Site, sessions: &Arc<
         (load(), shared(from_fn_with_state(RequireSession { site: site.clone(), starts_session }, session::require)))
     };
     routes.into_routers().into_iter().fold(Router::new(), |all, (policy, router)| {
-        let router = openapi.of(router);
+        let router = openapi.register(router);
         all.merge(match policy {
             SessionPolicy::Start => router.layer(require(|method| matches!(*method, Method::GET | Method::HEAD))),
             SessionPolicy::StartOnPost => router.layer(require(|method| method == Method::POST)),

@@ -5,12 +5,12 @@
 //! grade that it has had, its *required grade*, and only its owner can lower it. So a factor that is suspended, or that
 //! an operator removes, never makes a weaker one sufficient.
 
-use crate::factor::{Unreadable, email_code, has_second, is_second, recovery_codes, security_key};
+use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
     ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Refusal, SessionHandle, Timestamp,
 };
 use crate::rules::level::Level;
-use crate::rules::step_up::{self, FRESH};
+use crate::rules::step_up::{self, MAX_PROOF_AGE};
 
 /// A change that a session makes to its account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub fn grade(factor: &FactorRecord) -> Grade {
 }
 
 fn highest_grade<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> Grade {
-    factors.filter(|factor| is_second(factor)).map(grade).max().unwrap_or_default()
+    factors.filter(|factor| is_second_factor(factor)).map(grade).max().unwrap_or_default()
 }
 
 /// Returns the required grade of an account.
@@ -74,25 +74,26 @@ pub fn kinds_with_grade(holder: &Holder, minimum: Grade) -> Vec<FactorKind> {
 pub fn level(holder: &Holder, session: SessionHandle) -> Level {
     let proofs = holder.proofs(session);
     if holder.account.is_none() {
-        return Level::of_visitor(proofs);
+        return Level::for_visitor(proofs);
     }
     let is_remembered = holder.session_origin(session).is_some_and(|origin| origin.is_remembered);
-    Level::of_account(proofs, requires_second_factor(holder), is_remembered)
+    Level::for_account(proofs, requires_second_factor(holder), is_remembered)
 }
 
 /// Returns whether a session redeemed a recovery link within the last 10 minutes, and may therefore enrol factors.
 pub fn is_recovering(holder: &Holder, session: SessionHandle, now: Timestamp) -> bool {
-    holder.session_origin(session).is_some_and(|origin| origin.is_recovery && now <= origin.at + FRESH)
+    holder.session_origin(session).is_some_and(|origin| origin.is_recovery && now <= origin.at + MAX_PROOF_AGE)
 }
 
 /// Returns the highest grade that a session has proved within the last 10 minutes.
 pub fn fresh_grade(holder: &Holder, session: SessionHandle, now: Timestamp) -> Option<Grade> {
-    step_up::grade_within(FRESH, holder.proofs(session), now)
+    step_up::grade_within(MAX_PROOF_AGE, holder.proofs(session), now)
 }
 
 fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
     let required = required_grade(holder);
-    let review_grade = |id| holder.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
+    let review_grade =
+        |id| holder.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
         AccountAction::RemoveFactor(id) => holder.any_factor(id).map(grade).max(review_grade(id)),
@@ -204,7 +205,7 @@ pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
 /// Returns the required grade that an account would have after its owner removed a factor.
 pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
     let required = required_grade(holder);
-    if holder.any_factor(id).is_some_and(|factor| is_second(factor) && grade(factor) == required) {
+    if holder.any_factor(id).is_some_and(|factor| is_second_factor(factor) && grade(factor) == required) {
         highest_grade(holder.all_factors().filter(|factor| factor.id != id))
     } else {
         required
@@ -218,11 +219,11 @@ pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
 pub fn remove_as_owner(holder: &mut Holder, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
-    let (required, had_second) = (required_grade_without(holder, id), has_second(holder));
+    let (required, had_second) = (required_grade_without(holder, id), has_second_factor(holder));
     revoke_factors(holder, Some(actor), |factor| {
         factor.id == id || (required == Grade::Mail && factor.kind == recovery_codes::KIND)
     });
-    if required > Grade::Mail && had_second && !has_second(holder) {
+    if required > Grade::Mail && had_second && !has_second_factor(holder) {
         return Err(Refusal::LastUsableFactor);
     }
     if let Some(account) = &mut holder.account {
@@ -244,7 +245,7 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
         holder.remove(id, actor);
     }
     holder.sessions.retain(|session| {
-        Some(session.handle) == actor || !session.opened.as_ref().is_some_and(|origin| origin.is_remembered)
+        Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
     });
     let max_level = highest_grade(holder.factors.iter()).level();
     let Some(account) = &mut holder.account else { return };
@@ -259,7 +260,9 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
 /// passwords.
 pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
     holder.sessions.retain(|session| Some(session.handle) == actor);
-    holder.factors.retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
+    holder
+        .factors
+        .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut holder.account {
         account.end_sign_ins();
         account.trusted_browsers.clear();

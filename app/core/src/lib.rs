@@ -2,12 +2,12 @@
 //! and no HTML, opens no sockets or files, and does not read the clock. Everything that it needs from outside is a
 //! trait in [`port`].
 //!
-//! A module imports only modules above it in this list (`app/tests/integration/architecture` checks that):
+//! A module imports only modules above it in this list:
 //!
 //! | module | contents |
 //! |---|---|
 //! | [`model`] | ids, addresses, records, refusals |
-//! | [`figures`] | metrics: names, labels and counters |
+//! | [`metrics`] | metrics: names, labels and counters |
 //! | [`rules`] | policies as functions of state and time: throttle, levels, step-up, limits |
 //! | [`factor`] | the kinds of factor: what each stores and how it verifies an answer |
 //! | [`assurance`] | the account policy: which proof a change needs, and what it revokes |
@@ -17,14 +17,14 @@
 //! | `testing` | an in-memory store, a settable clock, software security keys, and the conformance suite for stores |
 //!
 //! Where to start: [`model::Holder`] is the central record, [`port::Store`] is the interface of a database, and every
-//! answer to a factor goes through [`engine::count`] and [`engine::judge`].
+//! answer to a factor goes through [`engine::count`] and [`engine::verify`].
 
 #![deny(missing_docs)]
 
 pub mod assurance;
 pub mod engine;
 pub mod factor;
-pub mod figures;
+pub mod metrics;
 pub mod model;
 pub mod port;
 pub mod rules;

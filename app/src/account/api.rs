@@ -73,8 +73,8 @@ async fn show(State(holders): State<Holders>, Extension(visit): Extension<Visit>
         last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
     });
     Ok(Json(SessionResponse {
-        created_at: visit.session.begun_at.rfc3339(),
-        expires_at: visit.session.ends_at.rfc3339(),
+        created_at: visit.session.started_at.rfc3339(),
+        expires_at: visit.session.expires_at.rfc3339(),
         level: state.level.number(),
         factors: factors.collect(),
     }))

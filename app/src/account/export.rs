@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::service::Accounts;
 use crate::email::AccountChange;
 use postern_core::assurance::AccountAction;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, Timestamp, Visit};
 
@@ -79,7 +79,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses a session that has ended or needs a step-up.
-    pub async fn export(&self, visit: &Visit) -> Answer<Export> {
+    pub async fn export(&self, visit: &Visit) -> Result<Export> {
         let state = self.holders.load_visit_state(visit).await?;
         let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;
         self.holders
@@ -102,7 +102,7 @@ impl Accounts {
         });
         let activity = self.activity(visit).await?.into_iter().map(|event| ExportedEvent {
             at: event.at.rfc3339(),
-            what: event.what,
+            what: event.kind,
             factor: event.factor.to_string(),
             network: event.source.to_string(),
         });

@@ -3,15 +3,15 @@
 use super::service::Accounts;
 use crate::email::AccountChange;
 use crate::holders::{
-    AuthEvent, SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, logged, session_origin,
+    AuthEvent, SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, log_result, session_origin,
 };
 use postern_core::assurance;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, DeviceId, FactorId, FactorRecord, Holder, MailAddress, Refusal, SessionEntry, Timestamp, Visit,
+    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Holder, Refusal, SessionEntry, Timestamp, Visit,
 };
-use postern_core::rules::step_up::FRESH;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 /// A factor that an account created from this visit can keep.
 #[derive(Clone, Debug)]
@@ -26,11 +26,11 @@ impl ClaimableFactor {
     /// Returns the confirmed factors of a visit, the email address first.
     pub fn list(state: &VisitState) -> Vec<Self> {
         let claimable = |record: &FactorRecord| {
-            let verified_at = state.proved_at(record.id);
+            let verified_at = state.verified_at(record.id);
             Self {
                 record: record.clone(),
                 verified_at,
-                is_fresh: verified_at.is_some_and(|at| state.now <= at + FRESH),
+                is_fresh: verified_at.is_some_and(|at| state.now <= at + MAX_PROOF_AGE),
             }
         };
         state.enrolled().map(claimable).collect()
@@ -43,17 +43,17 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses if the address or a key is taken, sign-up is closed, or a proof is older than 10 minutes.
-    pub async fn create_from_visit(&self, visit: &Visit, selected: &[FactorId]) -> Answer<SignedIn> {
+    pub async fn create_from_visit(&self, visit: &Visit, selected: &[FactorId]) -> Result<SignedIn> {
         let outcome = self.convert_visitor(visit, selected).await;
-        logged(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
+        log_result(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
-    async fn convert_visitor(&self, visit: &Visit, selected: &[FactorId]) -> Answer<SignedIn> {
+    async fn convert_visitor(&self, visit: &Visit, selected: &[FactorId]) -> Result<SignedIn> {
         let now = self.backend.now();
         if visit.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
-        let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NotPassedLately)?;
+        let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
         let address = check_fresh(visit, &holder, selected, now)?;
         if self.holders.index.find_by_address(&address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
@@ -72,7 +72,7 @@ impl Accounts {
                 // Another tab may have proved a different address in the meantime, which is not reserved.
                 let current = check_fresh(visit, holder, selected, tx.now)?;
                 if current.lookup_form() != address.lookup_form() {
-                    return Err(Refusal::NotPassedLately.into());
+                    return Err(Refusal::NotRecentlyVerified.into());
                 }
                 become_account(holder, &signed_in_visit, device, selected, tx.now);
                 tx.record(holder, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
@@ -88,30 +88,37 @@ impl Accounts {
 /// Returns whether this visit has verified a factor within the last 10 minutes.
 fn is_fresh(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
     let proofs = holder.proofs(visit.session.handle).iter();
-    proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + FRESH)
+    proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + MAX_PROOF_AGE)
 }
 
 /// Returns the address. Refuses unless it and all selected factors were verified within the last 10 minutes.
-fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Answer<MailAddress> {
-    let address = address_of(holder)?.ok_or(Refusal::NotPassedLately)?;
-    let email = holder.only(&email_code::KIND).map(|record| record.id);
+fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
+    let address = address_of(holder)?.ok_or(Refusal::NotRecentlyVerified)?;
+    let email = holder.find_by_kind(&email_code::KIND).map(|record| record.id);
     let is_enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
     let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(holder, visit, *id, now);
     let all_fresh = email.iter().chain(selected).all(is_verified);
-    if all_fresh { Ok(address) } else { Err(Refusal::NotPassedLately.into()) }
+    if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
 }
 
 /// Turns the visitor's record into an account and the visit into a session of it. Removes the factors that were not
 /// selected.
-fn become_account(holder: &mut Holder, signed_in_visit: &Visit, device: DeviceId, selected: &[FactorId], now: Timestamp) {
+fn become_account(
+    holder: &mut Holder,
+    signed_in_visit: &Visit,
+    device: DeviceId,
+    selected: &[FactorId],
+    now: Timestamp,
+) {
     let handle = signed_in_visit.session.handle;
     let is_selected = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
-    let dropped: Vec<FactorId> = holder.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
+    let dropped: Vec<FactorId> =
+        holder.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
     for id in dropped {
         holder.remove(id, Some(handle));
     }
     let proofs = holder.proofs(handle).to_vec();
-    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(signed_in_visit)) });
+    holder.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_visit)) });
     let mut account = Account::new(signed_in_visit.browser.language, now);
     account.renew_device(&signed_in_visit.browser.devices, device);
     holder.account = Some(account);

@@ -8,7 +8,7 @@ use crate::email::{AccountChange, ReportEffects};
 use crate::holders::{Holders, ReportTicket, UniqueKey, account_visit, report_ticket_key, restore_address};
 use crate::i18n;
 use postern_core::assurance;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::model::{EventKind, FactorId, Holder, PendingSignIn, Refusal, Session, Timestamp, Visit};
 use postern_core::rules::limits;
@@ -16,7 +16,7 @@ use postern_core::rules::limits;
 /// The event that a link is about, and what reporting it would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TicketDetails {
-    pub what: EventKind,
+    pub kind: EventKind,
     pub at: Timestamp,
     pub network: String,
     pub effects: ReportEffects,
@@ -46,25 +46,25 @@ impl Reports {
     }
 
     /// Returns an unexpired ticket with its account.
-    async fn load_report_ticket(&self, visit: &Visit, text: &str) -> Answer<(ReportTicket, Holder)> {
+    async fn load_report_ticket(&self, visit: &Visit, text: &str) -> Result<(ReportTicket, Holder)> {
         let Some(ticket) = self.holders.links.open_ticket::<ReportTicket>(&report_ticket_key(), text) else {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %visit.network);
-            return Err(Refusal::TicketOver.into());
+            return Err(Refusal::LinkExpired.into());
         };
         let now = self.backend.now();
         let found = self.holders.repository.load(ticket.holder, now).await?.filter(|_| now < ticket.expires_at);
-        Ok((ticket, found.ok_or(Refusal::TicketOver)?.0))
+        Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
     /// Returns what a link is about, without using it.
     ///
     /// # Errors
     ///
-    /// [`Refusal::TicketOver`] if the link is invalid, void or expired; [`Refusal::TicketUsed`] if it was used.
-    pub async fn preview(&self, visit: &Visit, text: &str) -> Answer<TicketDetails> {
+    /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
+    pub async fn preview(&self, visit: &Visit, text: &str) -> Result<TicketDetails> {
         let (ticket, holder) = self.load_report_ticket(visit, text).await?;
         let effects = ticket.effects(&holder, self.backend.now())?;
-        Ok(TicketDetails { what: ticket.what, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
+        Ok(TicketDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
     /// Reports a change as unauthorised, in one write; see [`assurance::report`].
@@ -72,7 +72,7 @@ impl Reports {
     /// # Errors
     ///
     /// As [`Self::preview`].
-    pub async fn report(&self, visit: &Visit, text: &str) -> Answer<ReportEffects> {
+    pub async fn report(&self, visit: &Visit, text: &str) -> Result<ReportEffects> {
         let (ticket, holder) = self.load_report_ticket(visit, text).await?;
         let id = ticket.holder;
         self.holders.index.renew_entries(id, &holder, self.backend.now()).await?;
@@ -80,21 +80,21 @@ impl Reports {
         reporter.session.holder = id;
         let reported = self.holders.update_account(id, |holder, tx| {
             let effects = ticket.effects(holder, tx.now)?;
-            assurance::report(holder, ticket.scope.address, ticket.since(holder), tx.now);
+            assurance::report(holder, ticket.scope.address, ticket.first_reportable_change(holder), tx.now);
             let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
             tx.effects.event = Some(event);
             tx.notify(holder, &reporter, &AccountChange::Reported(effects.clone()))?;
             if let Some((former, mut copy)) =
                 ticket.former_address(holder, tx.now).zip(tx.notifications.first().cloned())
             {
-                copy.letter.to = email_code::State::read(&former.record.state)?.address;
+                copy.email.to = email_code::State::read(&former.record.state)?.address;
                 tx.notifications.push(copy);
             }
             Ok(effects)
         });
         let effects = reported.await.map_err(|error| match error {
             // The account was deleted in the meantime.
-            UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::TicketOver.into(),
+            UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::LinkExpired.into(),
             other => other,
         })?;
         tracing::info!(target: "postern::auth", holder = %id, network = %visit.network, "unauthorised change reported");
@@ -106,8 +106,8 @@ impl Reports {
     ///
     /// # Errors
     ///
-    /// [`Refusal::TicketOver`] if the link is invalid or expired.
-    pub async fn address_restore_requirement(&self, visit: &Visit, text: &str) -> Answer<Option<RestoreRequirement>> {
+    /// [`Refusal::LinkExpired`] if the link is invalid or expired.
+    pub async fn address_restore_requirement(&self, visit: &Visit, text: &str) -> Result<Option<RestoreRequirement>> {
         let (ticket, holder) = self.load_report_ticket(visit, text).await?;
         let now = self.backend.now();
         Ok(ticket.former_address(&holder, now).and_then(|former| restore_requirement(&holder, former.record.id, now)))
@@ -118,27 +118,33 @@ impl Reports {
     ///
     /// # Errors
     ///
-    /// [`Refusal::TicketOver`] if the link cannot restore an address.
-    pub async fn begin_address_restore(&self, visit: &Visit, text: &str) -> Answer<Option<Session>> {
+    /// [`Refusal::LinkExpired`] if the link cannot restore an address.
+    pub async fn begin_address_restore(&self, visit: &Visit, text: &str) -> Result<Option<Session>> {
         let (ticket, holder) = self.load_report_ticket(visit, text).await?;
         let (id, now) = (ticket.holder, self.backend.now());
-        let former = &ticket.former_address(&holder, now).ok_or(Refusal::TicketOver)?.record;
+        let former = &ticket.former_address(&holder, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         self.holders.index.renew_entries(id, &holder, now).await?;
         if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = holder.sign_in_epoch().unwrap_or_default();
-            let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
-            let pending =
-                PendingSignIn { holder: id, address, proved_at: now, epoch, ends_at, restores: Some(former.id) };
+            let ends_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending = PendingSignIn {
+                holder: id,
+                address,
+                proved_at: now,
+                epoch,
+                expires_at: ends_at,
+                restores: Some(former.id),
+            };
             return Ok(Some(Session { pending: Some(pending), ..visit.session.clone() }));
         }
         let owner = account_visit(visit, id, now);
         self.holders
             .update_account(id, |holder, tx| {
-                let former = ticket.former_address(holder, tx.now).ok_or(Refusal::TicketOver)?.record.id;
+                let former = ticket.former_address(holder, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
                 if restore_requirement(holder, former, tx.now) != Some(RestoreRequirement::Link) {
-                    return Err(Refusal::TicketOver.into());
+                    return Err(Refusal::LinkExpired.into());
                 }
                 restore_address(holder, former, &owner, tx)?;
                 tx.log(&owner, &EMAIL, EventKind::AddressRestored)?;

@@ -4,18 +4,18 @@ use std::sync::Arc;
 
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
-use crate::factors::email::{EmailCodes, Sent};
+use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::holders::{
-    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_admitted, deletion_notifications, has_address, keys,
-    log, logged, set_address,
+    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_session, deletion_notifications, has_address, keys,
+    log, log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::security_key;
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{
-    AppPasswordId, Code, Event, FactorId, Holder, Language, MailAddress, Proof, Refusal, SessionHandle, Timestamp,
+    AppPasswordId, Code, EmailAddress, Event, FactorId, Holder, Language, Proof, Refusal, SessionHandle, Timestamp,
     TrustedBrowser, Visit,
 };
 
@@ -36,7 +36,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn activity(&self, visit: &Visit) -> Answer<Vec<Event>> {
+    pub async fn activity(&self, visit: &Visit) -> Result<Vec<Event>> {
         let now = self.backend.now();
         self.holders.load(visit, now).await?;
         Ok(self.holders.activity.list(visit.session.holder, now).await?)
@@ -46,7 +46,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses a session that has ended or needs a step-up.
-    pub async fn end_session(&self, visit: &Visit, other: SessionHandle) -> Answer<()> {
+    pub async fn end_session(&self, visit: &Visit, other: SessionHandle) -> Result<()> {
         self.end_sessions(visit, |handle| handle == other, false).await
     }
 
@@ -55,11 +55,11 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses a session that has ended or needs a step-up.
-    pub async fn end_other_sessions(&self, visit: &Visit) -> Answer<()> {
+    pub async fn end_other_sessions(&self, visit: &Visit) -> Result<()> {
         self.end_sessions(visit, |_| true, true).await
     }
 
-    async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Answer<()> {
+    async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Result<()> {
         let current = visit.session.handle;
         self.holders
             .update(visit, |holder, tx| {
@@ -79,7 +79,7 @@ impl Accounts {
             .await
     }
 
-    async fn authorize_address_change(&self, visit: &Visit) -> Answer<VisitState> {
+    async fn authorize_address_change(&self, visit: &Visit) -> Result<VisitState> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
         self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
@@ -90,9 +90,9 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses an invalid, unchanged or disallowed address, too many emails and a session that needs a step-up.
-    pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Answer<Sent> {
+    pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Result<SendReceipt> {
         let state = self.authorize_address_change(visit).await?;
-        let new: MailAddress = address.parse().map_err(Refusal::from)?;
+        let new: EmailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.holder(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
         }
@@ -107,7 +107,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses a wrong or expired code, an address that is taken and a session that needs a step-up.
-    pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Answer<MailAddress> {
+    pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Result<EmailAddress> {
         // Checked first, so that a refusal does not consume the code.
         let state = self.authorize_address_change(visit).await?;
         self.holders.index.renew_entries(visit.session.holder, state.holder(), state.now).await?;
@@ -115,10 +115,10 @@ impl Accounts {
             Ok(address) => self.change_address(visit, address, state.now).await,
             Err(error) => Err(error),
         };
-        logged(visit, &EMAIL, AuthEvent::AddressChanged, outcome)
+        log_result(visit, &EMAIL, AuthEvent::AddressChanged, outcome)
     }
 
-    async fn change_address(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<MailAddress> {
+    async fn change_address(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<EmailAddress> {
         self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         let dropped = self
@@ -126,7 +126,7 @@ impl Accounts {
             .update(visit, |holder, tx| {
                 let grade = self.holders.authorize(AccountAction::ChangeAddress, visit, holder, tx.now)?;
                 tx.notify(holder, visit, &AccountChange::AddressReplaced(address.masked()))?;
-                let previous = holder.only(&EMAIL).filter(|record| record.id != new_id).cloned();
+                let previous = holder.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
                 // Sessions that a passkey opened have no proof of the old address.
                 holder.sessions.retain(|session| session.handle == handle);
@@ -150,12 +150,12 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
-    pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Answer<()> {
+    pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Result<()> {
         let state = self.authorize_address_change(visit).await?;
-        let address: MailAddress = address.parse().map_err(Refusal::from)?;
+        let address: EmailAddress = address.parse().map_err(Refusal::from)?;
         self.holders.index.free_address(&address, Some(visit.session.holder)).await?;
         let change = AccountChange::AddressReleased(address.masked());
-        figures::follow_up("activity", self.holders.record(state.holder(), visit, &EMAIL, &change).await);
+        metrics::best_effort("activity", self.holders.record(state.holder(), visit, &EMAIL, &change).await);
         Ok(())
     }
 
@@ -163,7 +163,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
-    pub async fn set_language(&self, visit: &Visit, language: Language) -> Answer<()> {
+    pub async fn set_language(&self, visit: &Visit, language: Language) -> Result<()> {
         self.holders
             .update(visit, |holder, _| {
                 holder.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
@@ -177,13 +177,13 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses another address than the account's, and a session that has ended or needs a step-up.
-    pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Answer<()> {
+    pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Result<()> {
         let (now, id) = (self.backend.now(), visit.session.holder);
         let key = keys::holder(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
-            check_admitted(visit, Some(&holder), now)?;
+            check_session(visit, Some(&holder), now)?;
             let address = self.authorize_deletion(visit, &holder, confirmation, now)?;
             self.holders.index.renew_entries(id, &holder, now).await?;
             let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
@@ -192,9 +192,12 @@ impl Accounts {
             // changed.
             if update.delete().await? {
                 if releases_address {
-                    figures::follow_up("address reservation", self.holders.index.unprotect_address(&address, id).await);
+                    metrics::best_effort(
+                        "address reservation",
+                        self.holders.index.unprotect_address(&address, id).await,
+                    );
                 }
-                figures::follow_up("account cleanup", self.holders.purge_account(id, &holder, &address, now).await);
+                metrics::best_effort("account cleanup", self.holders.purge_account(id, &holder, &address, now).await);
                 self.holders.notifier.send(notifications, now).await;
                 log(visit, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
@@ -203,13 +206,20 @@ impl Accounts {
     }
 
     /// Checks that this session may delete the account and that `confirmation` is its address. Returns the address.
-    fn authorize_deletion(&self, visit: &Visit, holder: &Holder, confirmation: &str, now: Timestamp) -> Answer<MailAddress> {
+    fn authorize_deletion(
+        &self,
+        visit: &Visit,
+        holder: &Holder,
+        confirmation: &str,
+        now: Timestamp,
+    ) -> Result<EmailAddress> {
         if holder.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
         self.holders.authorize(AccountAction::Delete, visit, holder, now)?;
         let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
-        let is_confirmed = confirmation.parse::<MailAddress>().is_ok_and(|parsed| parsed.lookup_form() == address.lookup_form());
+        let is_confirmed =
+            confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.lookup_form() == address.lookup_form());
         if is_confirmed { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
     }
 
@@ -222,7 +232,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Answer<()> {
+    pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Result<()> {
         self.holders
             .update(visit, |holder, _| {
                 if let Some(account) = &mut holder.account {
@@ -241,7 +251,7 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no such factor is suspended, and those of [`assurance::authorize`].
-    pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Answer<String> {
+    pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Result<String> {
         self.holders
             .update(visit, |holder, tx| {
                 let factor = holder.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
@@ -258,7 +268,7 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no such key awaits approval, and those of [`assurance::authorize`].
-    pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Answer<String> {
+    pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Result<String> {
         self.holders
             .update(visit, |holder, tx| {
                 let unapproved = holder.factors.iter().filter(|factor| factor.provenance.needs_approval);
@@ -276,7 +286,7 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses a session that has ended or needs a step-up.
-    pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Answer<()> {
+    pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Result<()> {
         self.holders
             .update(visit, |holder, tx| {
                 self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;

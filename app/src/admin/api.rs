@@ -30,7 +30,7 @@ pub struct AdminState {
     pub process: Box<dyn Process>,
     pub service: AdminService,
     pub clock: Arc<dyn Clock>,
-    pub started: Timestamp,
+    pub started_at: Timestamp,
 }
 
 /// What operators can inspect and change in the running process.
@@ -97,7 +97,7 @@ async fn server(State(Operators(state)): State<Operators>) -> Json<Server> {
         status: ServiceStatus::Up,
         version: env!("CARGO_PKG_VERSION"),
         datetime: now.rfc3339(),
-        uptime: state.started.secs_until(now),
+        uptime: state.started_at.secs_until(now),
     })
 }
 
@@ -197,7 +197,8 @@ async fn set_log_filter(
 /// The name of the security scheme in the OpenAPI document.
 const SCHEME: &str = "operator";
 
-const SCHEME_DESCRIPTION: &str = "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
+const SCHEME_DESCRIPTION: &str =
+    "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
 
 const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
@@ -217,7 +218,8 @@ async fn authenticate(
 }
 
 fn unauthorized() -> Response {
-    let problem = Problem::new(problem_kind::NOT_ADMITTED, "The operators' name or password is missing or wrong.");
+    let problem =
+        Problem::new(problem_kind::WRONG_ADMIN_CREDENTIALS, "The operators' name or password is missing or wrong.");
     let mut response = problem.into_response();
     response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
     response

@@ -4,8 +4,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use crate::backend::Backend;
-use postern_core::engine::Answer;
-use postern_core::figures;
+use postern_core::engine::Result;
+use postern_core::metrics;
 use postern_core::model::{FactorKind, Network, Refusal, Secret, Timestamp};
 use postern_core::port::{Key, Window, WorkOrder, WorkPriority, WorkSlot};
 use postern_core::rules::limits;
@@ -68,25 +68,25 @@ impl AdminAuthenticator {
     /// # Errors
     ///
     /// Refuses if the network has sent too many wrong passwords, or the work queue is full.
-    pub async fn authenticate(&self, network: Network, login: Login) -> Answer<bool> {
+    pub async fn authenticate(&self, network: Network, login: Login) -> Result<bool> {
         let (backend, now) = (&self.backend, self.backend.now());
         let refuse = |refusal: Refusal| {
-            log(network, figures::of_refusal(&refusal));
+            log(network, metrics::refusal_label(&refusal));
             Err(refusal.into())
         };
-        if let Ok(Some(until)) = backend.network_full_until(network, FAILURES, &FAILURES_PER_NETWORK, now).await {
+        if let Ok(Some(until)) = backend.network_limited_until(network, FAILURES, &FAILURES_PER_NETWORK, now).await {
             return refuse(Refusal::Throttled { until });
         }
         let hash = self.key.hash("login", &[login.user.expose().as_bytes(), login.password.expose().as_bytes()]);
         let is_cached = lock(&self.last_accepted).is_some_and(|(accepted, until)| accepted == hash && now < until);
         // Reserved before the attempt is counted, so that a full queue costs nobody an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
-        let slot = if is_cached { None } else { Some(backend.heavy.reserve(order)?) };
+        let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };
         let attempts_key = Key::new(backend.lookup.name("network", &network.to_string()), "tries/admin");
         let stored = backend.store.attempt(&attempts_key, &limits::ADMIN, &attempts_key, now).await.ok();
         let is_stored = stored.is_some();
         let attempt = match stored.map_or_else(|| self.count_locally(now), |(attempt, _)| attempt) {
-            Attempt::Go(attempt) => attempt,
+            Attempt::Allowed(attempt) => attempt,
             Attempt::Wait(until) => return refuse(Refusal::Throttled { until }),
             Attempt::Blocked => return refuse(Refusal::Blocked),
         };
@@ -94,10 +94,10 @@ impl AdminAuthenticator {
         if let Some(slot) = slot {
             let verified = self.verify_password(login, slot).await;
             if verified.is_err() && is_stored {
-                let _ = backend.store.take_back(&attempts_key, attempt, now).await;
+                let _ = backend.store.refund_attempt(&attempts_key, attempt, now).await;
             } else if verified.is_err() {
                 let mut state = lock(&self.local_attempts);
-                *state = state.without(state.failures);
+                *state = state.refund(state.failures);
             }
             if !verified? {
                 if let Err(error) = backend.count_by_network(network, FAILURES, &FAILURES_PER_NETWORK, now).await {
@@ -106,7 +106,7 @@ impl AdminAuthenticator {
                 log(network, "wrong");
                 return Ok(false);
             }
-            log(network, figures::PASSED);
+            log(network, metrics::PASSED);
             *lock(&self.last_accepted) = Some((hash, now + CACHE_TTL));
         }
         if is_stored {
@@ -126,12 +126,12 @@ impl AdminAuthenticator {
 
     /// Compares name and password. Hashes the password even if the name is wrong, so that the duration does not reveal
     /// whether the name exists.
-    async fn verify_password(&self, login: Login, slot: Box<dyn WorkSlot>) -> Answer<bool> {
+    async fn verify_password(&self, login: Login, slot: Box<dyn WorkSlot>) -> Result<bool> {
         let hash = |name: &str| self.key.hash("user", &[name.as_bytes()]);
         let same_user = hash(login.user.expose()) == hash(&self.admin.user);
         let (expected, password) = (self.admin.password.clone(), login.password);
         let work = move || expected.matches(password.expose().as_bytes());
-        let same_password = slot.answer(work).await?;
+        let same_password = slot.execute(work).await?;
         Ok(same_user & same_password)
     }
 }
@@ -139,7 +139,7 @@ impl AdminAuthenticator {
 /// Logs the result without the name that was sent: people sometimes type their password into that field.
 fn log(network: Network, result: &'static str) {
     tracing::info!(target: "postern::auth", factor = %KIND, result, %network);
-    figures::count_attempt(&KIND, result);
+    metrics::count_attempt(&KIND, result);
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -9,11 +9,11 @@ use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView
 use crate::holders::keys::HOLDER;
 use crate::holders::{address_of, is_live};
 use postern_core::assurance;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::{
-    Event, FactorRecord, Grade, Holder, HolderId, MailAddress, Network, NextTry, Refusal, SessionOrigin, Timestamp,
-    summarize,
+    EmailAddress, Event, FactorRecord, Grade, Holder, HolderId, Network, NextAttempt, Refusal, SessionOrigin,
+    Timestamp, summarize,
 };
 use postern_core::port::{Scope, StoredValue};
 use postern_core::rules::limits;
@@ -31,7 +31,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn list_accounts(&self) -> Answer<impl Stream<Item = Answer<Vec<AccountSummary>>>> {
+    pub async fn list_accounts(&self) -> Result<impl Stream<Item = Result<Vec<AccountSummary>>>> {
         let now = self.backend.now();
         let scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
@@ -51,7 +51,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn account(&self, address: &MailAddress) -> Answer<AccountView> {
+    pub async fn account(&self, address: &EmailAddress) -> Result<AccountView> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
         let AccountSummary { address, created_at, last_used_at, app_passwords, .. } =
@@ -71,7 +71,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable or the account is unreadable.
-    pub async fn diagnose(&self, address: &MailAddress, source: Option<IpAddr>) -> Answer<Diagnosis> {
+    pub async fn diagnose(&self, address: &EmailAddress, source: Option<IpAddr>) -> Result<Diagnosis> {
         let now = self.backend.now();
         let mut reasons = match self.holders.index.find_by_address(address, now).await? {
             Some(found) => self.reasons_with_account(found.id, &found.holder, now).await?,
@@ -81,7 +81,7 @@ impl AdminService {
         Ok(Diagnosis { address: address.into(), reasons })
     }
 
-    async fn reason_without_account(&self, address: &MailAddress, now: Timestamp) -> Result<Reason, InternalError> {
+    async fn reason_without_account(&self, address: &EmailAddress, now: Timestamp) -> Result<Reason, InternalError> {
         if self.holders.index.is_protected(address).await? {
             return Ok(Reason::AddressReserved);
         }
@@ -91,7 +91,7 @@ impl AdminService {
         Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
     }
 
-    async fn reasons_with_account(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Answer<Vec<Reason>> {
+    async fn reasons_with_account(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Reason>> {
         let mut reasons = Vec::new();
         for kind in self.holders.factors.kinds() {
             if !second_factors(holder).any(|record| record.kind == kind) {
@@ -99,9 +99,9 @@ impl AdminService {
             }
             let factor = kind.to_string();
             match self.holders.next_try(id, &kind, now).await? {
-                NextTry::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
-                NextTry::Never => reasons.push(Reason::FactorBlocked { factor }),
-                NextTry::Left(_) => {}
+                NextAttempt::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
+                NextAttempt::Never => reasons.push(Reason::FactorBlocked { factor }),
+                NextAttempt::Left(_) => {}
             }
         }
         let required = assurance::required_grade(holder);
@@ -116,7 +116,7 @@ impl AdminService {
         if self.holders.lacks_second_factor(holder) {
             reasons.push(Reason::SecondFactorNeeded);
         }
-        if let Some(codes) = holder.only(&recovery_codes::KIND)
+        if let Some(codes) = holder.find_by_kind(&recovery_codes::KIND)
             && recovery_codes::State::read(&codes.state)?.remaining() == 0
         {
             reasons.push(Reason::NoRecoveryCodeLeft);
@@ -126,10 +126,10 @@ impl AdminService {
 
     async fn reasons_for_missing_code(
         &self,
-        address: &MailAddress,
+        address: &EmailAddress,
         source: Option<Network>,
         now: Timestamp,
-    ) -> Answer<Vec<Reason>> {
+    ) -> Result<Vec<Reason>> {
         let mut reasons = Vec::new();
         for (limit, key, window) in self.emails.send_limits(address, source) {
             if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
@@ -166,7 +166,7 @@ fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
 }
 
 fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
-    let origins = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
+    let origins = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
     let mut live: Vec<_> = origins.filter(|origin| is_live(origin, now)).collect();
     live.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     live
@@ -200,7 +200,7 @@ fn session(origin: &SessionOrigin) -> SessionView {
 fn event(event: &Event) -> EventView {
     EventView {
         at: event.at.rfc3339(),
-        what: event.what.to_string(),
+        what: event.kind.to_string(),
         factor: event.factor.to_string(),
         network: event.source.to_string(),
     }

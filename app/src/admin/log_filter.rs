@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::service::AdminService;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, PORTAL_SLOT, SideEffects};
 
@@ -25,7 +25,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn save_log_filter(&self, filter: &str) -> Answer<()> {
+    pub async fn save_log_filter(&self, filter: &str) -> Result<()> {
         let now = self.backend.now();
         let record = LogFilter { filter: filter.to_owned(), set_at: now };
         let records = &self.backend.records;
@@ -38,7 +38,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn log_filter(&self) -> Answer<Option<LogFilter>> {
+    pub async fn log_filter(&self) -> Result<Option<LogFilter>> {
         let found = self.backend.records.load(&key(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(found)?.map(|(record, _)| record))
     }

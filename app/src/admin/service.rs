@@ -12,15 +12,15 @@ use crate::holders::{
     FoundAccount, Holders, UniqueKey, address_of, credentials, deletion_notifications, keys, set_address,
 };
 use crate::{email, i18n};
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    Account, EventSource, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
+    Account, EmailAddress, EventSource, FactorId, GroupName, Holder, HolderId, Language, RecoveryLink, Refusal, Secret,
     Timestamp,
 };
 use postern_core::port::{Expect, Lane, Write};
 use postern_core::rules::limits;
-use postern_core::{assurance, figures};
+use postern_core::{assurance, metrics};
 
 /// The maximum number of groups of an account. Applications get them all in one header.
 const MAX_GROUPS: usize = 32;
@@ -44,7 +44,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn unblock(&self, address: &MailAddress) -> Answer<()> {
+    pub async fn unblock(&self, address: &EmailAddress) -> Result<()> {
         let found = self.find_account(address).await?;
         self.reset_all_attempts(found.id, address).await?;
         self.update_account(&found, "unblocked", |_| Ok(AccountChange::Unblocked)).await
@@ -56,7 +56,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn reset_factors(&self, address: &MailAddress) -> Answer<()> {
+    pub async fn reset_factors(&self, address: &EmailAddress) -> Result<()> {
         let found = self.find_account(address).await?;
         // Wrong answers were counted for the secrets that are removed.
         self.reset_all_attempts(found.id, address).await?;
@@ -74,7 +74,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::BadSetting`] naming `factor` if the account has no such factor.
-    pub async fn remove_factor(&self, address: &MailAddress, id: FactorId) -> Answer<()> {
+    pub async fn remove_factor(&self, address: &EmailAddress, id: FactorId) -> Result<()> {
         self.update_account(&self.find_account(address).await?, "factor removed", |holder| {
             let factor = holder.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
             let name = factor.ok_or_else(|| Refusal::BadSetting("factor".to_owned()))?.name.clone();
@@ -89,7 +89,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::BadSetting`] naming `fingerprint` if the account has no such key.
-    pub async fn approve_key(&self, address: &MailAddress, fingerprint: &str) -> Answer<()> {
+    pub async fn approve_key(&self, address: &EmailAddress, fingerprint: &str) -> Result<()> {
         self.update_account(&self.find_account(address).await?, "key approved", |holder| {
             let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
             let key = key.ok_or_else(|| Refusal::BadSetting("fingerprint".to_owned()))?.clone();
@@ -106,7 +106,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn issue_recovery_link(&self, address: &MailAddress) -> Answer<IssuedRecoveryLink> {
+    pub async fn issue_recovery_link(&self, address: &EmailAddress) -> Result<IssuedRecoveryLink> {
         let found = self.find_account(address).await?;
         let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
         // A lockout would also refuse the code that confirms a new factor of the same kind.
@@ -125,7 +125,7 @@ impl AdminService {
     /// # Errors
     ///
     /// A refusal if another account has or reserves the new address.
-    pub async fn set_address(&self, address: &MailAddress, new: &MailAddress) -> Answer<()> {
+    pub async fn set_address(&self, address: &EmailAddress, new: &EmailAddress) -> Result<()> {
         let (found, now) = (self.find_account(address).await?, self.backend.now());
         self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
         let old_address_notifications = self.holders.notifier.prepare_for_operator(
@@ -142,7 +142,7 @@ impl AdminService {
             Ok(AccountChange::AddressChanged(new.masked()))
         })
         .await?;
-        figures::follow_up("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
+        metrics::best_effort("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
         if address.lookup_form() != new.lookup_form() {
             self.holders.notifier.send(old_address_notifications, now).await;
         }
@@ -154,7 +154,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
-    pub async fn release_address(&self, address: &MailAddress) -> Answer<()> {
+    pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.holders.index.free_address(address, None).await
     }
 
@@ -163,7 +163,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn end_all_sessions(&self, address: &MailAddress) -> Answer<()> {
+    pub async fn end_all_sessions(&self, address: &EmailAddress) -> Result<()> {
         self.update_account(&self.find_account(address).await?, "sessions ended", |holder| {
             holder.sessions.clear();
             let account = account_mut(holder)?;
@@ -179,7 +179,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Refuses if no account has this address, or if it is in too many groups.
-    pub async fn set_group(&self, address: &MailAddress, group: &GroupName, is_member: bool) -> Answer<()> {
+    pub async fn set_group(&self, address: &EmailAddress, group: &GroupName, is_member: bool) -> Result<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
         self.holders
@@ -204,7 +204,7 @@ impl AdminService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn delete_account(&self, address: &MailAddress) -> Answer<()> {
+    pub async fn delete_account(&self, address: &EmailAddress) -> Result<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
         let notification =
@@ -213,7 +213,10 @@ impl AdminService {
         let deletion_notifications = deletion_notifications(&found.holder, notification, now)?;
         let current = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
         self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
-        figures::follow_up("account cleanup", self.holders.purge_account(found.id, &found.holder, &current, now).await);
+        metrics::best_effort(
+            "account cleanup",
+            self.holders.purge_account(found.id, &found.holder, &current, now).await,
+        );
         self.holders.notifier.send(deletion_notifications, now).await;
         log(found.id, "account deleted", now);
         Ok(())
@@ -225,7 +228,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Refuses an address that has an account or is reserved.
-    pub async fn invite(&self, address: &MailAddress, language: Language) -> Answer<Invitation> {
+    pub async fn invite(&self, address: &EmailAddress, language: Language) -> Result<Invitation> {
         let now = self.backend.now();
         if self.holders.index.find_by_address(address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
@@ -237,13 +240,13 @@ impl AdminService {
         let key = self.holders.index.invitation_key(address);
         let sealed = self.backend.records.seal(&key, &until)?;
         self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(until)), now).await?;
-        let email = i18n::write_in(language, || email::invitation(self.emails.sender(), address.clone(), now));
+        let email = i18n::with_language(language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
         tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
         Ok(Invitation { address: address.into(), until: until.rfc3339() })
     }
 
-    pub(super) async fn find_account(&self, address: &MailAddress) -> Answer<FoundAccount> {
+    pub(super) async fn find_account(&self, address: &EmailAddress) -> Result<FoundAccount> {
         Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.ok_or(Refusal::NotEnrolled)?)
     }
 
@@ -252,8 +255,8 @@ impl AdminService {
         &self,
         found: &FoundAccount,
         result: &str,
-        mut change: impl FnMut(&mut Holder) -> Answer<AccountChange>,
-    ) -> Answer<()> {
+        mut change: impl FnMut(&mut Holder) -> Result<AccountChange>,
+    ) -> Result<()> {
         let now = self.backend.now();
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let changed = self.holders.update_account(found.id, |holder, tx| {
@@ -273,7 +276,7 @@ impl AdminService {
         Ok(())
     }
 
-    async fn reset_all_attempts(&self, id: HolderId, address: &MailAddress) -> Result<(), InternalError> {
+    async fn reset_all_attempts(&self, id: HolderId, address: &EmailAddress) -> Result<(), InternalError> {
         for kind in self.holders.factors.kinds() {
             self.backend.store.reset_attempts(&keys::attempts(id, &kind)).await?;
         }

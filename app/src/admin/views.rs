@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use postern_core::model::{GroupName, Secret, SendLimit, ShownAddress};
+use postern_core::model::{DisplayAddress, GroupName, Secret, SendLimit};
 
 /// The summary of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountSummary {
     #[serde(flatten)]
-    pub address: ShownAddress,
+    pub address: DisplayAddress,
     pub created_at: String,
     pub last_used_at: String,
     /// The kinds of its factors except the email address, in the order in which they were added.
@@ -23,7 +23,7 @@ pub struct AccountSummary {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountView {
     #[serde(flatten)]
-    pub address: ShownAddress,
+    pub address: DisplayAddress,
     pub created_at: String,
     pub last_used_at: String,
     pub factors: Vec<FactorView>,
@@ -103,7 +103,7 @@ pub enum Reason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnosis {
     #[serde(flatten)]
-    pub address: ShownAddress,
+    pub address: DisplayAddress,
     /// Empty if nothing prevents signing in.
     pub reasons: Vec<Reason>,
 }
@@ -112,7 +112,7 @@ pub struct Diagnosis {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invitation {
     #[serde(flatten)]
-    pub address: ShownAddress,
+    pub address: DisplayAddress,
     pub until: String,
 }
 

@@ -53,11 +53,16 @@ impl Description {
             .description(Some(format!("{INTRODUCTION}\n\n{}", problem_table())))
             .license(Some(licence));
         let server = ServerBuilder::new().url(origin).description(Some("This portal"));
-        let tags = tag::ALL.iter().map(|(name, description)| TagBuilder::new().name(*name).description(Some(*description)).build());
+        let tags = tag::ALL
+            .iter()
+            .map(|(name, description)| TagBuilder::new().name(*name).description(Some(*description)).build());
         let components = ComponentsBuilder::new()
             .schema_from::<Body<'_>>()
             .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
-            .security_scheme("apiKey", header_scheme("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."))
+            .security_scheme(
+                "apiKey",
+                header_scheme("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."),
+            )
             .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET))
             .security_scheme("gateway", header_scheme("x-api-key", GATEWAY));
         let document = OpenApiBuilder::new()
@@ -70,7 +75,7 @@ impl Description {
     }
 
     /// Adds the description of a router, and returns the router itself.
-    pub fn of<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
+    pub fn register<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
         let (routes, document) = router.split_for_parts();
         debug_assert_eq!(conflicting_schema(&self.document, &document), None, "two schemas have one name");
         self.document.merge(document);
@@ -132,7 +137,9 @@ fn header_scheme(name: &str, description: &str) -> SecurityScheme {
 /// would drop it.
 fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
     let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
-    let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| current.schemas.get(*name).is_some_and(|existing| existing != *schema);
+    let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| {
+        current.schemas.get(*name).is_some_and(|existing| existing != *schema)
+    };
     added.schemas.iter().find(conflicts).map(|(name, _)| name.clone())
 }
 

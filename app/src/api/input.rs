@@ -20,12 +20,12 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         let is_json = media_type::is(request.headers(), media_type::JSON);
-        let body = Bytes::from_request(request, state).await.map_err(|error| Problem::of_status(error.status()))?;
+        let body = Bytes::from_request(request, state).await.map_err(|error| Problem::from_status(error.status()))?;
         if !is_json && !body.is_empty() {
-            return Err(Problem::of_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
+            return Err(Problem::from_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
         }
         // serde_json does not check the encoding of members that it ignores (RFC 8259 §8.1).
-        let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::no_text())? };
+        let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::invalid_utf8())? };
         // serde would also read a struct from an array, by the order of its members.
         if body.trim_ascii_start().starts_with('[') {
             return Err(Problem::new(problem_kind::MALFORMED, "The body is not a JSON object."));
@@ -63,7 +63,7 @@ const MAX_EXACT_FLOAT: f64 = 9_007_199_254_740_992.0;
 
 /// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
 /// Members that may be missing also need `#[serde(default)]`.
-pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<Option<T>, D::Error> {
+pub fn optional_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<Option<T>, D::Error> {
     let number = Option::<WholeNumber>::deserialize(deserializer)?;
     number.map(|WholeNumber(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
 }
@@ -99,9 +99,9 @@ impl Visitor<'_> for WholeNumberVisitor {
     }
 }
 
-/// Like [`whole`], for a required member: fails if the value is `null`.
-pub fn needed<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<T, D::Error> {
-    whole(deserializer)?.ok_or_else(|| D::Error::custom("expected an integer"))
+/// Like [`optional_integer`], for a required member: fails if the value is `null`.
+pub fn required_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<T, D::Error> {
+    optional_integer(deserializer)?.ok_or_else(|| D::Error::custom("expected an integer"))
 }
 
 #[cfg(test)]
@@ -110,7 +110,7 @@ mod tests {
 
     #[derive(Deserialize)]
     struct Digits {
-        #[serde(default, deserialize_with = "super::whole")]
+        #[serde(default, deserialize_with = "super::optional_integer")]
         digits: Option<u8>,
     }
 

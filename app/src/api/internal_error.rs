@@ -17,7 +17,7 @@ pub fn next_reference() -> String {
 
 /// What an internal error means for the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultKind {
+pub enum InternalErrorKind {
     /// The store is unavailable, or a record is damaged or contended. The request may succeed later.
     Unavailable,
     /// The client already has too much expensive work in the queue.
@@ -28,15 +28,15 @@ pub enum FaultKind {
     Internal,
 }
 
-impl FaultKind {
+impl InternalErrorKind {
     /// Seconds after which a request can be repeated if the portal was unavailable or busy.
     pub const RETRY_AFTER: u64 = WorkError::RETRY_AFTER;
 
-    const fn of(fault: &InternalError) -> Self {
-        match fault {
+    const fn classify(error: &InternalError) -> Self {
+        match error {
             InternalError::Work(WorkError::ShareExceeded) => Self::ShareExceeded,
             InternalError::Work(WorkError::QueueFull) => Self::Overloaded,
-            fault if fault.is_outage() => Self::Unavailable,
+            error if error.is_outage() => Self::Unavailable,
             _ => Self::Internal,
         }
     }
@@ -52,20 +52,20 @@ impl FaultKind {
 
 /// An internal error as the client sees it, without its cause.
 #[derive(Clone, Debug)]
-pub struct FaultReport {
-    pub kind: FaultKind,
+pub struct InternalErrorReport {
+    pub kind: InternalErrorKind,
     pub reference: String,
 }
 
-impl FaultReport {
+impl InternalErrorReport {
     /// Logs an internal error once, with the reference that the client gets.
-    pub fn log(fault: &InternalError) -> Self {
+    pub fn log(error: &InternalError) -> Self {
         let reference = next_reference();
-        let kind = FaultKind::of(fault);
-        if matches!(kind, FaultKind::ShareExceeded | FaultKind::Overloaded) {
-            tracing::warn!(%reference, %fault, "expensive work refused");
+        let kind = InternalErrorKind::classify(error);
+        if matches!(kind, InternalErrorKind::ShareExceeded | InternalErrorKind::Overloaded) {
+            tracing::warn!(%reference, %error, "expensive work refused");
         } else {
-            tracing::error!(%reference, %fault, "fault");
+            tracing::error!(%reference, %error, "fault");
         }
         Self { kind, reference }
     }

@@ -14,7 +14,7 @@ pub mod tag;
 
 pub use description::Description;
 pub use input::Json;
-pub use internal_error::{FaultKind, FaultReport, REFERENCE, next_reference};
+pub use internal_error::{InternalErrorKind, InternalErrorReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
 
 /// Common imports for API handlers.
@@ -27,7 +27,7 @@ pub mod prelude {
     pub use utoipa_axum::router::OpenApiRouter;
     pub use utoipa_axum::routes;
 
-    pub(crate) use super::input::{JsonOrText, needed, whole};
+    pub(crate) use super::input::{JsonOrText, optional_integer, required_integer};
     pub use super::refusals::*;
     pub use super::{Json, Problem, ToProblem, problem_kind, tag};
 

@@ -7,11 +7,11 @@ use std::fmt::Display;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{KeyFlaw, Refusal, SendLimit, Timestamp};
+use postern_core::model::{KeyResponseError, Refusal, SendLimit, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::internal_error::{FaultKind, FaultReport};
+use super::internal_error::{InternalErrorKind, InternalErrorReport};
 use super::problem_kind::{self as kind, Kind};
 use super::schemas::FactorKind;
 
@@ -86,18 +86,18 @@ impl<R: ToProblem> ToProblem for UseCaseError<R> {
 impl ToProblem for InternalError {
     /// Also logs the error.
     fn to_problem(&self) -> Problem {
-        let FaultReport { kind, reference } = FaultReport::log(self);
+        let InternalErrorReport { kind, reference } = InternalErrorReport::log(self);
         match kind {
-            FaultKind::Unavailable => Problem::unavailable(),
-            FaultKind::ShareExceeded => {
+            InternalErrorKind::Unavailable => Problem::unavailable(),
+            InternalErrorKind::ShareExceeded => {
                 Problem::new(kind::BUSY, "Too many of your requests are being processed at the same time.")
-                    .after(FaultKind::RETRY_AFTER)
+                    .retry_after(InternalErrorKind::RETRY_AFTER)
             }
-            FaultKind::Overloaded => {
+            InternalErrorKind::Overloaded => {
                 let detail = "The service is busy. Nothing was saved or counted. Try again in a few seconds.";
-                Problem::new(kind::OVERLOADED, detail).after(FaultKind::RETRY_AFTER)
+                Problem::new(kind::OVERLOADED, detail).retry_after(InternalErrorKind::RETRY_AFTER)
             }
-            FaultKind::Internal => Problem::fault(kind.status(), &reference),
+            InternalErrorKind::Internal => Problem::internal_error(kind.status(), &reference),
         }
     }
 }
@@ -151,7 +151,7 @@ impl Problem {
     }
 
     /// Returns a problem whose detail is the message of `error` as a sentence.
-    pub fn about(kind: &'static Kind, error: &impl Display) -> Self {
+    pub fn from_error(kind: &'static Kind, error: &impl Display) -> Self {
         let mut detail = format!("{error}.");
         if let Some(first) = detail.get_mut(..1) {
             first.make_ascii_uppercase();
@@ -160,7 +160,7 @@ impl Problem {
     }
 
     #[must_use]
-    pub fn after(self, secs: u64) -> Self {
+    pub fn retry_after(self, secs: u64) -> Self {
         Self { retry_after: Some(secs), ..self }
     }
 
@@ -182,7 +182,7 @@ impl Problem {
         self.kind.code
     }
 
-    pub fn is_of(&self, status: StatusCode) -> bool {
+    pub fn has_status(&self, status: StatusCode) -> bool {
         self.status == status
     }
 
@@ -223,12 +223,12 @@ impl Problem {
         Self::new(kind::MALFORMED, detail)
     }
 
-    pub fn no_text() -> Self {
+    pub fn invalid_utf8() -> Self {
         Self::new(kind::MALFORMED, "The body is not UTF-8.")
     }
 
     /// Returns the problem for a request that was refused before it reached a use case.
-    pub fn of_status(status: StatusCode) -> Self {
+    pub fn from_status(status: StatusCode) -> Self {
         let (kind, detail) = match status {
             StatusCode::NOT_FOUND => (kind::NOT_FOUND, kind::NOT_FOUND.meaning),
             StatusCode::METHOD_NOT_ALLOWED => {
@@ -237,8 +237,8 @@ impl Problem {
             StatusCode::PAYLOAD_TOO_LARGE => (kind::TOO_LARGE, kind::TOO_LARGE.meaning),
             StatusCode::UNSUPPORTED_MEDIA_TYPE => (kind::MEDIA_TYPE, "Send application/json."),
             StatusCode::FORBIDDEN => (kind::ORIGIN, "Requests from pages of another origin are not allowed."),
-            StatusCode::REQUEST_TIMEOUT => (kind::TOO_SLOW, kind::TOO_SLOW.meaning),
-            StatusCode::URI_TOO_LONG => (kind::ADDRESS_TOO_LONG, "Path and query are longer than 8,000 bytes."),
+            StatusCode::REQUEST_TIMEOUT => (kind::BODY_TIMEOUT, kind::BODY_TIMEOUT.meaning),
+            StatusCode::URI_TOO_LONG => (kind::URL_TOO_LONG, "Path and query are longer than 8,000 bytes."),
             StatusCode::SERVICE_UNAVAILABLE => return Self::unavailable(),
             _ => (kind::MALFORMED, "The request could not be read."),
         };
@@ -246,19 +246,19 @@ impl Problem {
     }
 
     /// Returns the problem for a request whose `Host` is not the one of this portal.
-    pub fn other_host(origin: &str) -> Self {
+    pub fn wrong_host(origin: &str) -> Self {
         Self::new(kind::HOST, format!("The address of this portal is {origin}."))
     }
 
     /// Returns the problem for an internal error. The log has the same reference.
-    pub fn fault(status: StatusCode, reference: &str) -> Self {
+    pub fn internal_error(status: StatusCode, reference: &str) -> Self {
         let detail = format!("An internal error occurred. Its reference is {reference}.");
         Self { status, ..Self::new(kind::FAULT, detail) }
     }
 
     fn unavailable() -> Self {
         let detail = "Service temporarily unavailable. The last change may have been saved.";
-        Self::new(kind::AWAY, detail).after(FaultKind::RETRY_AFTER)
+        Self::new(kind::STORE_UNAVAILABLE, detail).retry_after(InternalErrorKind::RETRY_AFTER)
     }
 }
 
@@ -266,8 +266,8 @@ impl ToProblem for Refusal {
     fn to_problem(&self) -> Problem {
         let new = |kind, detail: &str| Problem::new(kind, detail);
         let wait = |kind, until: &Timestamp, detail| new(kind, detail).retry_at(*until);
-        let invalid_key = |kind, reason: &KeyFlaw| {
-            let kind = if *reason == KeyFlaw::Malformed { kind::MALFORMED } else { kind };
+        let invalid_key = |kind, reason: &KeyResponseError| {
+            let kind = if *reason == KeyResponseError::Malformed { kind::MALFORMED } else { kind };
             Problem::new(kind, format!("The response of the security key was refused: {reason}."))
         };
         match self {
@@ -288,11 +288,11 @@ impl ToProblem for Refusal {
                 let detail = "This code can no longer be used after too many failed attempts. Request a new one.";
                 wait(kind::CODE_VOID, resend_at, detail)
             }
-            Self::NoCodeAsked => new(kind::NO_CODE, "This session has no pending code. Request one first."),
+            Self::NoPendingCode => new(kind::NO_CODE, "This session has no pending code. Request one first."),
             Self::NotEnrolled => kind::NOT_ENROLLED.into(),
             Self::AlreadyEnrolled => new(kind::ALREADY_ENROLLED, "A confirmed factor already exists. Remove it first."),
-            Self::BadRegistration(reason) => invalid_key(kind::KEY_NOT_REGISTERED, reason),
-            Self::BadAssertion(reason) => invalid_key(kind::KEY_NOT_PASSED, reason),
+            Self::BadRegistration(reason) => invalid_key(kind::INVALID_REGISTRATION, reason),
+            Self::BadAssertion(reason) => invalid_key(kind::INVALID_ASSERTION, reason),
             Self::Cloned { .. } => new(
                 kind::KEY_CLONED,
                 "The signature counter of the key did not increase. The key may have been copied.",
@@ -328,12 +328,12 @@ impl ToProblem for Refusal {
             },
             Self::SignUpClosed
             | Self::NoSignIn
-            | Self::TicketOver
-            | Self::TicketUsed
+            | Self::LinkExpired
+            | Self::LinkUsed
             | Self::AddressReplaced { .. }
             | Self::AddressReserved
             | Self::AddressNotReserved
-            | Self::NotPassedLately
+            | Self::NotRecentlyVerified
             | Self::NotARecoveryCode
             | Self::NotConfirmed
             | Self::TooManyAppPasswords => kind::NOT_POSSIBLE.into(),

@@ -64,13 +64,13 @@ kinds! {
         "The application needs a session of this portal, or one that has verified another factor. Sign in with a browser.";
     APP_PASSWORD: UNAUTHORIZED "app-password" "App password refused"
         "The app password is wrong, has expired or was removed, or is not for the host of the request.";
-    NOT_ADMITTED: UNAUTHORIZED "not-admitted" "Wrong credentials" "The operator's name or password is missing or wrong.";
+    WRONG_ADMIN_CREDENTIALS: UNAUTHORIZED "not-admitted" "Wrong credentials" "The operator's name or password is missing or wrong.";
     WRONG: UNAUTHORIZED "wrong" "Verification failed" "The value is wrong or was already used.";
     NOT_A_CODE_401: UNAUTHORIZED "not-a-code" "Invalid code format"
         "As with status 400, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`).";
     THROTTLED_401: UNAUTHORIZED "throttled" "Too many failed attempts"
         "As with status 429, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
-    KEY_NOT_PASSED: UNAUTHORIZED "key-refused" "Invalid assertion"
+    INVALID_ASSERTION: UNAUTHORIZED "key-refused" "Invalid assertion"
         "The assertion of the security key is not valid (WebAuthn Level 3, 7.2). `detail` gives the reason.";
     KEY_CLONED: UNAUTHORIZED "key-cloned" "Possible cloned key"
         "The signature counter of the security key did not increase. The key may have been copied (WebAuthn Level 3, 7.2).";
@@ -127,26 +127,26 @@ kinds! {
 
     OTHER_GROUP: CONFLICT "other-group" "Share of another group"
         "The share belongs to another group than the first share of this session.";
-    SHARE_TWICE: CONFLICT "share-twice" "Duplicate share" "A share with this number was already submitted.";
+    DUPLICATE_SHARE: CONFLICT "share-twice" "Duplicate share" "A share with this number was already submitted.";
     SHARES_REPLACED: CONFLICT "shares-replaced" "Shares were replaced"
         "The custodians of this group have agreed to new shares. The old ones are no longer accepted.";
-    WAITING_FULL: CONFLICT "waiting-full" "Too many encrypted shares"
+    TOO_MANY_ENCRYPTED_SHARES: CONFLICT "waiting-full" "Too many encrypted shares"
         "The limit of encrypted shares that wait to be read is reached, for this session or for this network. Plain shares are still accepted.";
     INCOMPLETE: CONFLICT "incomplete" "Not enough shares" "Not enough custodians have approved. `detail` gives the numbers.";
     FORGED: CONFLICT "forged" "Forged share"
         "The submitted share is forged, or the shares don't produce the original secret because some are forged. Submit more shares.";
 
-    QUORUM_OVER: GONE "quorum-over" "Quorum session ended" "The quorum session ended less than a day ago.";
+    QUORUM_SESSION_ENDED: GONE "quorum-over" "Quorum session ended" "The quorum session ended less than a day ago.";
 
-    TOO_SLOW: REQUEST_TIMEOUT "too-slow" "Request timeout" "The body did not arrive within 30 seconds.";
-    ADDRESS_TOO_LONG: URI_TOO_LONG "address-too-long" "URI too long" "Path and query together are longer than 8,000 bytes.";
+    BODY_TIMEOUT: REQUEST_TIMEOUT "too-slow" "Request timeout" "The body did not arrive within 30 seconds.";
+    URL_TOO_LONG: URI_TOO_LONG "address-too-long" "URI too long" "Path and query together are longer than 8,000 bytes.";
     TOO_LARGE: PAYLOAD_TOO_LARGE "too-large" "Content too large" "The body is larger than this route allows.";
     MEDIA_TYPE: UNSUPPORTED_MEDIA_TYPE "media-type" "Unsupported media type"
         "The body must be `application/json`, or a form where the route supports forms.";
     HOST: MISDIRECTED_REQUEST "host" "Wrong host" "The request names another host than the public origin of this portal.";
-    KEY_NOT_REGISTERED: UNPROCESSABLE_ENTITY "key-refused" "Invalid registration"
+    INVALID_REGISTRATION: UNPROCESSABLE_ENTITY "key-refused" "Invalid registration"
         "The registration of the security key is not valid (WebAuthn Level 3, 7.1). `detail` gives the reason.";
-    OTHER_NUMBERS: UNPROCESSABLE_ENTITY "other-numbers" "Numbers don't match the share"
+    SHARE_PARAMETER_MISMATCH: UNPROCESSABLE_ENTITY "other-numbers" "Numbers don't match the share"
         "The request has other numbers than the share. `detail` gives those of the share.";
 
     THROTTLED: TOO_MANY_REQUESTS "throttled" "Too many failed attempts"
@@ -178,7 +178,7 @@ kinds! {
     VAULTS_FULL: INSUFFICIENT_STORAGE "vaults-full" "Storage quota exceeded" "The storage for all vaults is full.";
     OVERLOADED: SERVICE_UNAVAILABLE "overloaded" "Service overloaded"
         "Too many requests are waiting. Nothing was changed or counted." retryable;
-    AWAY: SERVICE_UNAVAILABLE "store-away" "Service temporarily unavailable"
+    STORE_UNAVAILABLE: SERVICE_UNAVAILABLE "store-away" "Service temporarily unavailable"
         "The database does not answer, or a record can't be read. Changes that were not confirmed may or may not have been saved." retryable;
 }
 

@@ -13,16 +13,16 @@ use crate::api::{Problem, ToProblem, problem_kind};
 pub enum ClientRefusal {
     /// The client may also be disabled or rotated: callers are not told which.
     #[error("the API key or the API secret is wrong, or the key is not active")]
-    NoClient,
+    InvalidCredentials,
     #[error("this API key was not sent to this email address, or it has expired")]
-    NoApiKey,
+    UnknownApiKey,
     #[error("this API key is already activated. Its secret can't be shown again. Request another key")]
     AlreadyActivated,
     /// Another secret of the key was saved or used before.
     #[error("another secret of this API key is already in use")]
     SecretReplaced,
     #[error("API keys can only be requested and activated through a gateway")]
-    NotTheGateway,
+    GatewayRequired,
     #[error("this email address has reached the limit of API keys")]
     TooManyApiKeys,
     #[error("one of the API keys is already being replaced by another one, or both are the same")]
@@ -50,7 +50,7 @@ pub enum ClientRefusal {
 
 pub type UseCaseError = engine::UseCaseError<ClientRefusal>;
 
-pub type Answer<T> = engine::Answer<T, ClientRefusal>;
+pub type Result<T, E = engine::UseCaseError<ClientRefusal>> = std::result::Result<T, E>;
 
 impl ProductRefusal for ClientRefusal {}
 
@@ -76,14 +76,18 @@ impl ToProblem for ClientRefusal {
     fn to_problem(&self) -> Problem {
         match self {
             Self::Shared(refusal) => refusal.to_problem(),
-            Self::NoClient => Problem::about(problem_kind::NO_CLIENT, self),
-            Self::NoApiKey => Problem::about(problem_kind::NO_API_KEY, self),
-            Self::AlreadyActivated | Self::SecretReplaced => Problem::about(problem_kind::ALREADY_ACTIVATED, self),
-            Self::NotTheGateway => Problem::about(problem_kind::GATEWAY, self),
-            Self::TooManyApiKeys => Problem::about(problem_kind::TOO_MANY_API_KEYS, self),
-            Self::RotatedElsewhere | Self::RotationUnfinished => Problem::about(problem_kind::ROTATED_ELSEWHERE, self),
-            Self::AddressHasAccount | Self::AddressNotProved => Problem::about(problem_kind::NOT_THE_OWNER, self),
-            Self::TooManyRefusals { until } => Problem::about(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until),
+            Self::InvalidCredentials => Problem::from_error(problem_kind::NO_CLIENT, self),
+            Self::UnknownApiKey => Problem::from_error(problem_kind::NO_API_KEY, self),
+            Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problem_kind::ALREADY_ACTIVATED, self),
+            Self::GatewayRequired => Problem::from_error(problem_kind::GATEWAY, self),
+            Self::TooManyApiKeys => Problem::from_error(problem_kind::TOO_MANY_API_KEYS, self),
+            Self::RotatedElsewhere | Self::RotationUnfinished => {
+                Problem::from_error(problem_kind::ROTATED_ELSEWHERE, self)
+            }
+            Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problem_kind::NOT_THE_OWNER, self),
+            Self::TooManyRefusals { until } => {
+                Problem::from_error(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until)
+            }
         }
     }
 }
@@ -104,7 +108,7 @@ mod tests {
     fn refusals_round_trip_through_flash_message() {
         let until = Timestamp::from_secs(20);
         let shared = [Refusal::Missing.into(), Refusal::Throttled { until }.into()];
-        for refusal in [[ClientRefusal::NoApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
+        for refusal in [[ClientRefusal::UnknownApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
             let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("serializes");
             let decoded: FlashMessage = rmp_serde::from_slice(&bytes).expect("deserializes");
             assert_eq!(decoded.refusal_as(), Some(refusal));

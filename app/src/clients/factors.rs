@@ -4,20 +4,20 @@
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
-use postern_core::factor::security_key::u2f::{self, AppId, RegisterAnswer, SignAnswer};
+use postern_core::factor::security_key::u2f::{self, AppId, RawRegisterResponse, RawSignResponse};
 use postern_core::factor::security_key::{
-    self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, RegistrationAnswer, RegistrationCeremony,
-    RelyingParty, RequestChallengeResponse, State, UserEntity, keys_of,
+    self, AuthenticationCeremony, AuthenticationResponse, CreationChallengeResponse, RegistrationCeremony,
+    RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity, usable_credentials,
 };
 use postern_core::factor::{Submission, totp};
 use postern_core::model::Refusal::{BadAssertion, BadRegistration};
-use postern_core::model::{Code, FactorRecord, Holder, KeyFlaw, NextTry, Refusal, SubjectId};
+use postern_core::model::{Code, FactorRecord, Holder, KeyResponseError, NextAttempt, Refusal, SubjectId};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::ThrottleState;
-use postern_core::{engine, figures};
+use postern_core::{engine, metrics};
 use sha2::{Digest, Sha256};
 
-use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::UserKind::{SecurityKeys, Totp};
 use super::records::{Caller, FAILURES, UserKind};
 use super::user::User;
@@ -68,15 +68,15 @@ impl Caller {
         setting: totp::Setting,
         issuer: Option<&str>,
         label: Option<&str>,
-    ) -> Answer<TotpEnrolment> {
+    ) -> Result<TotpEnrolment> {
         let issuer = issuer.map(|issuer| checked_label_name("issuer", issuer)).transpose()?;
         let label = checked_label_name("label", label.unwrap_or("user"))?;
         let entropy = &self.records.entropy;
         let state = totp::State::new(setting, setting.algorithm.new_secret(|bytes| entropy.fill(bytes)), label);
         let id = entropy.id();
         let factor = FactorRecord::unconfirmed(entropy.id(), totp::KIND, String::new(), state.write(), self.now());
-        User::new(self, Totp, &id).create(&Holder { factors: vec![factor], ..Holder::of_client(id) }).await?;
-        let provisioning = Provisioning::of_totp(&state, issuer.as_deref().unwrap_or(self.backend().name()));
+        User::new(self, Totp, &id).create(&Holder { factors: vec![factor], ..Holder::new_subject(id) }).await?;
+        let provisioning = Provisioning::for_totp(&state, issuer.as_deref().unwrap_or(self.backend().name()));
         Ok(TotpEnrolment { id, provisioning })
     }
 
@@ -85,14 +85,14 @@ impl Caller {
     /// # Errors
     ///
     /// `Wrong`, `Replayed` or `Throttled`; `NotEnrolled` if there is no such user.
-    pub async fn verify_totp(&self, id: &SubjectId, code: &Code) -> Answer<()> {
+    pub async fn verify_totp(&self, id: &SubjectId, code: &Code) -> Result<()> {
         self.backend().check_codes_expired(self.now())?;
         let (now, user) = (self.now(), self.user(Totp, id).await?);
-        let result = engine::answer(&user, &totp::KIND, &Submission::Code(code), now).await;
+        let result = engine::count_and_verify(&user, &totp::KIND, &Submission::Code(code), now).await;
         if let Some(Refusal::Wrong { next, .. } | Refusal::Replayed { next, .. }) = shared_refusal(&result)
-            && matches!(next, NextTry::At(until) if *until > now + limits::SUBJECT.longest_wait)
+            && matches!(next, NextAttempt::At(until) if *until > now + limits::SUBJECT.max_wait)
         {
-            figures::follow_up("log throttled user", self.slot.log_throttled(&user.key).await);
+            metrics::best_effort("log throttled user", self.slot.log_throttled(&user.key).await);
         }
         if self.record_attempt(Totp, result).await?.confirmed_now {
             self.slot.record_usage(Totp.counter(), 1).await;
@@ -105,7 +105,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if there is no such user.
-    pub async fn remove_totp(&self, id: &SubjectId) -> Answer<()> {
+    pub async fn remove_totp(&self, id: &SubjectId) -> Result<()> {
         self.user(Totp, id).await?.remove().await
     }
 
@@ -114,7 +114,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if there is no such user.
-    pub async fn unblock_totp(&self, id: &SubjectId) -> Answer<()> {
+    pub async fn unblock_totp(&self, id: &SubjectId) -> Result<()> {
         let user = self.user(Totp, id).await?;
         user.load(&mut user.update()).await?;
         self.records.store.reset_attempts(&user.attempts()).await?;
@@ -124,7 +124,7 @@ impl Caller {
     }
 
     /// Returns up to 100 users who are throttled after 50 wrong codes or more.
-    pub(super) async fn throttled_users(&self) -> Answer<Vec<(SubjectId, ThrottleState)>> {
+    pub(super) async fn throttled_users(&self) -> Result<Vec<(SubjectId, ThrottleState)>> {
         let mut users = Vec::new();
         for (slot, state) in self.slot.throttled().await? {
             let holder = User::in_slot(self, Totp, &slot).update().load::<Holder>().await?;
@@ -142,7 +142,7 @@ impl Caller {
         &self,
         params: &CeremonyParams,
         id: Option<SubjectId>,
-    ) -> Answer<(SubjectId, CreationChallengeResponse)> {
+    ) -> Result<(SubjectId, CreationChallengeResponse)> {
         let existing = match &id {
             Some(id) => self.user(SecurityKeys, id).await?.security_keys().await,
             None => Err(Refusal::NotEnrolled.into()),
@@ -151,11 +151,11 @@ impl Caller {
         let user = User::new(self, SecurityKeys, &id);
         let existing = match existing {
             // Writing a user without keys extends the time to register one.
-            Ok(keys) if keys.is_empty() => user.change(|holder| Ok(keys_of(holder)?)).await,
+            Ok(keys) if keys.is_empty() => user.change(|holder| Ok(usable_credentials(holder)?)).await,
             existing => existing,
         };
         let mut keys = match shared_refusal(&existing) {
-            Some(Refusal::NotEnrolled) => user.create(&Holder::of_client(id)).await.map(|()| Vec::new())?,
+            Some(Refusal::NotEnrolled) => user.create(&Holder::new_subject(id)).await.map(|()| Vec::new())?,
             _ => existing?,
         };
         if keys.len() >= limits::MAX_KEYS {
@@ -185,17 +185,17 @@ impl Caller {
         &self,
         rp: &RelyingParty,
         id: &SubjectId,
-        response: &RegistrationAnswer,
-    ) -> Answer<CredentialId> {
+        response: &RegistrationResponse,
+    ) -> Result<CredentialId> {
         let attempt = async {
             let user = self.user(SecurityKeys, id).await?;
             let hash = response.challenge_hash().map_err(BadRegistration)?;
             let slot = (user.key.slot(), CeremonyKind::Registration);
             let state = ceremony::take::<RegistrationCeremony>(&self.records, slot, &hash, self.now()).await?;
-            let state = state.ok_or(BadRegistration(KeyFlaw::NoCeremony))?;
+            let state = state.ok_or(BadRegistration(KeyResponseError::NoCeremony))?;
             check_same_party(&state.rp, rp).map_err(BadRegistration)?;
             let key = security_key::verify_registration(&state, response);
-            self.add_key(&user, key.map_err(|error| UseCaseError::of_key_answer(error, BadRegistration))?).await
+            self.add_key(&user, key.map_err(|error| UseCaseError::from_key_error(error, BadRegistration))?).await
         };
         self.record_attempt(SecurityKeys, attempt.await).await
     }
@@ -205,7 +205,7 @@ impl Caller {
     /// # Errors
     ///
     /// `TooManyChallenges`, or `NotEnrolled` if the user has no key for the relying party.
-    pub async fn begin_login(&self, params: &CeremonyParams, id: &SubjectId) -> Answer<RequestChallengeResponse> {
+    pub async fn begin_login(&self, params: &CeremonyParams, id: &SubjectId) -> Result<RequestChallengeResponse> {
         let user = self.user(SecurityKeys, id).await?;
         let mut keys = user.security_keys().await?;
         keys.retain(|key| is_usable_for(key, &params.rp));
@@ -230,20 +230,20 @@ impl Caller {
         &self,
         rp: &RelyingParty,
         id: &SubjectId,
-        response: &AssertionAnswer,
-    ) -> Answer<CredentialId> {
+        response: &AuthenticationResponse,
+    ) -> Result<CredentialId> {
         let attempt = async {
             let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::Authentication);
-            let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } =
+            let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } =
                 ceremony::begin_key_attempt(&user, slot, &hash, |_| true, now).await?;
             check_same_party(&ceremony.rp, rp).map_err(BadAssertion)?;
             let key = keys.iter().find(|key| key.credential_id == response.credential_id());
-            let key = key.ok_or(BadAssertion(KeyFlaw::UnknownKey))?;
+            let key = key.ok_or(BadAssertion(KeyResponseError::UnknownKey))?;
             let assertion = security_key::verify_assertion(&ceremony, key, response)
-                .map_err(|error| UseCaseError::of_key_answer(error, BadAssertion))?;
-            engine::judge(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await?;
+                .map_err(|error| UseCaseError::from_key_error(error, BadAssertion))?;
+            engine::verify(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await?;
             Ok(CredentialId(assertion.credential_id))
         };
         self.record_attempt(SecurityKeys, attempt.await).await
@@ -254,7 +254,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if there is no such user.
-    pub async fn remove_keys(&self, id: &SubjectId) -> Answer<()> {
+    pub async fn remove_keys(&self, id: &SubjectId) -> Result<()> {
         self.user(SecurityKeys, id).await?.remove().await
     }
 
@@ -263,7 +263,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NoClient` if a rotation is moving the user away.
-    pub async fn remove_user(&self, id: &SubjectId) -> Answer<()> {
+    pub async fn remove_user(&self, id: &SubjectId) -> Result<()> {
         let removed = self.remove_keys(id).await;
         if shared_refusal(&removed) == Some(&Refusal::NotEnrolled) { Ok(()) } else { removed }
     }
@@ -274,7 +274,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if the user has no such key.
-    pub async fn remove_credential(&self, id: &SubjectId, hash: &str) -> Answer<()> {
+    pub async fn remove_credential(&self, id: &SubjectId, hash: &str) -> Result<()> {
         let matches = |key: &State| match hash {
             "u2f" => is_u2f(key),
             _ => CredentialId(key.credential_id.clone()).hash() == hash,
@@ -283,7 +283,7 @@ impl Caller {
         let mut update = user.update();
         loop {
             let mut holder = user.load(&mut update).await?;
-            let (removed, others): (Vec<_>, Vec<_>) = keys_of(&holder)?.into_iter().partition(matches);
+            let (removed, others): (Vec<_>, Vec<_>) = usable_credentials(&holder)?.into_iter().partition(matches);
             if removed.is_empty() {
                 return Err(Refusal::NotEnrolled.into());
             }
@@ -304,10 +304,10 @@ impl Caller {
     /// # Errors
     ///
     /// `NoClient` if the client was disabled or rotated meanwhile.
-    pub async fn begin_u2f(&self, app_id: AppId) -> Answer<(SubjectId, u2f::Ceremony)> {
+    pub async fn begin_u2f(&self, app_id: AppId) -> Result<(SubjectId, u2f::Ceremony)> {
         let id = self.records.entropy.id();
         let user = User::new(self, SecurityKeys, &id);
-        user.create(&Holder::of_client(id)).await?;
+        user.create(&Holder::new_subject(id)).await?;
         Ok((id, self.u2f_ceremony(&user, CeremonyKind::U2fRegistration, app_id).await?))
     }
 
@@ -316,13 +316,13 @@ impl Caller {
     /// # Errors
     ///
     /// As [`finish_registration`](Self::finish_registration).
-    pub async fn finish_u2f(&self, id: &SubjectId, response: &RegisterAnswer) -> Answer<CredentialId> {
+    pub async fn finish_u2f(&self, id: &SubjectId, response: &RawRegisterResponse) -> Result<CredentialId> {
         let attempt = async {
             let user = self.user(SecurityKeys, id).await?;
             let hash = response.challenge_hash().map_err(BadRegistration)?;
             let slot = (user.key.slot(), CeremonyKind::U2fRegistration);
             let state = ceremony::take(&self.records, slot, &hash, self.now()).await?;
-            let state = state.ok_or(BadRegistration(KeyFlaw::NoCeremony))?;
+            let state = state.ok_or(BadRegistration(KeyResponseError::NoCeremony))?;
             let key = u2f::verify_registration(&state, &self.user_handle(id), response).map_err(BadRegistration)?;
             self.add_key(&user, key).await
         };
@@ -334,7 +334,7 @@ impl Caller {
     /// # Errors
     ///
     /// `TooManyChallenges`, or `NotEnrolled` if the user has no U2F key.
-    pub async fn begin_u2f_sign(&self, id: &SubjectId) -> Answer<(CredentialId, u2f::Ceremony)> {
+    pub async fn begin_u2f_sign(&self, id: &SubjectId) -> Result<(CredentialId, u2f::Ceremony)> {
         let user = self.user(SecurityKeys, id).await?;
         let key = user.security_keys().await?.into_iter().find_map(|key| Some((key.app_id?, key.credential_id)));
         let (app_id, handle) = key.ok_or(Refusal::NotEnrolled)?;
@@ -346,16 +346,16 @@ impl Caller {
     /// # Errors
     ///
     /// As [`finish_login`](Self::finish_login).
-    pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &SignAnswer) -> Answer<()> {
+    pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &RawSignResponse) -> Result<()> {
         let attempt = async {
             let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::U2fAuthentication);
-            let KeyAttempt { counted, keys, ceremony } =
+            let KeyAttempt { attempt: counted, keys, ceremony } =
                 ceremony::begin_key_attempt(&user, slot, &hash, is_u2f, now).await?;
             let assertion = u2f::verify_sign(&ceremony, keys.first().ok_or(Refusal::NotEnrolled)?, response)
-                .map_err(|error| UseCaseError::of_key_answer(error, BadAssertion))?;
-            engine::judge(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await
+                .map_err(|error| UseCaseError::from_key_error(error, BadAssertion))?;
+            engine::verify(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await
         };
         self.record_attempt(SecurityKeys, attempt.await).await.map(drop)
     }
@@ -365,25 +365,25 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if the user has no U2F key.
-    pub async fn remove_u2f(&self, id: &SubjectId) -> Answer<()> {
+    pub async fn remove_u2f(&self, id: &SubjectId) -> Result<()> {
         let user = self.user(SecurityKeys, id).await?;
         let has_u2f = user.security_keys().await?.iter().any(is_u2f);
         if has_u2f { user.remove().await } else { Err(Refusal::NotEnrolled.into()) }
     }
 
-    async fn u2f_ceremony(&self, user: &User<'_>, kind: CeremonyKind, app_id: AppId) -> Answer<u2f::Ceremony> {
+    async fn u2f_ceremony(&self, user: &User<'_>, kind: CeremonyKind, app_id: AppId) -> Result<u2f::Ceremony> {
         let mut state = u2f::Ceremony { challenge: vec![0; 32], app_id };
         self.records.entropy.fill(&mut state.challenge);
         ceremony::store(&self.records, (user.key.slot(), kind), &state.challenge_hash(), &state, self.now()).await?;
         Ok(state)
     }
 
-    async fn add_key(&self, user: &User<'_>, key: State) -> Answer<CredentialId> {
+    async fn add_key(&self, user: &User<'_>, key: State) -> Result<CredentialId> {
         let id = self.records.entropy.id();
         let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
         user.reserve_credential(&key).await?;
         let is_first = user.change(|holder| {
-            let keys = keys_of(holder)?;
+            let keys = usable_credentials(holder)?;
             if keys.iter().any(|other| other.credential_id == key.credential_id) {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
@@ -405,18 +405,18 @@ impl Caller {
     }
 
     /// Adds an attempt to the log, the metrics and the client's counters, and returns its outcome.
-    async fn record_attempt<T>(&self, kind: UserKind, outcome: Answer<T>) -> Answer<T> {
+    async fn record_attempt<T>(&self, kind: UserKind, outcome: Result<T>) -> Result<T> {
         let (client, network, factor) = (self.client.id, self.network, kind.factor());
         let shared = shared_refusal(&outcome);
         let (result, problem) = match &outcome {
-            Ok(_) => (figures::PASSED, None),
+            Ok(_) => (metrics::PASSED, None),
             Err(UseCaseError::Refused(refusal)) => {
-                (shared.map_or("refused", figures::of_refusal), Some(refusal.code()))
+                (shared.map_or("refused", metrics::refusal_label), Some(refusal.code()))
             }
-            Err(UseCaseError::InternalError(_)) => (figures::FAULT, None),
+            Err(UseCaseError::InternalError(_)) => (metrics::INTERNAL_ERROR, None),
         };
-        figures::count_attempt(&factor, result);
-        if result != figures::FAULT {
+        metrics::count_attempt(&factor, result);
+        if result != metrics::INTERNAL_ERROR {
             tracing::info!(target: "postern::auth", %client, %factor, result, problem, %network);
         }
         // Throttled attempts and unknown users verify nothing, and should not cause another write.
@@ -427,7 +427,7 @@ impl Caller {
     }
 }
 
-const fn shared_refusal<T>(result: &Answer<T>) -> Option<&Refusal> {
+const fn shared_refusal<T>(result: &Result<T>) -> Option<&Refusal> {
     if let Err(UseCaseError::Refused(ClientRefusal::Shared(refusal))) = result { Some(refusal) } else { None }
 }
 
@@ -440,6 +440,10 @@ fn is_usable_for(key: &State, rp: &RelyingParty) -> bool {
     is_u2f(key) || key.rp_id == rp.id
 }
 
-fn check_same_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyFlaw> {
-    if expected.id == actual.id && expected.origin == actual.origin { Ok(()) } else { Err(KeyFlaw::OtherSite) }
+fn check_same_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
+    if expected.id == actual.id && expected.origin == actual.origin {
+        Ok(())
+    } else {
+        Err(KeyResponseError::RpIdMismatch)
+    }
 }

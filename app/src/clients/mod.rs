@@ -14,14 +14,14 @@ mod rotation;
 mod service;
 mod user;
 
-pub use error::{Answer, ClientRefusal, UseCaseError};
+pub use error::{ClientRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, TotpEnrolment};
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
-pub use portable::{Export, Imported, LeftOut, PortableClient, PortableKeys, PortableTotp, PortableUser};
+pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};
 pub use records::Caller;
 pub use rotation::Rotation;
-pub use service::{ClientLine, Clients, OwnedClient, Pair, ShownSecret};
+pub use service::{ApiCredentials, ClientSummary, Clients, OwnedClient, ShownSecret};
 
 use crate::factors::email::EmailCodes;
 use crate::ui::{Routes, SessionPolicy};

@@ -8,20 +8,20 @@ use futures::future::join_all;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::InternalError;
 use postern_core::factor::otpauth::checked_label_name;
-use postern_core::factor::security_key::{Bytes, PortableKey, State, keys_of};
+use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_credentials};
 use postern_core::factor::setup_key;
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{
-    Activation, ApiKey, Client, ClientOptions, FactorRecord, Holder, MailAddress, Network, Refusal, Secret, SubjectId,
+    Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Holder, Network, Refusal, Secret, SubjectId,
 };
 use postern_core::port::{Expect, Key};
 use postern_core::rules::limits::MAX_KEYS;
 use serde::{Deserialize, Serialize};
 
-use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::error::{ClientRefusal, Result, UseCaseError};
 use super::factors::CredentialId;
 use super::records::{Caller, DerivedKeys, UserKind, verifier};
-use super::service::{Clients, Pair};
+use super::service::{ApiCredentials, Clients};
 use super::user::User;
 
 const PAGE_SIZE: usize = 100;
@@ -33,7 +33,7 @@ const CONCURRENCY: usize = 32;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PortableClient {
     pub key: ApiKey,
-    pub email: MailAddress,
+    pub email: EmailAddress,
     /// Hash of the API secret. An import with a different secret is rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verifier: Option<Bytes>,
@@ -90,24 +90,24 @@ pub struct Export {
 
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Imported {
+pub struct ImportSummary {
     /// New users with a TOTP secret.
     pub totp: u64,
     /// New users with security keys.
     pub webauthn: u64,
     /// Users who existed already.
     pub existing: u64,
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<SkippedItem>,
 }
 
 /// A user or a security key that was not imported.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LeftOut {
+pub struct SkippedItem {
     pub uuid: SubjectId,
     pub why: String,
 }
 
-impl AddAssign for Imported {
+impl AddAssign for ImportSummary {
     fn add_assign(&mut self, other: Self) {
         self.totp += other.totp;
         self.webauthn += other.webauthn;
@@ -122,8 +122,8 @@ impl Clients {
     /// # Errors
     ///
     /// `NoClient` if the pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if it is part of a rotation.
-    pub async fn begin_export(&self, pair: Pair<'_>) -> Answer<Export> {
-        let caller = self.verify_not_rotating(pair).await?.ok_or(ClientRefusal::NoClient)?;
+    pub async fn begin_export(&self, pair: ApiCredentials<'_>) -> Result<Export> {
+        let caller = self.verify_not_rotating(pair).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let mut remaining = Vec::new();
         for kind in UserKind::ALL {
             remaining.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
@@ -161,19 +161,19 @@ impl Clients {
     /// As [`begin_export`](Self::begin_export), and `NoApiKey` if `client` is needed but missing.
     pub async fn import(
         &self,
-        pair: Pair<'_>,
+        pair: ApiCredentials<'_>,
         client: Option<&PortableClient>,
         users: Vec<PortableUser>,
         dry_run: bool,
-    ) -> Answer<Imported> {
+    ) -> Result<ImportSummary> {
         let caller = match self.verify_not_rotating(pair).await? {
             Some(caller) => caller,
-            None => self.import_client(pair, client.ok_or(ClientRefusal::NoApiKey)?, dry_run).await?,
+            None => self.import_client(pair, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run).await?,
         };
-        let (mut total, mut users) = (Imported::default(), users.into_iter());
+        let (mut total, mut users) = (ImportSummary::default(), users.into_iter());
         while users.len() > 0 {
             let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
-            let (mut batch, mut outcome) = (Imported::default(), Ok(()));
+            let (mut batch, mut outcome) = (ImportSummary::default(), Ok(()));
             for result in join_all(imports).await {
                 match result {
                     Ok(imported) => batch += imported,
@@ -191,7 +191,7 @@ impl Clients {
         Ok(total)
     }
 
-    async fn verify_not_rotating(&self, pair: Pair<'_>) -> Answer<Option<Caller>> {
+    async fn verify_not_rotating(&self, pair: ApiCredentials<'_>) -> Result<Option<Caller>> {
         let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, pair).await? else { return Ok(None) };
         if caller.client.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
@@ -200,14 +200,20 @@ impl Clients {
         if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(Some(caller)) }
     }
 
-    async fn import_client(&self, pair: Pair<'_>, portable: &PortableClient, dry_run: bool) -> Answer<Caller> {
-        let key: ApiKey = pair.key.parse().map_err(|_| ClientRefusal::NoClient)?;
-        let secret = pair.secret.parse().map_err(|_| ClientRefusal::NoClient)?;
+    async fn import_client(
+        &self,
+        pair: ApiCredentials<'_>,
+        portable: &PortableClient,
+        dry_run: bool,
+    ) -> Result<Caller> {
+        let key: ApiKey = pair.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let secret = pair.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
         let (slot, verifier, now) = (self.slot(key.as_str()), verifier(&secret), self.backend.now());
-        let matches_file = key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
+        let matches_file =
+            key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
         // An existing client has another secret, or is disabled.
         if slot.load().await?.is_some() || !matches_file {
-            return Err(ClientRefusal::NoClient.into());
+            return Err(ClientRefusal::InvalidCredentials.into());
         }
         let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
         client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
@@ -215,7 +221,7 @@ impl Clients {
         if !dry_run {
             self.add_to_owner(&client).await?;
             if !slot.write(&client, Expect::Absent).await? {
-                return Err(ClientRefusal::NoClient.into());
+                return Err(ClientRefusal::InvalidCredentials.into());
             }
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
         }
@@ -223,10 +229,10 @@ impl Clients {
     }
 }
 
-async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Answer<Imported> {
+async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
     let (uuid, now, is_totp) = (portable.uuid(), caller.now(), matches!(portable, PortableUser::Totp(_)));
     let user = User::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
-    let existing = Imported { existing: 1, ..Imported::default() };
+    let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
     if caller.records.store.load(&user.key, now).await?.is_some() {
         return Ok(existing);
     }
@@ -234,12 +240,13 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
     match portable {
         PortableUser::Totp(totp) => match totp_state(totp) {
             Ok(state) => states.push(state.write()),
-            Err(reason) => left_out.push(LeftOut { uuid, why: reason }),
+            Err(reason) => left_out.push(SkippedItem { uuid, why: reason }),
         },
         PortableUser::Webauthn(PortableKeys { keys, .. }) => {
             for key in keys {
                 let name = CredentialId(key.id.0.clone()).hash();
-                let mut skip = |reason: &str| left_out.push(LeftOut { uuid, why: format!("security key {name}: {reason}") });
+                let mut skip =
+                    |reason: &str| left_out.push(SkippedItem { uuid, why: format!("security key {name}: {reason}") });
                 match State::try_from(key) {
                     _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} keys")),
                     Err(error) => skip(&error.to_string()),
@@ -254,19 +261,19 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
         }
     }
     if states.is_empty() {
-        return Ok(Imported { left_out, ..Imported::default() });
+        return Ok(ImportSummary { left_out, ..ImportSummary::default() });
     }
     if !dry_run {
         let entropy = &caller.records.entropy;
         let factor = |state| FactorRecord::confirmed(entropy.id(), user.kind.factor(), String::new(), state, now);
         let factors = states.into_iter().map(factor).collect();
-        match user.create(&Holder { factors, ..Holder::of_client(uuid) }).await {
+        match user.create(&Holder { factors, ..Holder::new_subject(uuid) }).await {
             // Another import has just added the user.
             Err(UseCaseError::InternalError(InternalError::Contended)) => return Ok(existing),
             created => created?,
         }
     }
-    Ok(Imported { totp: is_totp.into(), webauthn: (!is_totp).into(), existing: 0, left_out })
+    Ok(ImportSummary { totp: is_totp.into(), webauthn: (!is_totp).into(), existing: 0, left_out })
 }
 
 /// Returns the state of a TOTP factor, or the reason why it cannot be imported.
@@ -276,7 +283,7 @@ fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
         Refusal::BadSetting(member) => format!("TOTP: its {member} is not supported"),
         other => format!("TOTP: {}", other.code()),
     };
-    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period)).map_err(describe_error)?;
+    let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period)).map_err(describe_error)?;
     let label = checked_label_name("label", label.as_deref().unwrap_or("user")).map_err(describe_error)?;
     let secret = setup_key::read_key(secret.expose()).map_err(|error| format!("TOTP: {error}"))?;
     Ok(totp::State { last_step, ..totp::State::new(setting, secret, label) })
@@ -286,7 +293,7 @@ fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
 fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
     let Some(subject) = holder.subject.as_ref().filter(|subject| subject.transfer.is_none()) else { return Ok(None) };
     let uuid = subject.id;
-    if let Some(factor) = holder.only(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
+    if let Some(factor) = holder.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
         let totp::State { key, period, account, last_step } = totp::State::read(&factor.state)?;
         return Ok(Some(PortableUser::Totp(PortableTotp {
             uuid,
@@ -298,6 +305,6 @@ fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
             last_step,
         })));
     }
-    let keys: Vec<_> = keys_of(holder)?.iter().map(PortableKey::from).collect();
+    let keys: Vec<_> = usable_credentials(holder)?.iter().map(PortableKey::from).collect();
     Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
 }

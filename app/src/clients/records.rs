@@ -17,7 +17,7 @@ use std::sync::Arc;
 use hkdf::Hkdf;
 use postern_core::engine::{self, InternalError, Records};
 use postern_core::factor::{Factors, security_key, totp};
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{ApiSecret, Client, FactorKind, Network, Secret, Timestamp, Usage};
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects, Tally};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
@@ -26,7 +26,7 @@ use postern_core::seal::{LookupKey, Sealer};
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
-use super::error::{Answer, ClientRefusal};
+use super::error::{ClientRefusal, Result};
 use crate::backend::Backend;
 
 pub(super) const CLIENT: &str = "client";
@@ -108,7 +108,7 @@ impl ClientSlot {
     }
 
     /// Changes the client by compare-and-set. Returns `None` if it does not exist.
-    pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Answer<Option<T>> {
+    pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Result<Option<T>> {
         let mut update = self.backend.records.update(&self.key, self.backend.now());
         while let Some(mut client) = update.load::<Client>().await? {
             let result = change(&mut client)?;
@@ -126,13 +126,13 @@ impl ClientSlot {
 
     /// Adds to a counter atomically and returns the sum.
     pub async fn add_usage(&self, counter: &str, by: i64) -> Result<u64, InternalError> {
-        let tally = Tally { key: Key::new(self.key.slot(), counter), by, most: u64::MAX };
+        let tally = Tally { key: Key::new(self.key.slot(), counter), delta: by, limit: u64::MAX };
         Ok(self.backend.store.tally(&tally).await?.unwrap_or_default())
     }
 
     /// As [`add_usage`](Self::add_usage), after a committed change: a failure is only logged.
     pub async fn record_usage(&self, counter: &'static str, by: i64) {
-        figures::follow_up(counter, self.add_usage(counter, by).await);
+        metrics::best_effort(counter, self.add_usage(counter, by).await);
     }
 
     pub async fn reset_usage(&self) -> Result<(), InternalError> {
@@ -146,7 +146,8 @@ impl ClientSlot {
     pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
         let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
         let value = self.backend.records.seal(&log, &user.slot())?;
-        let entry = LogEntry { log, value, most: MAX_THROTTLED, ends: Some(now + SUBJECT.longest_escalated) };
+        let entry =
+            LogEntry { log, value, capacity: MAX_THROTTLED, expires_at: Some(now + SUBJECT.max_escalated_wait) };
         Ok(self.backend.store.append(entry, now).await?)
     }
 
@@ -157,7 +158,7 @@ impl ClientSlot {
         let slots = entries.iter().map(|entry| self.backend.records.open(&log, entry));
         let mut throttled = Vec::new();
         for slot in slots.collect::<Result<BTreeSet<String>, _>>()? {
-            let attempts = engine::tries(&Key::new(&slot, ""), &totp::KIND);
+            let attempts = engine::attempts_key(&Key::new(&slot, ""), &totp::KIND);
             let state = self.backend.store.throttle_state(&attempts, now).await?;
             if state.failures >= SUBJECT.escalates_at && now < state.not_before {
                 throttled.push((slot, state));
@@ -170,8 +171,8 @@ impl ClientSlot {
 /// A client expires if it is not activated in time, and some time after a rotation has emptied it.
 fn expires_at(client: &Client) -> Option<Timestamp> {
     match client.activated {
-        None => Some(client.asked_at + API_KEY_ACTIVATION_PERIOD),
-        Some(_) => Some(client.rotated.as_ref()?.done_at? + ROTATED_CLIENT_RETENTION),
+        None => Some(client.requested_at + API_KEY_ACTIVATION_PERIOD),
+        Some(_) => Some(client.rotated.as_ref()?.finished_at? + ROTATED_CLIENT_RETENTION),
     }
 }
 

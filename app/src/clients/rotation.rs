@@ -18,8 +18,8 @@
 use std::sync::Arc;
 
 use futures::stream::{self, StreamExt as _};
-use postern_core::engine::{self, InternalError, TRIES};
-use postern_core::factor::security_key::keys_of;
+use postern_core::engine::{self, InternalError, MAX_WRITE_ATTEMPTS};
+use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
     Client, ClientId, ClientOptions, Holder, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
     TransferState,
@@ -28,7 +28,7 @@ use postern_core::port::{Expect, Key, Revision, SideEffects};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
-use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::{Caller, ClientSlot, UserKind, credential_index, delete_all};
 use super::user::{User, is_confirmed};
 use crate::backend::Backend;
@@ -67,9 +67,9 @@ enum NextStep {
 }
 
 /// Begins or resumes a rotation.
-pub(super) async fn rotate(from: &Caller, to: &Caller) -> Answer<Rotation> {
+pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
     let (started_at, mut rolled_back) = (from.now(), None);
-    for _ in 0..TRIES {
+    for _ in 0..MAX_WRITE_ATTEMPTS {
         match begin(from, to, rolled_back).await? {
             // No user was added since, because the old API key is accepted for nothing else.
             NextStep::Done => return Ok(Rotation::default()),
@@ -90,11 +90,11 @@ pub(super) async fn rotate(from: &Caller, to: &Caller) -> Answer<Rotation> {
 }
 
 /// Does steps 1 to 3, as far as necessary. `rolled_back` is a disabled target from which all users were moved back.
-async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Answer<NextStep> {
+async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Result<NextStep> {
     let backend = from.backend();
-    for _ in 0..TRIES {
-        let (mut source, revision) = from.slot.load().await?.ok_or(ClientRefusal::NoClient)?;
-        if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.done_at.is_some()) {
+    for _ in 0..MAX_WRITE_ATTEMPTS {
+        let (mut source, revision) = from.slot.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
             if done.to != to.client.id {
                 return Err(ClientRefusal::RotatedElsewhere.into());
             }
@@ -103,13 +103,13 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
         }
         let is_started = source.is_rotating_to(to.client.id);
         if source.disabled_at.is_some() && !is_started {
-            return Err(ClientRefusal::NoClient.into());
+            return Err(ClientRefusal::InvalidCredentials.into());
         }
         if !ensure_not_target(backend, &source).await? {
             continue;
         }
         let target = to.slot.load().await?.filter(|(target, _)| target.disabled_at.is_none());
-        let (mut target, target_revision) = target.ok_or(ClientRefusal::NoClient)?;
+        let (mut target, target_revision) = target.ok_or(ClientRefusal::InvalidCredentials)?;
         if target.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
@@ -136,8 +136,8 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
         if !to.slot.write(&target, Expect::Revision(target_revision)).await? {
             continue;
         }
-        let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, given_up: false });
-        source.rotated = Some(OutgoingRotation { to: to.client.id, begun_at: from.now(), done_at: None, target });
+        let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
+        source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: from.now(), finished_at: None, target });
         source.incoming = None;
         if from.slot.write(&source, Expect::Revision(revision)).await? {
             return Ok(NextStep::MoveUsers);
@@ -147,22 +147,22 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
 }
 
 /// Deletes the source's credential index and counters, and does step 5.
-async fn finish(from: &Caller, to: &Caller) -> Answer<()> {
+async fn finish(from: &Caller, to: &Caller) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.client)).await?;
     from.slot.reset_usage().await?;
     let mark_done = |client: &mut Client| {
         let rotated = client.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
         let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
-        rotated.done_at.get_or_insert(from.now());
+        rotated.finished_at.get_or_insert(from.now());
         rotated.target = None;
         Ok(())
     };
-    from.slot.update(mark_done).await?.ok_or(ClientRefusal::NoClient)?;
+    from.slot.update(mark_done).await?.ok_or(ClientRefusal::InvalidCredentials)?;
     Ok(remove_mark(to, |mark| mark.from == from.client.id).await?)
 }
 
 async fn remove_mark(target: &Caller, matches: impl Fn(&IncomingRotation) -> bool) -> Result<(), InternalError> {
-    for _ in 0..TRIES {
+    for _ in 0..MAX_WRITE_ATTEMPTS {
         let Some((mut client, revision)) = target.slot.load().await? else { return Ok(()) };
         let is_marked = client.incoming.take_if(|mark| matches(mark)).is_some();
         if !is_marked || target.slot.write(&client, Expect::Revision(revision)).await? {
@@ -174,7 +174,7 @@ async fn remove_mark(target: &Caller, matches: impl Fn(&IncomingRotation) -> boo
 
 /// Refuses the target of an unfinished rotation, and prevents a rotation to it that has not reached step 3. Returns
 /// `false` if another request wrote first: the client must then be loaded again.
-pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -> Answer<bool> {
+pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -> Result<bool> {
     let Some(mark) = &client.incoming else { return Ok(true) };
     let slot = ClientSlot::new(backend, mark.key.as_str());
     match slot.load().await? {
@@ -188,15 +188,15 @@ pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -
 
 /// Moves all users of a disabled target back, including those who were added there. First gives the target up, so that
 /// no more users are moved there. Returns the target's id, and how many users are left there.
-async fn roll_back(source: &Caller, started_at: Timestamp) -> Answer<(ClientId, Rotation)> {
+async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, Rotation)> {
     let abandon = |client: &mut Client| match &mut client.rotated {
-        Some(OutgoingRotation { to, done_at: None, target: Some(target), .. }) => {
-            target.given_up = true;
+        Some(OutgoingRotation { to, finished_at: None, target: Some(target), .. }) => {
+            target.is_aborted = true;
             Ok((*to, target.clone()))
         }
         _ => Err(ClientRefusal::RotatedElsewhere),
     };
-    let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::NoClient)?;
+    let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::InvalidCredentials)?;
     for kind in UserKind::ALL {
         for slot in source.user_slots(kind).await? {
             // A request that is about to delete this user finds the record changed.
@@ -240,12 +240,12 @@ impl Caller {
     }
 
     /// Returns a user, after moving the record here if it is still with the source of a rotation.
-    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Answer<User<'_>> {
+    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<User<'_>> {
         if let Some(from) = &self.source {
             let transfer = Transfer { from, to: self, is_rollback: false };
             // A refusal means that this client was disabled after it was authenticated, and the source has rolled back.
             let moved = transfer.move_user(&User::new(from, kind, id)).await;
-            moved.map_err(|error| error.map_refusal(|_| ClientRefusal::NoClient))?;
+            moved.map_err(|error| error.map_refusal(|_| ClientRefusal::InvalidCredentials))?;
         }
         Ok(User::new(self, kind, id))
     }
@@ -259,14 +259,14 @@ struct Transfer<'a> {
 }
 
 impl Transfer<'_> {
-    async fn move_all(&self, started_at: Timestamp) -> Answer<Rotation> {
+    async fn move_all(&self, started_at: Timestamp) -> Result<Rotation> {
         let (totp_complete, totp_incomplete) = self.move_kind(UserKind::Totp, started_at).await?;
         let (keys_complete, keys_incomplete) = self.move_kind(UserKind::SecurityKeys, started_at).await?;
         Ok(Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete })
     }
 
     /// Returns how many users were moved, and how many are left because of the time limit or an error.
-    async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Answer<(u64, u64)> {
+    async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Result<(u64, u64)> {
         let slots = self.from.user_slots(kind).await?;
         let moves = slots.into_iter().map(|slot| async move {
             if started_at.secs_until(self.from.now()) >= MAX_SECS {
@@ -283,12 +283,13 @@ impl Transfer<'_> {
         Ok((moved, results.len() as u64 - moved))
     }
 
-    async fn move_user(&self, old: &User<'_>) -> Answer<()> {
+    async fn move_user(&self, old: &User<'_>) -> Result<()> {
         let (now, store) = (self.from.now(), &self.from.records.store);
         let Some((mut holder, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // A rollback unfreezes all users. If this one was frozen after that, it stays frozen.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
-        if !source.slot.load().await?.is_some_and(|(source, _)| source.rotates(target.client.id, self.is_rollback)) {
+        if !source.slot.load().await?.is_some_and(|(source, _)| source.is_rotating(target.client.id, self.is_rollback))
+        {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
         let Some(subject) = &mut holder.subject else { return Ok(()) };
@@ -306,7 +307,7 @@ impl Transfer<'_> {
         if self.is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
-        for credential in keys_of(&holder)? {
+        for credential in usable_credentials(&holder)? {
             new.move_credential(self.from, &credential).await?;
         }
         if is_written && is_confirmed(&holder) && !self.is_rollback {
@@ -326,7 +327,7 @@ impl Transfer<'_> {
 /// Forbids or allows changes of a user. Returns the record, or `None` if it is missing or a tombstone.
 async fn set_frozen(user: &User<'_>, is_frozen: bool) -> Result<Option<(Holder, Revision)>, InternalError> {
     let (state, now) = (is_frozen.then_some(TransferState::Leaving), user.caller.now());
-    for _ in 0..TRIES {
+    for _ in 0..MAX_WRITE_ATTEMPTS {
         let found = user.caller.records.load::<Holder>(&user.key, now).await?;
         let Some((mut holder, revision)) = found else { return Ok(None) };
         match holder.subject.as_mut().map(|subject| &mut subject.transfer) {

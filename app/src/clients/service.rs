@@ -8,11 +8,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::{InternalError, TRIES};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, MailAddress, Network, Refusal, Secret,
-    SessionHandle, ShownAddress, Timestamp, Usage, Visit,
+    Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
+    Secret, SessionHandle, Timestamp, Usage, Visit,
 };
 use postern_core::port::{Count, Expect, Key, Lane, Revision, Scope, SideEffects, Window};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, MAX_API_KEYS};
@@ -20,7 +20,7 @@ use postern_core::rules::step_up;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 
-use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credential_index, delete_all, verifier};
 use super::rotation::{self, Rotation};
 use crate::backend::Backend;
@@ -47,7 +47,7 @@ pub struct Clients {
 
 /// An API key and its secret, unverified.
 #[derive(Clone, Copy)]
-pub struct Pair<'a> {
+pub struct ApiCredentials<'a> {
     pub key: &'a str,
     pub secret: &'a str,
 }
@@ -66,15 +66,15 @@ pub struct OwnedClient {
     pub client: Client,
     pub usage: Usage,
     /// How many users are throttled after 50 wrong codes or more.
-    pub waiting: usize,
+    pub throttled_users: usize,
 }
 
 /// A client as an operator sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ClientLine {
+pub struct ClientSummary {
     pub key: String,
     #[serde(flatten)]
-    pub address: ShownAddress,
+    pub address: DisplayAddress,
     pub state: String,
     pub asked_at: String,
     pub activated_at: Option<String>,
@@ -91,14 +91,14 @@ impl Clients {
 
     /// Requires this key, if there is one, to request and activate API keys.
     #[must_use]
-    pub fn behind(self, gateway_key: Option<Secret<String>>) -> Self {
+    pub fn with_gateway_key(self, gateway_key: Option<Secret<String>>) -> Self {
         Self { gateway_key: gateway_key.map(Arc::new), ..self }
     }
 
     /// Compares in constant time. Without a gateway, anybody may request API keys.
     pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
         let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
-        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::NotTheGateway) }
+        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::GatewayRequired) }
     }
 
     pub(super) fn slot(&self, api_key: &str) -> ClientSlot {
@@ -110,17 +110,17 @@ impl Clients {
     /// # Errors
     ///
     /// `NotAnAddress`, or `SendTooSoon` and `TooManySends` for the rate limits of emails.
-    pub async fn request_key(&self, network: Network, address: &str, session: Option<SessionHandle>) -> Answer<()> {
-        let to: MailAddress = address.parse().map_err(Refusal::from)?;
+    pub async fn request_key(&self, network: Network, address: &str, session: Option<SessionHandle>) -> Result<()> {
+        let to: EmailAddress = address.parse().map_err(Refusal::from)?;
         let client = self.create_key(network, &to).await?;
         let envelope =
-            Envelope { to, written_at: client.asked_at, lasts: API_KEY_ACTIVATION_PERIOD, asked_by: session };
+            Envelope { to, created_at: client.requested_at, ttl: API_KEY_ACTIVATION_PERIOD, requested_by: session };
         self.emails.enqueue(Lane::Urgent, &email::api_key(self.emails.sender(), envelope, &client.key)).await?;
         Ok(())
     }
 
     /// Creates an API key that expires unless it is activated. Counts against the rate limits of emails.
-    pub(super) async fn create_key(&self, network: Network, address: &MailAddress) -> Answer<Client> {
+    pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
         let now = self.backend.now();
         let requests = Key::new(self.emails.address_and_network_slot(address, network), "key-pause");
         if let Count::Over(until) = self.backend.store.count(&requests, &REQUEST_LIMIT, now).await? {
@@ -140,7 +140,7 @@ impl Clients {
     /// # Errors
     ///
     /// `NoApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
-    pub async fn activate(&self, network: Network, address: &str, key: &str) -> Answer<ApiSecret> {
+    pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
         self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
     }
 
@@ -149,7 +149,7 @@ impl Clients {
     /// # Errors
     ///
     /// As [`activate`](Self::activate), with `AlreadyActivated` once a secret was saved or used, or five were shown.
-    pub async fn show_secret(&self, network: Network, owner: &MailAddress, key: &str) -> Answer<ShownSecret> {
+    pub async fn show_secret(&self, network: Network, owner: &EmailAddress, key: &str) -> Result<ShownSecret> {
         let secret = self.create_secret(network, owner, key, true).await?;
         Ok(ShownSecret { fingerprint: BASE64URL_NOPAD.encode(&verifier(&secret)), secret })
     }
@@ -157,13 +157,13 @@ impl Clients {
     async fn create_secret(
         &self,
         network: Network,
-        owner: &MailAddress,
+        owner: &EmailAddress,
         key: &str,
         on_page: bool,
-    ) -> Answer<ApiSecret> {
+    ) -> Result<ApiSecret> {
         let slot = self.slot(key);
         let Some((mut client, revision)) = slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)) else {
-            return self.refuse(network, key, ClientRefusal::NoApiKey).await;
+            return self.refuse(network, key, ClientRefusal::UnknownApiKey).await;
         };
         if client.activated.is_some() && !(on_page && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
             return self.refuse(network, key, ClientRefusal::AlreadyActivated).await;
@@ -188,9 +188,9 @@ impl Clients {
     /// # Errors
     ///
     /// `NoApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
-    pub async fn confirm_saved(&self, owner: &MailAddress, key: &str, fingerprint: &str) -> Answer<()> {
+    pub async fn confirm_saved(&self, owner: &EmailAddress, key: &str, fingerprint: &str) -> Result<()> {
         let slot = self.slot(key);
-        slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)).ok_or(ClientRefusal::NoApiKey)?;
+        slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)).ok_or(ClientRefusal::UnknownApiKey)?;
         let verifier = BASE64URL_NOPAD.decode(fingerprint.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
         revoke_other_secrets(&slot, &verifier.ok_or(ClientRefusal::SecretReplaced)?).await
     }
@@ -200,10 +200,10 @@ impl Clients {
     /// # Errors
     ///
     /// `NoClient` if the key or secret is wrong or the client is not active, or `TooManyRefusals` after many of those.
-    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Answer<Caller> {
-        let verified = self.verify_enabled(network, Pair { key, secret }).await?;
+    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<Caller> {
+        let verified = self.verify_enabled(network, ApiCredentials { key, secret }).await?;
         let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.client.rotated.is_none()) else {
-            return self.refuse(network, key, ClientRefusal::NoClient).await;
+            return self.refuse(network, key, ClientRefusal::InvalidCredentials).await;
         };
         let now = self.backend.now();
         if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
@@ -215,12 +215,16 @@ impl Clients {
         Ok(caller)
     }
 
-    pub(super) async fn verify_enabled(&self, network: Network, pair: Pair<'_>) -> Answer<Option<(Caller, Revision)>> {
+    pub(super) async fn verify_enabled(
+        &self,
+        network: Network,
+        pair: ApiCredentials<'_>,
+    ) -> Result<Option<(Caller, Revision)>> {
         Ok(self.verify(network, pair).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
     }
 
     /// Returns the client if the secret is correct, even a disabled one. Timing is equal for unknown clients.
-    async fn verify(&self, network: Network, pair: Pair<'_>) -> Answer<Option<(Caller, Revision)>> {
+    async fn verify(&self, network: Network, pair: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
         let slot = self.slot(pair.key.parse().as_ref().map_or("", ApiKey::as_str));
         let mut found = slot.load().await?;
         let secret = pair.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
@@ -240,8 +244,8 @@ impl Clients {
     }
 
     /// Counts a refusal and returns it, or [`ClientRefusal::TooManyRefusals`].
-    async fn refuse<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Answer<T> {
-        let count = self.backend.count_refusal(network, "client-refusals", api_key, self.backend.now()).await?;
+    async fn refuse<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Result<T> {
+        let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
         if let Count::Over(until) = count {
             return Err(ClientRefusal::TooManyRefusals { until }.into());
         }
@@ -255,14 +259,14 @@ impl Clients {
     /// # Errors
     ///
     /// `NoClient` if a pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if one is part of another rotation.
-    pub async fn rotate(&self, network: Network, old: Pair<'_>, new: Pair<'_>) -> Answer<Rotation> {
+    pub async fn rotate(&self, network: Network, old: ApiCredentials<'_>, new: ApiCredentials<'_>) -> Result<Rotation> {
         let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
-            (None, _) => return self.refuse(network, old.key, ClientRefusal::NoClient).await,
-            (_, None) => return self.refuse(network, new.key, ClientRefusal::NoClient).await,
+            (None, _) => return self.refuse(network, old.key, ClientRefusal::InvalidCredentials).await,
+            (_, None) => return self.refuse(network, new.key, ClientRefusal::InvalidCredentials).await,
             (Some((from, _)), Some((to, _))) => (from, to),
         };
         if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
-            return self.refuse(network, old.key, ClientRefusal::NoClient).await;
+            return self.refuse(network, old.key, ClientRefusal::InvalidCredentials).await;
         }
         if from.client.id == to.client.id {
             return Err(ClientRefusal::RotatedElsewhere.into());
@@ -277,7 +281,7 @@ impl Clients {
 
     /// Returns the verified address whose API keys a session manages. If the address has an account, only sessions of
     /// the account may: otherwise an email code would bypass its second factor.
-    pub(super) async fn owner(&self, state: &VisitState) -> Answer<MailAddress> {
+    pub(super) async fn owner(&self, state: &VisitState) -> Result<EmailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
         }
@@ -293,46 +297,55 @@ impl Clients {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn list_owned(&self, owner: &MailAddress) -> Result<Vec<OwnedClient>, InternalError> {
+    pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedClient>, InternalError> {
         let mut owned = Vec::new();
         for client in self.load_owned(owner).await? {
             let slot = self.slot(client.key.as_str());
-            owned.push(OwnedClient { client, usage: slot.usage().await?, waiting: slot.throttled().await?.len() });
+            owned.push(OwnedClient {
+                client,
+                usage: slot.usage().await?,
+                throttled_users: slot.throttled().await?.len(),
+            });
         }
         Ok(owned)
     }
 
-    pub(super) async fn find_owned(&self, owner: &MailAddress, id: &str) -> Answer<Client> {
-        let id: ClientId = id.parse().map_err(|_| ClientRefusal::NoApiKey)?;
-        Ok(self.load_owned(owner).await?.into_iter().find(|client| client.id == id).ok_or(ClientRefusal::NoApiKey)?)
+    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<Client> {
+        let id: ClientId = id.parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
+        Ok(self
+            .load_owned(owner)
+            .await?
+            .into_iter()
+            .find(|client| client.id == id)
+            .ok_or(ClientRefusal::UnknownApiKey)?)
     }
 
     pub(super) async fn change_options(
         &self,
         key: &ApiKey,
         change: impl Fn(&mut ClientOptions),
-    ) -> Answer<ClientOptions> {
+    ) -> Result<ClientOptions> {
         let change = move |client: &mut Client| {
             change(&mut client.options);
             Ok(client.options)
         };
-        Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::NoApiKey)?)
+        Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::UnknownApiKey)?)
     }
 
     /// An account session follows the step-up rules; a visitor must have verified the address within 10 minutes.
-    pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
+    pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         if visit.is_signed_in() {
             return Ok(self.holders.check_may_manage(visit, state)?);
         }
-        match state.only(&email_code::KIND).and_then(|record| state.proved_at(record.id)) {
-            Some(at) if state.now <= at + step_up::FRESH => Ok(()),
+        match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
+            Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
             _ => Err(ClientRefusal::AddressNotProved.into()),
         }
     }
 
-    pub(super) async fn disable_owned(&self, visit: &Visit, id: &str) -> Answer<()> {
+    pub(super) async fn disable_owned(&self, visit: &Visit, id: &str) -> Result<()> {
         // A malformed id should not cause a step-up.
-        id.parse::<ClientId>().map_err(|_| ClientRefusal::NoApiKey)?;
+        id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
         let state = self.holders.load_visit_state(visit).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(visit, &state)?;
@@ -344,10 +357,10 @@ impl Clients {
     /// # Errors
     ///
     /// `NoClient` if the key or secret is wrong, or `TooManyRefusals` after many of those.
-    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Answer<()> {
-        match self.verify_enabled(network, Pair { key, secret }).await? {
+    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
+        match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
             Some((caller, _)) => self.disable(caller.client.key.as_str(), &network.to_string()).await,
-            None => self.refuse(network, key, ClientRefusal::NoClient).await,
+            None => self.refuse(network, key, ClientRefusal::InvalidCredentials).await,
         }
     }
 
@@ -356,16 +369,16 @@ impl Clients {
     /// # Errors
     ///
     /// `NoApiKey` if there is none with this key.
-    pub async fn disable_for_operator(&self, key: &str) -> Answer<()> {
+    pub async fn disable_for_operator(&self, key: &str) -> Result<()> {
         self.disable(key, "operator").await
     }
 
-    async fn disable(&self, key: &str, by: &str) -> Answer<()> {
+    async fn disable(&self, key: &str, by: &str) -> Result<()> {
         let disable = |client: &mut Client| {
             client.disabled_at.get_or_insert(self.backend.now());
             Ok(client.id)
         };
-        let client = self.slot(key).update(disable).await?.ok_or(ClientRefusal::NoApiKey)?;
+        let client = self.slot(key).update(disable).await?.ok_or(ClientRefusal::UnknownApiKey)?;
         tracing::info!(target: "postern::auth", %client, result = "disabled", by, "client");
         Ok(())
     }
@@ -375,7 +388,7 @@ impl Clients {
     /// # Errors
     ///
     /// `NoApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
-    pub async fn delete_for_operator(&self, key: &str) -> Answer<()> {
+    pub async fn delete_for_operator(&self, key: &str) -> Result<()> {
         let slot = self.slot(key);
         self.load_deletable(&slot).await?;
         self.disable_for_operator(key).await?;
@@ -392,9 +405,9 @@ impl Clients {
         Ok(())
     }
 
-    async fn load_deletable(&self, slot: &ClientSlot) -> Answer<Client> {
-        for _ in 0..TRIES {
-            let (client, _) = slot.load().await?.ok_or(ClientRefusal::NoApiKey)?;
+    async fn load_deletable(&self, slot: &ClientSlot) -> Result<Client> {
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let (client, _) = slot.load().await?.ok_or(ClientRefusal::UnknownApiKey)?;
             if rotation::ensure_not_target(&self.backend, &client).await? {
                 return Ok(client);
             }
@@ -407,24 +420,24 @@ impl Clients {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn list(&self) -> Result<Vec<ClientLine>, InternalError> {
+    pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
         let mut scan = self.backend.store.scan(Scope::Named(CLIENT.to_owned()), self.backend.now()).await?;
         // A scan may return a client twice.
         let mut clients = BTreeMap::new();
         while let Some(values) = scan.next().await? {
             for value in values {
                 let client = self.backend.records.open_scanned::<Client>(&value)?;
-                clients.extend(client.map(|client| ((client.asked_at, value.key), client)));
+                clients.extend(client.map(|client| ((client.requested_at, value.key), client)));
             }
         }
         let mut lines = Vec::new();
         for client in clients.into_values() {
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
-            lines.push(ClientLine {
+            lines.push(ClientSummary {
                 key: client.key.to_string(),
                 address: (&client.address).into(),
                 state: client.state().name().to_owned(),
-                asked_at: client.asked_at.rfc3339(),
+                asked_at: client.requested_at.rfc3339(),
                 activated_at: client.activated.map(|activated| activated.at.rfc3339()),
                 last_used_at: client.last_used_at.map(Timestamp::rfc3339),
                 totp,
@@ -436,11 +449,11 @@ impl Clients {
     }
 
     /// Returns the key of an address's list of API keys. An entry counts only if its client has the same address.
-    fn owner_index(&self, owner: &MailAddress) -> Key {
+    fn owner_index(&self, owner: &EmailAddress) -> Key {
         Key::new(self.backend.lookup.name("address", &owner.lookup_form()), "clients")
     }
 
-    async fn load_owned(&self, owner: &MailAddress) -> Result<Vec<Client>, InternalError> {
+    async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
         let keys = self.backend.records.load::<Vec<ApiKey>>(&self.owner_index(owner), self.backend.now()).await?;
         let mut clients = Vec::new();
         for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
@@ -451,7 +464,7 @@ impl Clients {
     }
 
     /// Adds a client to the list of its address, and prunes the expired ones.
-    pub(super) async fn add_to_owner(&self, client: &Client) -> Answer<()> {
+    pub(super) async fn add_to_owner(&self, client: &Client) -> Result<()> {
         let (index, now) = (self.owner_index(&client.address), self.backend.now());
         let mut update = self.backend.records.update(&index, now);
         loop {
@@ -489,10 +502,10 @@ impl Clients {
     }
 }
 
-async fn revoke_other_secrets(slot: &ClientSlot, verifier: &[u8; 32]) -> Answer<()> {
+async fn revoke_other_secrets(slot: &ClientSlot, verifier: &[u8; 32]) -> Result<()> {
     let revoke = |client: &mut Client| {
-        let is_valid = client.activated.as_mut().is_some_and(|activation| activation.settle(verifier));
+        let is_valid = client.activated.as_mut().is_some_and(|activation| activation.confirm_secret(verifier));
         if is_valid { Ok(()) } else { Err(ClientRefusal::SecretReplaced) }
     };
-    Ok(slot.update(revoke).await?.ok_or(ClientRefusal::NoApiKey)?)
+    Ok(slot.update(revoke).await?.ok_or(ClientRefusal::UnknownApiKey)?)
 }

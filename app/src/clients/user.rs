@@ -8,15 +8,15 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, Committed, InternalError, Records, Update, VerificationContext, Verified};
 use postern_core::factor::Factors;
-use postern_core::factor::security_key::{AppId, State, keys_of};
-use postern_core::figures;
+use postern_core::factor::security_key::{AppId, State, usable_credentials};
+use postern_core::metrics;
 use postern_core::model::{FactorRecord, Holder, Refusal, Subject, SubjectId, Timestamp, TransferState};
 use postern_core::port::{Expect, Key, Revision, SideEffects};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 use serde::{Deserialize, Serialize};
 
-use super::error::{Answer, ClientRefusal};
+use super::error::{ClientRefusal, Result};
 use super::records::{Caller, UserKind, credential_index};
 
 /// How long a user who is removed during a rotation leaves a tombstone. No request takes as long.
@@ -39,8 +39,8 @@ struct IndexEntry {
 }
 
 impl VerificationContext for User<'_> {
-    type Before = ();
-    type Passed = Verified;
+    type PriorState = ();
+    type Output = Verified;
     type Refusal = ClientRefusal;
 
     fn records(&self) -> &Records {
@@ -51,7 +51,7 @@ impl VerificationContext for User<'_> {
         &self.caller.factors
     }
 
-    fn place(&self) -> &Key {
+    fn holder_key(&self) -> &Key {
         &self.key
     }
 
@@ -59,24 +59,24 @@ impl VerificationContext for User<'_> {
         limits::SUBJECT
     }
 
-    fn ends(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
+    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
         (!is_confirmed(holder)).then_some(now + self.caller.client.options.enrolment_lifetime())
     }
 
-    fn has_lapsed(&self, record: &FactorRecord, now: Timestamp) -> bool {
+    fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
         record.confirmed_at.is_none() && now >= record.added_at + self.caller.client.options.enrolment_lifetime()
     }
 
     fn admit(&self, holder: &Holder, _now: Timestamp) -> Result<(), ClientRefusal> {
         match holder.transfer() {
-            Some(TransferState::Leaving) => Err(ClientRefusal::NoClient),
+            Some(TransferState::Leaving) => Err(ClientRefusal::InvalidCredentials),
             Some(TransferState::Removed) => Err(Refusal::NotEnrolled.into()),
             None => Ok(()),
         }
     }
 
-    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Answer<Committed<Verified>> {
-        Ok(Committed { passed: verified.clone(), event: None })
+    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
+        Ok(Committed { output: verified.clone(), event: None })
     }
 }
 
@@ -95,7 +95,7 @@ impl<'a> User<'a> {
 
     /// Returns the key of the counter of failed attempts.
     pub fn attempts(&self) -> Key {
-        engine::tries(&self.key, &self.kind.factor())
+        engine::attempts_key(&self.key, &self.kind.factor())
     }
 
     pub fn update(&self) -> Update<'_> {
@@ -103,23 +103,23 @@ impl<'a> User<'a> {
     }
 
     /// Loads the record. Refuses if it is missing, a tombstone, or being moved to another client.
-    pub async fn load(&self, update: &mut Update<'_>) -> Answer<Holder> {
+    pub async fn load(&self, update: &mut Update<'_>) -> Result<Holder> {
         let holder = update.load().await?.ok_or(Refusal::NotEnrolled)?;
         self.admit(&holder, self.caller.now())?;
         Ok(holder)
     }
 
-    pub async fn security_keys(&self) -> Answer<Vec<State>> {
-        Ok(keys_of(&self.load(&mut self.update()).await?)?)
+    pub async fn security_keys(&self) -> Result<Vec<State>> {
+        Ok(usable_credentials(&self.load(&mut self.update()).await?)?)
     }
 
     /// Writes the record. Returns `None` if it has changed since `update` loaded it.
     pub async fn save(&self, update: &Update<'_>, holder: &Holder) -> Result<Option<Revision>, InternalError> {
-        update.write(holder, self.ends(holder, self.caller.now()), SideEffects::default()).await
+        update.write(holder, self.expires_at(holder, self.caller.now()), SideEffects::default()).await
     }
 
     /// Changes the record by compare-and-set.
-    pub async fn change<T>(&self, change: impl Fn(&mut Holder) -> Answer<T>) -> Answer<T> {
+    pub async fn change<T>(&self, change: impl Fn(&mut Holder) -> Result<T>) -> Result<T> {
         let mut update = self.update();
         loop {
             let mut holder = self.load(&mut update).await?;
@@ -132,17 +132,17 @@ impl<'a> User<'a> {
 
     /// Creates the record; fails with [`InternalError::Contended`] if it exists. Refuses if a rotation has begun since
     /// the caller was authenticated, because it may have listed the users already and would miss this one.
-    pub async fn create(&self, holder: &Holder) -> Answer<()> {
+    pub async fn create(&self, holder: &Holder) -> Result<()> {
         self.save(&self.update(), holder).await?.ok_or(InternalError::Contended)?;
         let client = self.caller.slot.load().await?;
         if client.is_none_or(|(client, _)| client.rotated.is_some() || client.disabled_at.is_some()) {
             self.records().store.delete(&self.key, Expect::Anything, self.caller.now()).await?;
-            return Err(ClientRefusal::NoClient.into());
+            return Err(ClientRefusal::InvalidCredentials.into());
         }
         Ok(())
     }
 
-    pub async fn remove(&self) -> Answer<()> {
+    pub async fn remove(&self) -> Result<()> {
         let mut update = self.update();
         loop {
             let holder = self.load(&mut update).await?;
@@ -154,7 +154,7 @@ impl<'a> User<'a> {
 
     /// Removes the user with attempts and index entries. Returns `false` if the record has changed since `update`
     /// loaded it. During a rotation it leaves a tombstone, because another request may be about to copy the user here.
-    pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Answer<bool> {
+    pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Result<bool> {
         let is_removed = match (&self.caller.source, &holder.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
@@ -164,8 +164,8 @@ impl<'a> User<'a> {
             _ => update.delete().await?,
         };
         if is_removed {
-            figures::follow_up("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
-            self.release_credentials(&keys_of(holder)?).await;
+            metrics::best_effort("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
+            self.release_credentials(&usable_credentials(holder)?).await;
             if is_confirmed(holder) {
                 self.caller.slot.record_usage(self.kind.counter(), -1).await;
             }
@@ -174,7 +174,7 @@ impl<'a> User<'a> {
     }
 
     /// Reserves a credential. Refuses with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
-    pub async fn reserve_credential(&self, credential: &State) -> Answer<()> {
+    pub async fn reserve_credential(&self, credential: &State) -> Result<()> {
         let now = self.caller.now();
         if let Some(source) = &self.caller.source
             && let Some((entry, _)) = source.records.load(&index_key(source, credential), now).await?
@@ -206,7 +206,7 @@ impl<'a> User<'a> {
                 Ok(Some(entry)) if entry.slot == self.key.slot() => update.delete().await,
                 other => other.map(|_| false),
             };
-            figures::follow_up("release credential", released);
+            metrics::best_effort("release credential", released);
         }
     }
 
@@ -233,5 +233,5 @@ fn index_key(caller: &Caller, credential: &State) -> Key {
 /// Returns whether the user that an index entry names has the credential.
 async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
     let holder = User::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<Holder>().await?;
-    Ok(keys_of(&holder.unwrap_or_default())?.iter().any(|key| qualified_id(key) == qualified_id(credential)))
+    Ok(usable_credentials(&holder.unwrap_or_default())?.iter().any(|key| qualified_id(key) == qualified_id(credential)))
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::template::{Content, Envelope, Sender};
 use crate::i18n::{self, Message, support_contact, time};
 use postern_core::model::{
-    BrowserName, EventKind, EventSource, Language, Letter, MailAddress, SessionHandle, Timestamp,
+    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, SessionHandle, Timestamp,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 
@@ -200,14 +200,14 @@ pub struct Notification {
     pub source: EventSource,
     pub report_link: Option<String>,
     pub language: Language,
-    pub letter: Letter,
+    pub email: Email,
 }
 
 impl Notification {
     /// Renders a notification in the current language. Without a report link, it names the `support` contact.
     pub fn new(
         from: Sender<'_>,
-        to: MailAddress,
+        to: EmailAddress,
         change: &AccountChange,
         origin: ChangeOrigin,
         report_link: Option<String>,
@@ -226,9 +226,9 @@ impl Notification {
         } else if kind == EventKind::AddressReplaced {
             content.notes.push(t!("notification-can-restore"));
         }
-        let envelope = Envelope { to, written_at: origin.at, lasts: NOTIFICATION_LIFETIME, asked_by: origin.session };
+        let envelope = Envelope { to, created_at: origin.at, ttl: NOTIFICATION_LIFETIME, requested_by: origin.session };
         let email = content.render(from, envelope);
-        Self { kind, source: origin.source, report_link, language: i18n::current(), letter: email }
+        Self { kind, source: origin.source, report_link, language: i18n::current(), email }
     }
 }
 
@@ -251,7 +251,7 @@ fn content(message: Message, when: String, source: String, report_link: Option<S
 /// event.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Digest {
-    pub to: MailAddress,
+    pub to: EmailAddress,
     pub since: Timestamp,
     pub until: Timestamp,
     pub counts: Vec<(EventKind, u32)>,
@@ -260,13 +260,13 @@ pub(super) struct Digest {
     /// The link "This wasn't me" that covers all of the notifications.
     pub report_link: Option<String>,
     /// The session that caused the newest notification.
-    pub asked_by: Option<SessionHandle>,
+    pub requested_by: Option<SessionHandle>,
     /// The language of the account.
     pub language: Language,
 }
 
 impl Digest {
-    pub const fn new(to: MailAddress, now: Timestamp) -> Self {
+    pub const fn new(to: EmailAddress, now: Timestamp) -> Self {
         Self {
             to,
             since: now,
@@ -275,7 +275,7 @@ impl Digest {
             sources: Vec::new(),
             has_more_sources: false,
             report_link: None,
-            asked_by: None,
+            requested_by: None,
             language: Language::English,
         }
     }
@@ -293,13 +293,13 @@ impl Digest {
                 self.has_more_sources = true;
             }
         }
-        self.asked_by = notification.letter.asked_by;
+        self.requested_by = notification.email.requested_by;
         self.language = notification.language;
     }
 
     /// Renders the digest in the language of the account.
-    pub fn render(self, from: Sender<'_>, written_at: Timestamp) -> Letter {
-        i18n::write_in(self.language, || {
+    pub fn render(self, from: Sender<'_>, written_at: Timestamp) -> Email {
+        i18n::with_language(self.language, || {
             let (since, until) = (time::full(self.since), time::full(self.until));
             let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
             let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
@@ -310,8 +310,8 @@ impl Digest {
             for (kind, count) in self.counts {
                 content.list.push(t!("notification-occurrences", title = title(kind), count = count));
             }
-            let (to, requested_by) = (self.to, self.asked_by);
-            content.render(from, Envelope { to, written_at, lasts: NOTIFICATION_LIFETIME, asked_by: requested_by })
+            let (to, requested_by) = (self.to, self.requested_by);
+            content.render(from, Envelope { to, created_at: written_at, ttl: NOTIFICATION_LIFETIME, requested_by })
         })
     }
 }

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 use super::notification::{Digest, Notification};
 use super::template::Sender;
 use crate::backend::Backend;
-use postern_core::engine::{Answer, InternalError};
-use postern_core::model::{DeviceId, EventKind, Letter, MailAddress, Network, Refusal, SendLimit, Timestamp};
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
@@ -55,10 +55,10 @@ impl EmailQueue {
     }
 
     /// Queues an email. Does not depend on the mail server.
-    pub(crate) async fn enqueue(&self, lane: Lane, email: &Letter) -> Result<(), InternalError> {
+    pub(crate) async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&email_job_key(), email)?;
-        let job = NewJob { lane, value, due: email.written_at, ends: email.ends + EXPIRY_GRACE };
-        self.backend.store.enqueue(job, email.written_at).await?;
+        let job = NewJob { lane, value, due: email.created_at, expires_at: email.expires_at + EXPIRY_GRACE };
+        self.backend.store.enqueue(job, email.created_at).await?;
         (self.on_email_queued)();
         Ok(())
     }
@@ -69,7 +69,7 @@ impl EmailQueue {
     /// # Errors
     ///
     /// Fails if the store is unavailable or the job cannot be decrypted.
-    pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Letter>, InternalError> {
+    pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
         match (self.backend.records.open(&email_job_key(), &job.value), job.id.lane) {
             (Err(InternalError::Unreadable { .. }), Lane::Bulk) => self.render_digest(&job.value).await,
             (email, _) => email.map(Some),
@@ -84,14 +84,14 @@ impl EmailQueue {
         merge_links: impl Fn(&str, &str) -> Result<String, InternalError>,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let slot = self.backend.lookup.name("address", &notification.letter.to.lookup_form());
+        let slot = self.backend.lookup.name("address", &notification.email.to.lookup_form());
         if !bypasses_digest(notification.kind) {
             let key = Key::new(&slot, format_args!("news/{}", notification.kind));
             if let Count::Over(_) = self.backend.store.count(&key, &PER_KIND, now).await? {
                 return self.add_to_digest(slot, notification, merge_links, now).await;
             }
         }
-        self.enqueue(Lane::Bulk, &notification.letter).await
+        self.enqueue(Lane::Bulk, &notification.email).await
     }
 
     async fn add_to_digest(
@@ -118,7 +118,7 @@ impl EmailQueue {
                 // queues it again. Two concurrent notifications may both queue it, and the digest may then be sent
                 // twice.
                 self.queue_digest(slot.clone(), period_end, expires_at, now).await?;
-                Digest::new(notification.letter.to.clone(), now)
+                Digest::new(notification.email.to.clone(), now)
             };
             digest.add(notification, now);
             digest.report_link = match (digest.report_link.take(), &notification.report_link) {
@@ -139,11 +139,11 @@ impl EmailQueue {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&digest_job_key(), &DigestJob { slot, period_end })?;
-        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, ends: expires_at }, now).await?)
+        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, expires_at }, now).await?)
     }
 
     /// Returns the digest that a job sends; `None` if it has expired. Every attempt returns the same email.
-    async fn render_digest(&self, sealed: &[u8]) -> Result<Option<Letter>, InternalError> {
+    async fn render_digest(&self, sealed: &[u8]) -> Result<Option<Email>, InternalError> {
         let DigestJob { slot, period_end } = self.backend.records.open(&digest_job_key(), sealed)?;
         let now = self.backend.now();
         let digest = self.backend.records.load::<Digest>(&digest_key(&slot, period_end), now).await?;
@@ -156,19 +156,19 @@ impl EmailQueue {
 
     /// Counts a requested email against every limit that applies. Refuses with [`Refusal::TooManySends`] at the first
     /// that is reached.
-    pub(crate) async fn count_send(&self, to: &MailAddress, network: Network, now: Timestamp) -> Answer<()> {
+    pub(crate) async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
 
     /// Counts an email that was requested by a browser which signed in to this address before. Only this limit applies,
     /// so that requests by others cannot keep the owner out, not even if the portal's total is reached.
-    pub(crate) async fn count_send_of_device(&self, to: &MailAddress, device: DeviceId, now: Timestamp) -> Answer<()> {
+    pub(crate) async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
         let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.mailbox_form()));
         let limit = (SendLimit::AddressAndDevice, Key::new(slot, "sends"), PER_ADDRESS_AND_DEVICE);
         self.count_against_limits(vec![limit], now).await
     }
 
-    async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Answer<()> {
+    async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
         for (limit, key, window) in limits {
             if let Count::Over(until) = self.backend.store.count(&key, &window, now).await? {
                 return Err(Refusal::TooManySends { until, limit }.into());
@@ -178,12 +178,12 @@ impl EmailQueue {
     }
 
     /// Returns the limits on emails to this address that are requested from this network.
-    pub(crate) fn send_limits(&self, to: &MailAddress, network: Option<Network>) -> Vec<Limit> {
+    pub(crate) fn send_limits(&self, to: &EmailAddress, network: Option<Network>) -> Vec<Limit> {
         let mut limits = Vec::new();
         if let Some(network) = network {
             let per_network = Window { limit: self.backend.settings.emails_per_network, span: HOUR };
             let limit_kinds = [SendLimit::Network, SendLimit::Site].into_iter();
-            let windows = limit_kinds.zip(self.backend.windows_of(network, "sends", per_network));
+            let windows = limit_kinds.zip(self.backend.network_windows(network, "sends", per_network));
             limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
             let pair_slot = self.address_and_network_slot(to, network);
             limits.push((SendLimit::AddressAndNetwork, Key::new(pair_slot, "sends"), PER_ADDRESS_AND_NETWORK));
@@ -195,7 +195,7 @@ impl EmailQueue {
     }
 
     /// Returns the slot in which emails to an address are counted for one network.
-    pub(crate) fn address_and_network_slot(&self, to: &MailAddress, network: Network) -> String {
+    pub(crate) fn address_and_network_slot(&self, to: &EmailAddress, network: Network) -> String {
         self.backend.lookup.name("address and network", &format!("{} {network}", to.mailbox_form()))
     }
 

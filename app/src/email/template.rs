@@ -6,7 +6,7 @@ use askama::Template;
 
 use crate::i18n::{self, Message, time};
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ApiKey, Language, Letter, MailAddress, Secret, SessionHandle, Timestamp};
+use postern_core::model::{ApiKey, Email, EmailAddress, Language, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
 /// The portal's name and origin, shown in every email.
@@ -19,10 +19,10 @@ pub struct Sender<'a> {
 /// The recipient of an email, and how long it may be delivered.
 #[derive(Clone, Debug)]
 pub struct Envelope {
-    pub to: MailAddress,
-    pub written_at: Timestamp,
-    pub lasts: Duration,
-    pub asked_by: Option<SessionHandle>,
+    pub to: EmailAddress,
+    pub created_at: Timestamp,
+    pub ttl: Duration,
+    pub requested_by: Option<SessionHandle>,
 }
 
 /// The content of an email, from top to bottom.
@@ -66,14 +66,22 @@ impl Content {
         if self.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
     }
 
-    pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Letter {
-        let Envelope { to, written_at, lasts: ttl, asked_by: requested_by } = envelope;
+    pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Email {
+        let Envelope { to, created_at: written_at, ttl, requested_by } = envelope;
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
         let text = Secret::new(PlainText { email: self, sender }.to_string());
         let html = Html { email: self, sender, portal, subject: &subject, language: i18n::current() };
         let html = Secret::new(html.to_string());
-        Letter { to, subject: Secret::new(subject), text, html, written_at, ends: written_at + ttl, asked_by: requested_by }
+        Email {
+            to,
+            subject: Secret::new(subject),
+            text,
+            html,
+            created_at: written_at,
+            expires_at: written_at + ttl,
+            requested_by,
+        }
     }
 }
 
@@ -127,9 +135,9 @@ impl CodeForm {
 }
 
 /// Renders the email with a one-time code, which expires together with the email.
-pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Letter {
+pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
     let Message { title: heading, text } = form.text();
-    let minutes = envelope.lasts.as_secs().div_ceil(60);
+    let minutes = envelope.ttl.as_secs().div_ceil(60);
     Content {
         subject: t!("mail-code-subject", code = code),
         heading,
@@ -144,14 +152,14 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
 }
 
 /// Renders the email with an API key. The email expires together with the key.
-pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Letter {
+pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
     Content {
         subject: t!("mail-api-key", "subject"),
         heading: t!("mail-api-key"),
         text: t!("mail-api-key", "text"),
         button: t!("mail-api-key", "button"),
         notes: vec![
-            t!("mail-api-key", "note", hours = envelope.lasts.as_secs() / 3600),
+            t!("mail-api-key", "note", hours = envelope.ttl.as_secs() / 3600),
             t!("mail-api-key", "unexpected"),
         ],
         code: Some(Secret::new(key.to_string())),
@@ -163,7 +171,7 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Letter {
 
 /// Renders the invitation to create an account. It contains no secret: sign-up also needs a code that is sent to this
 /// address. The email expires together with the invitation.
-pub fn invitation(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
+pub fn invitation(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-invitation", "subject"),
         heading: t!("mail-invitation", portal = from.portal),
@@ -173,11 +181,11 @@ pub fn invitation(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
         link: Some(format!("{}/sign-in", from.origin)),
         ..Content::default()
     }
-    .render(from, Envelope { to, written_at: now, lasts: INVITATION_LIFETIME, asked_by: None })
+    .render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })
 }
 
 /// Renders the email that tells an owner that the portal was restored from a backup of the time `as_of`.
-pub fn restored(from: Sender<'_>, to: MailAddress, as_of: Timestamp, now: Timestamp) -> Letter {
+pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-restored", "subject"),
         heading: t!("mail-restored"),
@@ -188,11 +196,11 @@ pub fn restored(from: Sender<'_>, to: MailAddress, as_of: Timestamp, now: Timest
         link: Some(format!("{}/sign-in", from.origin)),
         ..Content::default()
     }
-    .render(from, Envelope { to, written_at: now, lasts: NOTIFICATION_LIFETIME, asked_by: None })
+    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
 /// Renders the email with which an operator tests the delivery of emails.
-pub fn test(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
+pub fn test(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-test", "subject"),
         heading: t!("mail-test"),
@@ -201,5 +209,5 @@ pub fn test(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
         link: Some(format!("{}/", from.origin)),
         ..Content::default()
     }
-    .render(from, Envelope { to, written_at: now, lasts: Duration::from_mins(5), asked_by: None })
+    .render(from, Envelope { to, created_at: now, ttl: Duration::from_mins(5), requested_by: None })
 }

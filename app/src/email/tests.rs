@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::notification::Digest;
 use super::*;
-use crate::i18n::{self, write_in};
-use postern_core::model::{ApiKey, BrowserName, EventKind, EventSource, Language, Letter, MailAddress, Timestamp};
+use crate::i18n::{self, with_language};
+use postern_core::model::{ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Timestamp};
 
 const ORIGIN: &str = "https://door.example.org";
 const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
@@ -13,7 +13,7 @@ const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
 /// An email, with the link and the code that it must contain.
 struct Sample {
     name: String,
-    letter: Letter,
+    email: Email,
     link: Option<String>,
     code: Option<String>,
 }
@@ -22,7 +22,7 @@ fn sender() -> Sender<'static> {
     Sender { portal: "<b>Wall</b>", origin: ORIGIN }
 }
 
-fn ada() -> MailAddress {
+fn ada() -> EmailAddress {
     "ada@example.org".parse().expect("valid address")
 }
 
@@ -31,7 +31,7 @@ fn at() -> Timestamp {
 }
 
 fn envelope(ttl: Duration) -> Envelope {
-    Envelope { to: ada(), written_at: at(), lasts: ttl, asked_by: None }
+    Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
 fn changes() -> [AccountChange; 26] {
@@ -84,8 +84,8 @@ fn notification(kind: EventKind) -> Sample {
             at: at(),
         },
     };
-    let email = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).letter;
-    Sample { name: format!("{kind:?}"), letter: email, link: expected_link, code: None }
+    let email = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).email;
+    Sample { name: format!("{kind:?}"), email, link: expected_link, code: None }
 }
 
 fn digest_sample() -> Sample {
@@ -99,14 +99,14 @@ fn digest_sample() -> Sample {
         ..Digest::new(ada(), at())
     };
     let email = digest.render(sender(), at());
-    Sample { name: "Digest".to_owned(), letter: email, link: Some(REPORT_LINK.to_owned()), code: None }
+    Sample { name: "Digest".to_owned(), email, link: Some(REPORT_LINK.to_owned()), code: None }
 }
 
 /// Returns all kinds of emails, in the current language.
 fn samples() -> Vec<Sample> {
     let codes = CodeForm::ALL.into_iter().map(|form| Sample {
         name: format!("Code{form:?}"),
-        letter: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
+        email: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
         link: Some(format!("{ORIGIN}{}", form.path())),
         code: Some("042917".to_owned()),
     });
@@ -119,14 +119,14 @@ fn samples() -> Vec<Sample> {
     ];
     let others = others.into_iter().map(|(name, email, path, code)| {
         let link = Some(format!("{ORIGIN}{path}"));
-        Sample { name: name.to_owned(), letter: email, link, code }
+        Sample { name: name.to_owned(), email, link, code }
     });
     codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([digest_sample()]).collect()
 }
 
 fn in_each_language(check: impl Fn(Language, &Sample)) {
     for language in Language::ALL {
-        write_in(language, || samples().iter().for_each(|sample| check(language, sample)));
+        with_language(language, || samples().iter().for_each(|sample| check(language, sample)));
     }
 }
 
@@ -158,7 +158,7 @@ fn attributes<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
 
 #[test]
 fn text_and_html_parts_have_same_content() {
-    in_each_language(|language, Sample { name, letter: email, link, .. }| {
+    in_each_language(|language, Sample { name, email, link, .. }| {
         let mut html = visible_lines(email.html.expose());
         assert_eq!(html.remove(0), sender().portal, "{name}");
         let text = email.text.expose().lines().filter(|line| !line.is_empty() && Some(*line) != link.as_deref());
@@ -179,7 +179,7 @@ fn button_label(html: &str) -> Option<&str> {
 
 #[test]
 fn subject_names_the_portal_and_what_happened() {
-    in_each_language(|language, Sample { name, letter: email, code, .. }| {
+    in_each_language(|language, Sample { name, email, code, .. }| {
         let subject = email.subject.expose();
         let topic = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
         let is_key = code.as_ref().is_some_and(|code| code.len() == 40);
@@ -192,7 +192,7 @@ fn subject_names_the_portal_and_what_happened() {
 
 #[test]
 fn emails_have_only_expected_link_and_no_remote_content() {
-    in_each_language(|language, Sample { name, letter: email, link, .. }| {
+    in_each_language(|language, Sample { name, email, link, .. }| {
         let html = email.html.expose();
         assert_eq!(attributes(html, "href"), link.iter().collect::<Vec<_>>(), "{name} in {language:?}");
         for pattern in ["src=", "url(", "@import", "<link", "<img", "background=", "<script"] {
@@ -205,7 +205,7 @@ fn emails_have_only_expected_link_and_no_remote_content() {
 
 #[test]
 fn code_is_alone_on_its_line_and_no_notification_has_one() {
-    in_each_language(|language, Sample { name, letter: email, code, .. }| {
+    in_each_language(|language, Sample { name, email, code, .. }| {
         let text = email.text.expose();
         let codes: Vec<_> = text.lines().filter(|line| line.parse::<postern_core::model::Code>().is_ok()).collect();
         match code {
@@ -217,7 +217,7 @@ fn code_is_alone_on_its_line_and_no_notification_has_one() {
 
 #[test]
 fn user_text_is_escaped_in_html() {
-    in_each_language(|_, Sample { name, letter: email, .. }| {
+    in_each_language(|_, Sample { name, email, .. }| {
         let html = email.html.expose();
         assert!(!html.contains("<b>") && !html.contains("<i>"), "{name}");
     });
@@ -226,10 +226,10 @@ fn user_text_is_escaped_in_html() {
 #[test]
 fn emails_are_fully_translated() {
     for language in Language::ALL.into_iter().filter(|language| *language != Language::English) {
-        for (english, translated) in samples().iter().zip(write_in(language, samples)) {
-            let html = translated.letter.html.expose();
+        for (english, translated) in samples().iter().zip(with_language(language, samples)) {
+            let html = translated.email.html.expose();
             assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
-            let (english_lines, lines) = (visible_lines(english.letter.html.expose()), visible_lines(html));
+            let (english_lines, lines) = (visible_lines(english.email.html.expose()), visible_lines(html));
             // Only the name of the portal and the code may be the same in both languages.
             let untranslated = english_lines
                 .iter()
@@ -242,13 +242,13 @@ fn emails_are_fully_translated() {
 
 #[test]
 fn notification_includes_time_source_and_report_instructions() {
-    let removed = notification(EventKind::Removed).letter;
+    let removed = notification(EventKind::Removed).email;
     for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "suspends", "for 7 days"] {
         assert!(removed.text.expose().contains(part), "{part}");
     }
-    let replaced = notification(EventKind::AddressReplaced).letter;
+    let replaced = notification(EventKind::AddressReplaced).email;
     assert!(replaced.text.expose().contains("for 7 days"), "{}", replaced.text.expose());
-    let repeated = digest_sample().letter;
+    let repeated = digest_sample().email;
     for part in [": 4797 times", ": once", "08:00 UTC to 15 January 2027, 08:02 UTC", "and others"] {
         assert!(repeated.text.expose().contains(part), "{part}");
     }
@@ -257,12 +257,12 @@ fn notification_includes_time_source_and_report_instructions() {
 #[test]
 fn emails_match_snapshots() {
     let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/emails");
-    let print = |Sample { name, letter: email, .. }| {
+    let print = |Sample { name, email, .. }| {
         format!("=== {name}\nSubject: {}\n\n{}", email.subject.expose(), email.text.expose())
     };
     insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
         for (name, language) in [("en", Language::English), ("de", Language::German)] {
-            let emails: Vec<_> = write_in(language, samples).into_iter().map(print).collect();
+            let emails: Vec<_> = with_language(language, samples).into_iter().map(print).collect();
             insta::assert_snapshot!(name, emails.join("\n"));
         }
     });

@@ -17,14 +17,14 @@ use std::sync::Arc;
 use crate::ui::factor::FactorCatalog;
 pub use crate::ui::factor::FactorModule;
 use postern_core::factor::{
-    email_code::Email, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
+    email_code::EmailFactor, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
 };
 
 /// Returns the kinds that every portal offers. `totp_skew` is the number of time steps before and after the current one
 /// whose codes are accepted, 0 or 1 (RFC 6238 §5.2).
 pub fn built_in(totp_skew: u64) -> FactorCatalog {
     FactorCatalog::new(vec![
-        Arc::new(Email),
+        Arc::new(EmailFactor),
         Arc::new(Totp { skew: totp_skew }),
         Arc::new(Hotp),
         Arc::new(SecurityKey),

@@ -4,7 +4,7 @@ use crate::ui::components::{CardView, FactorCardState, Link, SessionView, next_s
 use postern_core::factor::{email_code, hotp, security_key, totp};
 
 /// Returns the cards of all factors with these states, and a security key that is not set up.
-pub fn walk(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
+pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
     let card = |kind, path, state| CardView { label: super::built_in(1).label(&kind), path, state, just_passed: false };
     vec![
         card(email_code::KIND, "/email-code", email),
@@ -15,7 +15,7 @@ pub fn walk(email: FactorCardState, app: FactorCardState, token: FactorCardState
 }
 
 /// Returns the link to the next step after a page.
-pub fn next_of(cards: &[CardView], here: &str) -> Option<Link> {
+pub fn next_step_link(cards: &[CardView], here: &str) -> Option<Link> {
     next_step(cards, here, "/")
 }
 

@@ -17,7 +17,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{AppPasswordValue, Network, Secret};
 use postern_core::rules::gate::{Method, Shortfall, Target};
 
-use super::error::{GateRefusal, PassState, ProgramRefusal, UseCaseError};
+use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
 use super::page;
 use super::service::{Gate, GateRequest, Identity};
 use super::tokens::{CODE_PATH, COOKIE, nonce_cookie, without_pass};
@@ -53,7 +53,7 @@ enum Denial {
     /// The request has a one-time code for a pass.
     CodeExchange(Target),
     Browser(Target, Method, GateRefusal),
-    Program(Target, ProgramRefusal),
+    Program(Target, AppPasswordRefusal),
     Internal(InternalError),
 }
 
@@ -76,13 +76,17 @@ impl ProxyFamily {
         };
         let (target, method) = match self {
             Self::Forwarded => {
-                let parts = [single_value("x-forwarded-proto")?, single_value("x-forwarded-host")?, single_value("x-forwarded-uri")?];
+                let parts = [
+                    single_value("x-forwarded-proto")?,
+                    single_value("x-forwarded-host")?,
+                    single_value("x-forwarded-uri")?,
+                ];
                 let [scheme, authority, path] = parts;
                 (Target::new(&scheme, &authority, &path), single_value("x-forwarded-method")?)
             }
             Self::Original => (single_value("x-original-url")?.parse(), single_value("x-original-method")?),
         };
-        Some((target.ok()?, Method::read(&method).ok()?))
+        Some((target.ok()?, Method::parse(&method).ok()?))
     }
 
     fn redirect(self, location: String, cookie: Option<HeaderValue>) -> Response {
@@ -127,7 +131,7 @@ pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, n
     responses(
         (status = OK, description = "Let the request through. `Remote-User`, `Remote-Email`, `Remote-Name`, `Remote-Groups` and `Remote-Level` say who sends it; all are empty if everybody may."),
         (status = FOUND, description = "Send the browser to `Location`, to sign in or to verify another factor."),
-        ErrorResponses<(GateRoute, ProgramLimit)>,
+        ErrorResponses<(GateRoute, AppPasswordRateLimit)>,
     ),
 )]
 async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
@@ -174,10 +178,12 @@ impl ForwardAuth {
         let passes: Vec<&str> = cookies::values(headers, COOKIE).collect();
         let request = GateRequest { target: &target, method: &method, passes: &passes, network };
         match app_password(headers) {
-            Some(password) => self.gate.check_program(request, password.expose()).await.map_err(|error| match error {
-                UseCaseError::Refused(refusal) => Denial::Program(target, refusal),
-                UseCaseError::InternalError(error) => Denial::Internal(error),
-            }),
+            Some(password) => {
+                self.gate.check_app_password(request, password.expose()).await.map_err(|error| match error {
+                    UseCaseError::Refused(refusal) => Denial::Program(target, refusal),
+                    UseCaseError::InternalError(error) => Denial::Internal(error),
+                })
+            }
             None => self.gate.check(request).await.map_err(|error| match error {
                 UseCaseError::Refused(refusal) => Denial::Browser(target, method, refusal),
                 UseCaseError::InternalError(error) => Denial::Internal(error),
@@ -194,7 +200,7 @@ impl ForwardAuth {
             Denial::Browser(target, method, refusal) => (target, method.is_get() && is_page_request(headers), *refusal),
         };
         let Self { gate, site, .. } = self;
-        if !refusal.can_be_met() {
+        if !refusal.is_resolvable() {
             tracing::info!(target: "postern::gate", host = target.host(), reason = refusal.name(), "refused");
             let page = is_page.then(|| page::forbidden(site, refusal, target.host()).into_response());
             return page.ok_or_else(|| forbidden("No rule allows this request."));
@@ -218,7 +224,7 @@ impl ForwardAuth {
             Some(grant) if self.gate.settings().cookie_domain(target.host()) == Some(&grant.pass.domain) => {
                 family.redirect(grant.return_to, grant.pass.header())
             }
-            _ => family.redirect(target.clone().at("/").to_string(), None),
+            _ => family.redirect(target.clone().with_path("/").to_string(), None),
         })
     }
 }
@@ -288,7 +294,8 @@ fn without_app_password(headers: &HeaderMap) -> HeaderValue {
 /// are asked for it. Browsers must not be asked for the requests of their scripts, as they would open a dialog.
 fn is_program(headers: &HeaderMap) -> bool {
     let is_from_page = |site: &HeaderValue| site != "none";
-    let is_from_script = headers.get("sec-fetch-site").is_some_and(is_from_page) || headers.contains_key("x-requested-with");
+    let is_from_script =
+        headers.get("sec-fetch-site").is_some_and(is_from_page) || headers.contains_key("x-requested-with");
     !is_from_script && !headers.contains_key(header::SEC_WEBSOCKET_KEY) && !accepts_html(headers)
 }
 
@@ -302,13 +309,13 @@ fn with_basic_challenge(mut response: Response, target: &Target) -> Response {
 }
 
 /// Denies a request with an app password. Programs are never redirected.
-fn deny_program(family: ProxyFamily, target: &Target, refusal: ProgramRefusal) -> Response {
+fn deny_program(family: ProxyFamily, target: &Target, refusal: AppPasswordRefusal) -> Response {
     let reason = match refusal {
-        ProgramRefusal::Wrong => {
+        AppPasswordRefusal::Wrong => {
             let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
             return with_basic_challenge(Problem::new(problem_kind::APP_PASSWORD, detail).into_response(), target);
         }
-        ProgramRefusal::TooMany { until } => {
+        AppPasswordRefusal::TooMany { until } => {
             let detail = "There were too many requests with a wrong app password from this network.";
             let problem = match family {
                 ProxyFamily::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
@@ -317,7 +324,7 @@ fn deny_program(family: ProxyFamily, target: &Target, refusal: ProgramRefusal) -
             };
             return problem.into_response();
         }
-        ProgramRefusal::Gate(reason) => reason,
+        AppPasswordRefusal::Gate(reason) => reason,
     };
     tracing::info!(target: "postern::gate", host = target.host(), reason = reason.name(), "refused");
     let detail = match reason {
@@ -380,7 +387,7 @@ mod tests {
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {
-            let response = deny_program(ProxyFamily::Original, &target, ProgramRefusal::Gate(refusal));
+            let response = deny_program(ProxyFamily::Original, &target, AppPasswordRefusal::Gate(refusal));
             assert_eq!((response.status(), response.headers().get("www-authenticate")), (StatusCode::FORBIDDEN, None));
             let body = to_bytes(response.into_body(), 10_000).await.expect("readable body");
             assert!(String::from_utf8_lossy(&body).contains(part), "{refusal:?}");

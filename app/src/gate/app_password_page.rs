@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::app_passwords::ProgramAccess;
+use super::app_passwords::AppPasswordRequest;
 use super::service::Gate;
 use crate::holders::{NAME_MEMBER, checked_name};
 use crate::i18n::Message;
@@ -24,7 +24,7 @@ async fn load() -> UiResult {
     let (context, gate) = context::<Gate>()?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.message(PAGE).await?;
+    let flash = context.flash(PAGE).await?;
     let offered = gate.offered_hosts(&state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
     let hosts = offered.into_iter().map(|offered| offered.host).collect();
@@ -42,7 +42,7 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
         return Err(Refusal::BadSetting(field!(Create.lasts).to_owned()).into());
     }
     let ttl = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
-    let access = ProgramAccess { name: &name, hosts: &host, has_highest_level: protected.is_checked(), lasts: ttl };
+    let access = AppPasswordRequest { name: &name, hosts: &host, has_highest_level: protected.is_checked(), ttl };
     let password = gate.create_app_password(&context.visit, &state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
 }
@@ -68,7 +68,7 @@ fn NewAppPasswordPage(
                     <TextField
                         label=t!("app-password-name")
                         name=field!(Create.name)
-                        value=flash.typed(field!(Create.name)).unwrap_or_default()
+                        value=flash.echoed(field!(Create.name)).unwrap_or_default()
                         autocomplete="off"
                         maxlength=40
                         hint=t!("app-password-name-hint")
@@ -87,17 +87,17 @@ fn NewAppPasswordPage(
         .into_any()
     };
     view! {
-        <Plain class="act">
+        <SingleColumn class="act">
             <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
             {note.map(|note| view! { <Note note /> })}
             {content}
-        </Plain>
+        </SingleColumn>
     }
 }
 
 fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> AnyView {
     let checkbox = |host: &String| {
-        let checked = hosts.len() == 1 || flash.all_typed(field!(Create.host)).any(|chosen| chosen == host);
+        let checked = hosts.len() == 1 || flash.echoed_values(field!(Create.host)).any(|chosen| chosen == host);
         view! {
             <label class="tick">
                 <input type="checkbox" name=field!(Create.host) value=host.clone() checked=checked />
@@ -106,7 +106,7 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
         }
     };
     let protected = has_protected.then(|| {
-        let checked = flash.typed(field!(Create.protected)).is_some_and(|value| !value.is_empty());
+        let checked = flash.echoed(field!(Create.protected)).is_some_and(|value| !value.is_empty());
         view! {
             <label class="tick">
                 <input type="checkbox" name=field!(Create.protected) value="1" checked=checked />
@@ -128,7 +128,7 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
 }
 
 fn lifetimes(flash: &FlashMessage) -> AnyView {
-    let chosen = flash.typed(field!(Create.lasts)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
+    let chosen = flash.echoed(field!(Create.lasts)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
     let labels = [
         t!("app-password-duration-30-days"),
         t!("app-password-duration-90-days"),
@@ -155,7 +155,7 @@ fn lifetimes(flash: &FlashMessage) -> AnyView {
 #[component]
 fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> impl IntoView {
     view! {
-        <Plain class="act">
+        <SingleColumn class="act">
             <Heading title=t!("app-password-created-heading", name = &name) lede=t!("app-password-created-intro") />
             <Note note=NoteView::wait(message!("app-password-shown-once")) />
             <Card class="secret-sheet">
@@ -173,7 +173,7 @@ fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> im
                 </Facts>
             </Card>
             <p class="next-step"><ButtonLink label=t!("app-password-saved") href=Page::Account.path() /></p>
-        </Plain>
+        </SingleColumn>
     }
 }
 

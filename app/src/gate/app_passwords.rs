@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::error::ProgramRefusal;
+use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::email::AccountChange;
 use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
-use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
     AppPassword, AppPasswordValue, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind, Timestamp,
@@ -35,14 +35,14 @@ pub struct OfferedHost {
 
 /// The parameters of a new app password.
 #[derive(Clone, Copy, Debug)]
-pub struct ProgramAccess<'a> {
+pub struct AppPasswordRequest<'a> {
     pub name: &'a str,
     /// A subset of [`Gate::offered_hosts`].
     pub hosts: &'a [String],
     /// Whether it gets each host's highest level instead of the lowest.
     pub has_highest_level: bool,
     /// `None` means that it never expires.
-    pub lasts: Option<Duration>,
+    pub ttl: Option<Duration>,
 }
 
 impl Gate {
@@ -57,7 +57,7 @@ impl Gate {
         let mut offered: Vec<OfferedHost> = Vec::new();
         for rule in self.settings().rules.iter() {
             let Access::Restricted(requirement) = &rule.access else { continue };
-            if requirement.fresh.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
+            if requirement.max_age.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
                 continue;
             }
             let level = requirement.level;
@@ -83,8 +83,8 @@ impl Gate {
         &self,
         visit: &Visit,
         state: &VisitState,
-        access: ProgramAccess<'_>,
-    ) -> Answer<Secret<String>> {
+        access: AppPasswordRequest<'_>,
+    ) -> Result<Secret<String>> {
         let mut hosts = self.offered_hosts(state);
         hosts.retain(|offered| access.hosts.contains(&offered.host));
         let level_at =
@@ -110,7 +110,7 @@ impl Gate {
                 }
                 let mut password = AppPassword::new(&value, name.clone(), tx.now);
                 password.levels.clone_from(&levels);
-                password.expires_at = access.lasts.map(|ttl| tx.now + ttl);
+                password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
                 passwords.push(password);
                 tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
@@ -124,28 +124,33 @@ impl Gate {
     ///
     /// # Errors
     ///
-    /// A [`ProgramRefusal`] if the password is wrong or does not meet the rule.
-    pub async fn check_program(&self, request: GateRequest<'_>, password: &str) -> Answer<Identity, ProgramRefusal> {
+    /// A [`AppPasswordRefusal`] if the password is wrong or does not meet the rule.
+    pub async fn check_app_password(
+        &self,
+        request: GateRequest<'_>,
+        password: &str,
+    ) -> Result<Identity, UseCaseError<AppPasswordRefusal>> {
         let settings = self.settings();
         let checked = self.requirements(&settings, request.target, request.method);
-        let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))? else {
+        let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))? else {
             return Ok(Identity::default());
         };
         let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
         if let Some(value) = &value
             && let Some(state) = self.authenticate_program(value, network, request.target.host()).await?
         {
-            let checked = check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
-            let address = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))?;
+            let checked =
+                check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
+            let address = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
             return Ok(self.identity(&state, state.level, &address));
         }
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
-        let count = self.backend.count_refusal(network, "app-password-refusals", &id, self.backend.now()).await?;
+        let count = self.backend.count_auth_failure(network, "app-password-refusals", &id, self.backend.now()).await?;
         if let Count::Over(until) = count {
-            return Err(UseCaseError::Refused(ProgramRefusal::TooMany { until }));
+            return Err(UseCaseError::Refused(AppPasswordRefusal::TooMany { until }));
         }
         tracing::info!(target: "postern::auth", result = "refused", %network, "app password");
-        Err(UseCaseError::Refused(ProgramRefusal::Wrong))
+        Err(UseCaseError::Refused(AppPasswordRefusal::Wrong))
     }
 
     /// Returns the state of the account whose app password a program sends; `None` if the password is wrong, has
@@ -161,9 +166,9 @@ impl Gate {
             return Ok(None);
         };
         let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
-        let found = passwords.find(|password| password.is(value) && password.is_live(now));
+        let found = passwords.find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
-        let Some(level) = level_for_host(password, host).map(Level::of_program) else { return Ok(None) };
+        let Some(level) = level_for_host(password, host).map(Level::for_app_password) else { return Ok(None) };
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
@@ -181,8 +186,8 @@ impl Gate {
             handle: SessionHandle::from(*value.id.as_bytes()),
             holder: value.holder,
             kind: SessionKind::Account,
-            begun_at: now,
-            ends_at: now,
+            started_at: now,
+            expires_at: now,
             pending: None,
         };
         Ok(Some(VisitState { session, now, level, must_enrol: self.holders.lacks_second_factor(&holder), holder }))
@@ -197,7 +202,7 @@ const fn day(at: Timestamp) -> i64 {
 /// Returns the level of an app password at a host: that of the most specific pattern that covers it.
 fn level_for_host(password: &AppPassword, host: &str) -> Option<u8> {
     let patterns =
-        password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::read(pattern).ok()?, *level)));
+        password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::parse(pattern).ok()?, *level)));
     patterns
         .filter(|(pattern, _)| pattern.covers(host))
         .max_by_key(|(pattern, _)| pattern.name().len())

@@ -33,7 +33,7 @@ pub enum GateRefusal {
 
 impl GateRefusal {
     /// Returns whether a sign-in or step-up can resolve the refusal.
-    pub const fn can_be_met(self) -> bool {
+    pub const fn is_resolvable(self) -> bool {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
     }
 
@@ -61,7 +61,7 @@ impl GateRefusal {
 
 /// Why a program with an app password is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ProgramRefusal {
+pub enum AppPasswordRefusal {
     /// The app password is wrong, has expired or was removed, or is not for this host.
     Wrong,
     /// Too many wrong app passwords. Correct ones are still accepted.
@@ -72,7 +72,7 @@ pub enum ProgramRefusal {
 
 pub type UseCaseError<R = GateRefusal> = engine::UseCaseError<R>;
 
-pub type Answer<T, R = GateRefusal> = engine::Answer<T, R>;
+pub type Result<T, E = engine::UseCaseError<GateRefusal>> = std::result::Result<T, E>;
 
 impl From<GateRefusal> for UseCaseError {
     fn from(refusal: GateRefusal) -> Self {

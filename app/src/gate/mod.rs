@@ -11,8 +11,8 @@ mod tokens;
 
 #[cfg(test)]
 pub(crate) use app_password_page::samples;
-pub use app_passwords::{OfferedHost, ProgramAccess};
-pub use error::{Answer, GateRefusal, PassState, ProgramRefusal, UseCaseError};
+pub use app_passwords::{AppPasswordRequest, OfferedHost};
+pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
 pub use service::{Gate, GateRequest, GateSettings, Identity, RemoteUser};
 pub use tokens::{COOKIE, PassCookie};
 

@@ -17,7 +17,7 @@ use crate::holders::VisitState;
 use crate::i18n::support_contact;
 use crate::session::{CurrentSession, Notes, cookies};
 use crate::ui::prelude::*;
-use crate::ui::{Notice, RefusedForm, Site, refused};
+use crate::ui::{Notice, RefusedForm, Site, handle_refusal};
 
 const PAGE: Page = Page::Gate;
 
@@ -35,7 +35,7 @@ async fn load() -> UiResult {
     let (site, gate, mut parts) = (site(), expect_context::<Gate>(), expect_context::<Parts>());
     // An ended session is replaced at once, because the next page explains why the browser is there.
     parts.extensions.insert(extract::<CurrentSession>().await?.resume_or_begin().await?);
-    let context = RequestContext::of(site.clone(), &parts.extensions)?;
+    let context = RequestContext::from_extensions(site.clone(), &parts.extensions)?;
     let (visit, notes) = (&context.visit, Notes::new(Arc::clone(&gate.backend)));
 
     let new_ticket = query("ticket");
@@ -55,11 +55,11 @@ async fn load() -> UiResult {
         return Ok(Reply::redirect(Page::SignIn));
     }
     let state = context.state().await?;
-    let pass = match gate.enter(&target, &state) {
+    let pass = match gate.issue_pass(&target, &state) {
         Ok(pass) => pass,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SignIn)),
-        Err(UseCaseError::Refused(refusal)) if !refusal.can_be_met() => return Ok(forbidden(&site, refusal, host)),
+        Err(UseCaseError::Refused(refusal)) if !refusal.is_resolvable() => return Ok(forbidden(&site, refusal, host)),
         Err(UseCaseError::Refused(refusal)) => {
             notes.put_with_ttl(visit, PAGE, &(host, ticket), TICKET_TTL).await?;
             return step_up(&context, &state, refusal, host).await;
@@ -100,8 +100,9 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     let with = assurance::kinds_with_grade(state.holder(), required_grade);
     if !with.is_empty() {
         let typed = vec![("host".into(), host.to_owned())];
-        let form = RefusedForm { path: PAGE.to_string(), runs_once: false, has_all_fields: false, page: PAGE, typed };
-        return Ok(Reply::redirect(refused(context, form, Refusal::StepUp { with }.into()).await?));
+        let form =
+            RefusedForm { path: PAGE.to_string(), runs_once: false, has_all_fields: false, page: PAGE, echoed: typed };
+        return Ok(Reply::redirect(handle_refusal(context, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
     let (heading, text, link) = if required_grade != Grade::Key {

@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use postern_core::model::{GroupName, MailAddress, Network, Timestamp};
+use postern_core::model::{EmailAddress, GroupName, Network, Timestamp};
 use postern_core::rules::gate::{Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
 
-use super::error::{Answer, GateRefusal, PassState, UseCaseError};
+use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::tokens::{PassCookie, Tokens};
 use crate::backend::Backend;
 use crate::holders::{Holders, VisitState};
@@ -67,10 +67,10 @@ pub struct Identity {
 }
 
 /// Checks each requirement separately. A refusal that no step-up can resolve takes precedence over the others.
-pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Answer<T>) -> Answer<T> {
+pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Result<T>) -> Result<T> {
     let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
         Ok(_) => 2,
-        Err(UseCaseError::Refused(refusal)) if refusal.can_be_met() => 1,
+        Err(UseCaseError::Refused(refusal)) if refusal.is_resolvable() => 1,
         Err(_) => 0,
     });
     worst.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?
@@ -105,18 +105,19 @@ impl Gate {
     /// # Errors
     ///
     /// The [`GateRefusal`] of the rule that the request does not meet.
-    pub async fn check(&self, request: GateRequest<'_>) -> Answer<Identity> {
+    pub async fn check(&self, request: GateRequest<'_>) -> Result<Identity> {
         let settings = self.settings();
         let Some((requirements, domain)) = self.requirements(&settings, request.target, request.method)? else {
             return Ok(Identity::default());
         };
         let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.holders.admit(&pass.visit(request.network)).await;
+        let admitted = self.holders.touch_session(&pass.visit(request.network)).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         // A stolen pass must not benefit from factors that the session verifies later.
         let level = state.level.min(pass.level);
-        let address = check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
+        let address =
+            check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
         Ok(self.identity(&state, level, &address))
     }
 
@@ -125,7 +126,7 @@ impl Gate {
     /// # Errors
     ///
     /// The [`GateRefusal`] of the rule that the session does not meet.
-    pub fn enter(&self, target: &Target, state: &VisitState) -> Answer<Option<PassCookie>> {
+    pub fn issue_pass(&self, target: &Target, state: &VisitState) -> Result<Option<PassCookie>> {
         let settings = self.settings();
         let Some((requirements, domain)) = self.requirements(&settings, target, &Method::get())? else {
             return Ok(None);
@@ -151,7 +152,7 @@ impl Gate {
         settings: &'s GateSettings,
         target: &Target,
         method: &Method,
-    ) -> Answer<Option<(Vec<&'s Requirement>, &'s str)>> {
+    ) -> Result<Option<(Vec<&'s Requirement>, &'s str)>> {
         let mut requirements = settings.rules.requirements(target, method).map_err(GateRefusal::Unmatched)?;
         if requirements.is_empty() {
             return Ok(None);
@@ -163,7 +164,7 @@ impl Gate {
         Ok(Some((requirements, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
     }
 
-    pub(super) fn identity(&self, state: &VisitState, level: Level, address: &MailAddress) -> Identity {
+    pub(super) fn identity(&self, state: &VisitState, level: Level, address: &EmailAddress) -> Identity {
         let email = address.lookup_form();
         let user = match self.settings().remote_user {
             RemoteUser::Id => state.session.holder.to_string(),
@@ -189,7 +190,7 @@ pub(super) fn check_session(
     state: &VisitState,
     level: Level,
     until: Timestamp,
-) -> Answer<MailAddress> {
+) -> Result<EmailAddress> {
     let account = state.account().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let address = state.address()?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let mut proofs = state.holder().proofs(state.session.handle).to_vec();

@@ -44,7 +44,7 @@ const MAX_RETURN_PATH_BYTES: usize = 1_000;
 pub struct Pass {
     holder: HolderId,
     handle: SessionHandle,
-    begun_at: Timestamp,
+    started_at: Timestamp,
     /// The level that the session had when the pass was issued.
     pub level: Level,
     pub issued_at: Timestamp,
@@ -66,8 +66,8 @@ impl Pass {
             handle: self.handle,
             holder: self.holder,
             kind: SessionKind::Account,
-            begun_at: self.begun_at,
-            ends_at: self.begun_at + ACCOUNT_SESSION_LIFETIME,
+            started_at: self.started_at,
+            expires_at: self.started_at + ACCOUNT_SESSION_LIFETIME,
             pending: None,
         };
         Visit::new(session, network, Browser::default())
@@ -120,10 +120,10 @@ impl Tokens {
     }
 
     pub fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
-        let Session { handle, holder, begun_at, ends_at, .. } = state.session;
-        let pass = Pass { holder, handle, begun_at, level: state.level, issued_at: state.now };
+        let Session { handle, holder, started_at, expires_at, .. } = state.session;
+        let pass = Pass { holder, handle, started_at, level: state.level, issued_at: state.now };
         let value = self.encrypt(&format!("gate-pass/{domain}"), &pass)?;
-        Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(ends_at) })
+        Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
     }
 
     /// Any application in the domain can set a cookie with this name, so all values are examined, and passes of
@@ -133,7 +133,7 @@ impl Tokens {
             let key = Key::new(value, domain);
             self.passes.get(&key, &[]).or_else(|| {
                 let pass = self.decrypt(&format!("gate-pass/{domain}"), value);
-                pass.inspect(|pass| self.passes.keep(&key, Vec::new(), pass))
+                pass.inspect(|pass| self.passes.insert(&key, Vec::new(), pass))
             })
         };
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
@@ -174,7 +174,7 @@ impl Tokens {
         let (code, now, records) = (self.random(), self.backend.now(), &self.backend.records);
         let (key, grant) = (self.code_key(&code), Grant { nonce, pass, return_to: target.to_string() });
         records.write(&key, Expect::Absent, &grant, Some(now + CODE_TTL), SideEffects::default(), now).await?;
-        Ok(target.clone().at(&format!("{CODE_PATH}{code}")).over_https().to_string())
+        Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
     }
 
     /// Consumes a code. Returns `None` unless it was issued for this browser.

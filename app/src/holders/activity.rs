@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::keys;
 use crate::backend::Backend;
-use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::{Notice, email_code};
-use postern_core::figures;
-use postern_core::model::{ActivityPart, Event, EventKind, EventSource, FactorKind, HolderId, Timestamp, Visit};
+use postern_core::metrics;
+use postern_core::model::{ActivityCategory, Event, EventKind, EventSource, FactorKind, HolderId, Timestamp, Visit};
 use postern_core::port::LogEntry;
 
 /// Writes and reads the activity logs of holders.
@@ -29,13 +29,13 @@ impl ActivityLog {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what: kind, factor: factor.clone(), source: visit.network.into() };
+        let event = Event { at: now, kind, factor: factor.clone(), source: visit.network.into() };
         // All events of a visitor are in one part of the log. If the visit becomes an account, the next entry in this
         // part extends the lifetime of all of them.
         let (part, expires_at) = if visit.is_signed_in() {
-            (kind.part(), now + self.backend.settings.activity_lasts)
+            (kind.category(), now + self.backend.settings.activity_retention)
         } else {
-            (ActivityPart::Account, visit.session.ends_at)
+            (ActivityCategory::Account, visit.session.expires_at)
         };
         self.entry(visit.session.holder, &event, part, expires_at)
     }
@@ -48,26 +48,26 @@ impl ActivityLog {
         source: EventSource,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what: kind, factor: email_code::KIND, source };
-        self.entry(account, &event, kind.part(), now + self.backend.settings.activity_lasts)
+        let event = Event { at: now, kind, factor: email_code::KIND, source };
+        self.entry(account, &event, kind.category(), now + self.backend.settings.activity_retention)
     }
 
     fn entry(
         &self,
         holder: HolderId,
         event: &Event,
-        part: ActivityPart,
+        part: ActivityCategory,
         expires_at: Timestamp,
     ) -> Result<LogEntry, InternalError> {
         let log = keys::activity(holder, part);
         let value = self.backend.records.seal(&log, event)?;
-        Ok(LogEntry { log, value, most: part.capacity(), ends: Some(expires_at) })
+        Ok(LogEntry { log, value, capacity: part.capacity(), expires_at: Some(expires_at) })
     }
 
     /// Returns the events of a holder, newest first. Does not check any session.
     pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
-        let logs = ActivityPart::ALL.map(|part| keys::activity(id, part));
-        let entries_per_log = self.backend.store.recent_each(&logs, ActivityPart::MOST, now).await?;
+        let logs = ActivityCategory::ALL.map(|part| keys::activity(id, part));
+        let entries_per_log = self.backend.store.recent_each(&logs, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
         for (log, entries) in logs.iter().zip(entries_per_log) {
             for sealed in entries {
@@ -75,7 +75,7 @@ impl ActivityLog {
                 events.extend(InternalError::skip_unreadable(event)?);
             }
         }
-        events.retain(|event| now < event.at + self.backend.settings.activity_lasts);
+        events.retain(|event| now < event.at + self.backend.settings.activity_retention);
         // The sort is stable: entries of one log with the same time stay in their order.
         events.sort_by_key(|event| std::cmp::Reverse(event.at));
         Ok(events)
@@ -141,21 +141,21 @@ fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option
 
 /// Logs the outcome of a use case: `success` if it succeeded, else the refusal. Internal errors are logged where the
 /// request is answered, with a reference. Also counts attempts in the metrics.
-pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, success: AuthEvent, outcome: Answer<T>) -> Answer<T> {
+pub(crate) fn log_result<T>(visit: &Visit, factor: &FactorKind, success: AuthEvent, outcome: Result<T>) -> Result<T> {
     let result = match &outcome {
         Ok(_) => {
             log(visit, factor, success);
-            figures::PASSED
+            metrics::PASSED
         }
         Err(UseCaseError::Refused(refusal)) => {
-            let result = figures::of_refusal(refusal);
+            let result = metrics::refusal_label(refusal);
             log_outcome(visit, factor, result, Some(refusal.code()));
             result
         }
-        Err(UseCaseError::InternalError(_)) => figures::FAULT,
+        Err(UseCaseError::InternalError(_)) => metrics::INTERNAL_ERROR,
     };
     if success.is_attempt() {
-        figures::count_attempt(factor, result);
+        metrics::count_attempt(factor, result);
     }
     outcome
 }

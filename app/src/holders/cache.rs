@@ -40,7 +40,7 @@ impl<T: Clone> RecordCache<T> {
     }
 
     /// Caches a decrypted record, unless it exceeds `MAX_BYTES`.
-    pub fn keep(&self, key: &Key, sealed: Vec<u8>, content: &T) {
+    pub fn insert(&self, key: &Key, sealed: Vec<u8>, content: &T) {
         if sealed.len() <= MAX_BYTES {
             let entry = Entry { key: key.clone(), sealed, content: content.clone() };
             self.with_slot(key, |slot| *slot = Some(entry));
@@ -67,11 +67,11 @@ mod tests {
     fn cache_hit_requires_same_key_and_latest_ciphertext() {
         let cache = RecordCache::default();
         let (ada, bob) = (Key::new("ada", "holder"), Key::new("bob", "holder"));
-        cache.keep(&ada, vec![1], &"Ada");
+        cache.insert(&ada, vec![1], &"Ada");
         assert_eq!(cache.get(&ada, &[1]), Some("Ada"));
         // An attacker with write access to the store could copy one account's record over another's.
         assert_eq!((cache.get(&bob, &[1]), cache.get(&ada, &[2])), (None, None));
-        cache.keep(&ada, vec![2], &"Eve");
+        cache.insert(&ada, vec![2], &"Eve");
         assert_eq!((cache.get(&ada, &[2]), cache.get(&ada, &[1])), (Some("Eve"), None));
         cache.remove(&ada);
         assert_eq!(cache.get(&ada, &[2]), None);
@@ -82,11 +82,11 @@ mod tests {
         let cache = RecordCache::default();
         let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "holder")).collect();
         for key in &keys {
-            cache.keep(key, vec![0; MAX_BYTES], &());
+            cache.insert(key, vec![0; MAX_BYTES], &());
         }
         assert!(cache.get(&keys[2 * SLOTS - 1], &[0; MAX_BYTES]).is_some());
         assert!(keys.iter().filter(|key| cache.get(key, &[0; MAX_BYTES]).is_some()).count() <= SLOTS);
-        cache.keep(&keys[0], vec![0; MAX_BYTES + 1], &());
+        cache.insert(&keys[0], vec![0; MAX_BYTES + 1], &());
         assert!(cache.get(&keys[0], &[0; MAX_BYTES + 1]).is_none());
     }
 }

@@ -3,8 +3,8 @@
 use async_trait::async_trait;
 
 use super::service::Holders;
-use postern_core::engine::Answer;
-use postern_core::model::{FactorRecord, FactorState, HolderId, NextTry, Refusal, Timestamp, Visit};
+use postern_core::engine::Result;
+use postern_core::model::{FactorRecord, FactorState, HolderId, NextAttempt, Refusal, Timestamp, Visit};
 
 /// Sends the challenges of a kind of factor at sign-in and step-up.
 #[async_trait]
@@ -13,13 +13,13 @@ pub trait ChallengeSender: Send + Sync {
     ///
     /// # Errors
     /// Refuses requests over a rate limit, which the implementation must enforce.
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()>;
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()>;
 
     /// Returns where a code goes, and whether one was sent.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is corrupt.
-    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Answer<Delivery>;
+    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery>;
 }
 
 /// A confirmed factor that a session may challenge.
@@ -40,10 +40,11 @@ impl Recipient<'_> {
     pub async fn update_state(
         self,
         holders: &Holders,
-        update: impl Fn(&FactorState, Timestamp) -> Answer<FactorState>,
-    ) -> Answer<()> {
+        update: impl Fn(&FactorState, Timestamp) -> Result<FactorState>,
+    ) -> Result<()> {
         let updated = holders.update_account(self.account, |holder, tx| {
-            let factor = holder.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
+            let factor =
+                holder.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
             factor.state = update(&factor.state, tx.now)?;
             Ok(())
         });
@@ -63,7 +64,7 @@ pub enum Delivery {
 pub struct SentCode<To> {
     pub to: To,
     pub digits: u8,
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
     pub resend_at: Timestamp,
-    pub next: NextTry,
+    pub next_attempt: NextAttempt,
 }

@@ -18,12 +18,12 @@ use serde::{Deserialize, Serialize};
 use super::keys::HOLDER;
 use super::repository::HolderRepository;
 use super::state::{address_of, former_addresses, has_address};
-use crate::backend::{Backend, WRITES_AT_ONCE};
-use postern_core::engine::{Answer, InternalError};
+use crate::backend::{Backend, MAX_CONCURRENT_WRITES};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{Unreadable, email_code, security_key};
-use postern_core::model::{DeviceId, FactorRecord, Holder, HolderId, MailAddress, Refusal, Timestamp, Visit};
+use postern_core::model::{DeviceId, EmailAddress, FactorRecord, Holder, HolderId, Refusal, Timestamp, Visit};
 use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
-use postern_core::{assurance, figures};
+use postern_core::{assurance, metrics};
 
 /// How long an entry is reserved for a record that is about to be written.
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
@@ -49,7 +49,7 @@ struct Entry {
 /// A value that must be unique across accounts.
 #[derive(Clone, Copy)]
 pub(crate) enum UniqueKey<'a> {
-    Address(&'a MailAddress),
+    Address(&'a EmailAddress),
     /// A credential id. WebAuthn Level 3, 7.1.26.
     Credential(&'a [u8]),
 }
@@ -114,7 +114,7 @@ impl AccountIndex {
     /// Returns the account of an address.
     pub(crate) async fn find_by_address(
         &self,
-        address: &MailAddress,
+        address: &EmailAddress,
         now: Timestamp,
     ) -> Result<Option<FoundAccount>, InternalError> {
         self.find(UniqueKey::Address(address), now).await
@@ -136,7 +136,7 @@ impl AccountIndex {
 
     /// Reserves an entry for an account whose record is about to contain the address or key. Refuses if another account
     /// has it.
-    pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Answer<()> {
+    pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Result<()> {
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {
@@ -154,7 +154,7 @@ impl AccountIndex {
     }
 
     /// Checks that the entry of another account may be taken over.
-    async fn check_free(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Answer<()> {
+    async fn check_free(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Result<()> {
         let holder = self.repository.load_or_default(entry.holder, now).await?;
         if holder.account.is_some() && unique.belongs_to(&holder)? {
             return Err(unique.conflict().into());
@@ -211,18 +211,18 @@ impl AccountIndex {
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
-    pub async fn repair(&self) -> Answer<usize> {
+    pub async fn repair(&self) -> Result<usize> {
         let (now, mut added) = (self.backend.now(), 0);
         let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             let repairs = stream::iter(values).map(|value| self.repair_entries(value, now));
-            let counts: Vec<usize> = repairs.buffer_unordered(WRITES_AT_ONCE).try_collect().await?;
+            let counts: Vec<usize> = repairs.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect().await?;
             added += counts.into_iter().sum::<usize>();
         }
         Ok(added)
     }
 
-    async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Answer<usize> {
+    async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Result<usize> {
         let holder = self.backend.records.open_scanned::<Holder>(&value)?.filter(|holder| holder.account.is_some());
         let (Some(holder), Ok(id)) = (holder, value.key.slot().parse::<HolderId>()) else { return Ok(0) };
         let (address, credentials) = (address_of(&holder)?, credentials(&holder)?);
@@ -270,7 +270,7 @@ impl AccountIndex {
     /// every sign-in, change of address and deletion protects them first.
     pub(crate) async fn protect_addresses(&self, visit: &Visit) {
         if visit.is_signed_in() {
-            figures::follow_up("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
+            metrics::best_effort("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
         }
     }
 
@@ -280,7 +280,7 @@ impl AccountIndex {
     }
 
     /// Ends the protection of an account's current address, after its owner removed the last second factor.
-    pub(crate) async fn unprotect_address(&self, address: &MailAddress, id: HolderId) -> Result<(), InternalError> {
+    pub(crate) async fn unprotect_address(&self, address: &EmailAddress, id: HolderId) -> Result<(), InternalError> {
         let key = self.entry_key(UniqueKey::Address(address));
         let mut update = self.backend.records.update(&key, self.backend.now());
         if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) {
@@ -291,7 +291,7 @@ impl AccountIndex {
     }
 
     /// Returns whether an address is protected.
-    pub(crate) async fn is_protected(&self, address: &MailAddress) -> Result<bool, InternalError> {
+    pub(crate) async fn is_protected(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         let entry = self
             .backend
             .records
@@ -303,7 +303,7 @@ impl AccountIndex {
     /// Frees a former address of the account `owner`, or of any account, for sign-up. Refuses with
     /// [`Refusal::AddressNotReserved`] if it is none, and with [`Refusal::AddressReplaced`] if an owner tries while the
     /// change can still be undone.
-    pub(crate) async fn free_address(&self, address: &MailAddress, owner: Option<HolderId>) -> Answer<()> {
+    pub(crate) async fn free_address(&self, address: &EmailAddress, owner: Option<HolderId>) -> Result<()> {
         let (unique, now) = (UniqueKey::Address(address), self.backend.now());
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
@@ -327,7 +327,7 @@ impl AccountIndex {
     /// them. If that fails, the entries have no effect, because the record does not contain them, and become free after
     /// a while.
     pub(crate) async fn release_addresses(&self, dropped: &[FactorRecord], id: HolderId, now: Timestamp) {
-        figures::follow_up("release of addresses", self.try_release_addresses(dropped, id, now).await);
+        metrics::best_effort("release of addresses", self.try_release_addresses(dropped, id, now).await);
     }
 
     async fn try_release_addresses(
@@ -352,10 +352,15 @@ impl AccountIndex {
 
     /// Releases those of the given keys that the account does not have any more.
     pub(crate) async fn release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) {
-        figures::follow_up("release of keys", self.try_release_keys(previous_ids, id, now).await);
+        metrics::best_effort("release of keys", self.try_release_keys(previous_ids, id, now).await);
     }
 
-    async fn try_release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+    async fn try_release_keys(
+        &self,
+        previous_ids: &[Vec<u8>],
+        id: HolderId,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
         let holder = self.repository.load_or_default(id, now).await?;
         let current = credentials(&holder)?;
         for removed in previous_ids.iter().filter(|credential| !current.contains(credential)) {
@@ -368,41 +373,41 @@ impl AccountIndex {
     /// browser's device cookie.
     pub(crate) async fn known_device(
         &self,
-        address: &MailAddress,
+        address: &EmailAddress,
         devices: &[DeviceId],
         now: Timestamp,
     ) -> Result<Option<DeviceId>, InternalError> {
         let account = self.find_by_address(address, now).await?.and_then(|found| found.holder.account);
-        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.knows(*device))))
+        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
     }
 
     /// Returns the key of an invitation. The record contains the time at which the invitation expires.
-    pub(crate) fn invitation_key(&self, address: &MailAddress) -> Key {
+    pub(crate) fn invitation_key(&self, address: &EmailAddress) -> Key {
         Key::new(self.backend.lookup.name("invitation", &address.lookup_form()), "invitation")
     }
 
     pub(crate) async fn invited_until(
         &self,
-        address: &MailAddress,
+        address: &EmailAddress,
         now: Timestamp,
     ) -> Result<Option<Timestamp>, InternalError> {
         Ok(self.backend.records.load::<Timestamp>(&self.invitation_key(address), now).await?.map(|(until, _)| until))
     }
 
     /// Deletes the invitation of an address whose account was created.
-    pub(crate) async fn accept_invitation(&self, address: &MailAddress, now: Timestamp) {
+    pub(crate) async fn accept_invitation(&self, address: &EmailAddress, now: Timestamp) {
         let deleted = self.backend.store.delete(&self.invitation_key(address), Expect::Anything, now).await;
-        figures::follow_up("used invitation", deleted);
+        metrics::best_effort("used invitation", deleted);
     }
 
     /// Returns whether an address belongs to an account, or is reserved for one.
-    pub(crate) async fn has_account(&self, address: &MailAddress, now: Timestamp) -> Result<bool, InternalError> {
+    pub(crate) async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_protected(address).await?)
     }
 
     /// Refuses with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for
     /// this address.
-    pub(crate) async fn check_sign_up(&self, address: &MailAddress, now: Timestamp) -> Answer<()> {
+    pub(crate) async fn check_sign_up(&self, address: &EmailAddress, now: Timestamp) -> Result<()> {
         if self.backend.settings.sign_up.allows(address) || self.invited_until(address, now).await?.is_some() {
             return Ok(());
         }
@@ -412,5 +417,5 @@ impl AccountIndex {
 
 /// Returns the credential ids of a holder's security keys, including suspended ones.
 pub(crate) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
-    Ok(security_key::all_keys_of(holder)?.into_iter().map(|key| key.credential_id).collect())
+    Ok(security_key::all_credentials(holder)?.into_iter().map(|key| key.credential_id).collect())
 }

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use crate::backend::identity_key;
 use postern_core::engine;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ActivityPart, FactorKind, HolderId, SessionHandle};
+use postern_core::model::{ActivityCategory, FactorKind, HolderId, SessionHandle};
 use postern_core::port::Key;
 
 /// The name of every holder's record.
@@ -19,11 +19,11 @@ pub fn holder(id: HolderId) -> Key {
 
 /// Returns the key that counts attempts at a kind of factor.
 pub fn attempts(id: HolderId, kind: &FactorKind) -> Key {
-    engine::tries(&holder(id), kind)
+    engine::attempts_key(&holder(id), kind)
 }
 
 /// Returns the key of the log for one part of a holder's activity.
-pub fn activity(id: HolderId, part: ActivityPart) -> Key {
+pub fn activity(id: HolderId, part: ActivityCategory) -> Key {
     Key::new(id, part.name())
 }
 
@@ -67,6 +67,6 @@ pub fn outbox(session: SessionHandle) -> Key {
     Key::new(session, "outbox")
 }
 
-pub(crate) fn deletions() -> Key {
+pub(crate) fn deletions_key() -> Key {
     identity_key("deletions")
 }

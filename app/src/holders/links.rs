@@ -30,7 +30,7 @@ pub(crate) const RECOVER: &str = "/recover";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct ReportTicket {
     pub holder: HolderId,
-    pub what: EventKind,
+    pub kind: EventKind,
     pub at: Timestamp,
     pub source: EventSource,
     pub scope: ReportScope,
@@ -47,25 +47,27 @@ impl ReportTicket {
             .former_address(self.scope.address, now)
     }
 
-    pub fn since(&self, holder: &Holder) -> ChangeNumber {
+    pub fn first_reportable_change(&self, holder: &Holder) -> ChangeNumber {
         holder.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }
 
     /// Returns what a report would do, or refuses a link that was used or voided.
     pub fn effects(&self, holder: &Holder, now: Timestamp) -> Result<ReportEffects, Refusal> {
-        let account = holder.account.as_ref().ok_or(Refusal::TicketOver)?;
+        let account = holder.account.as_ref().ok_or(Refusal::LinkExpired)?;
         let is_displaced = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
         if is_displaced || account.changes.is_void(self.scope) {
-            return Err(Refusal::TicketOver);
+            return Err(Refusal::LinkExpired);
         }
         if account.changes.is_reported(self.scope) {
-            return Err(Refusal::TicketUsed);
+            return Err(Refusal::LinkUsed);
         }
-        let (suspect, older): (Vec<&FactorRecord>, _) =
-            holder.factors.iter().partition(|factor| assurance::is_suspect(factor, self.since(holder)));
+        let (suspect, older): (Vec<&FactorRecord>, _) = holder
+            .factors
+            .iter()
+            .partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(holder)));
         let has_older =
             older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
-        let sessions = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
+        let sessions = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| is_live(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
@@ -110,12 +112,12 @@ impl Links {
         origin: &ChangeOrigin,
         kind: EventKind,
     ) -> Result<Option<String>, InternalError> {
-        let (Some(account), Some(email)) = (&holder.account, holder.only(&EMAIL)) else { return Ok(None) };
+        let (Some(account), Some(email)) = (&holder.account, holder.find_by_kind(&EMAIL)) else { return Ok(None) };
         let issued = account.changes.latest();
         let since = if kind.adds_factor() { issued } else { account.changes.upcoming() };
         let ticket = ReportTicket {
             holder: id,
-            what: kind,
+            kind,
             at: origin.at,
             source: origin.source.clone(),
             scope: ReportScope { address: email.id, since, issued },

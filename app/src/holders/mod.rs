@@ -18,7 +18,7 @@ mod transaction;
 mod verification;
 
 pub use activity::ActivityLog;
-pub(crate) use activity::{AuthEvent, log, logged};
+pub(crate) use activity::{AuthEvent, log, log_result};
 pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub use index::AccountIndex;
@@ -33,6 +33,6 @@ pub use service::{Holders, NAME_MEMBER, checked_name};
 pub use sessions::SignedIn;
 pub(crate) use sessions::{NewAccountSession, account_visit, restored_address, session_origin};
 pub use state::VisitState;
-pub(crate) use state::{Privileges, address_factor, address_of, check_admitted, has_address, is_live, set_address};
+pub(crate) use state::{Privileges, address_factor, address_of, check_session, has_address, is_live, set_address};
 pub(crate) use transaction::restore_address;
 pub use verification::{Choice, FactorAnswer, FactorMethod, Passed, VerificationRequest};

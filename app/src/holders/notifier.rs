@@ -9,7 +9,7 @@ use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{EventSource, Holder, HolderId, Language, Letter, Timestamp, Visit};
+use postern_core::model::{Email, EventSource, Holder, HolderId, Language, Timestamp, Visit};
 
 /// Emails to queue after the change that they report was written.
 pub type Notifications = Vec<Notification>;
@@ -73,7 +73,7 @@ impl Notifier {
         let link = if is_reportable { self.links.report_link(holder, id, &origin, change.kind())? } else { None };
         let support = self.backend.settings.support.as_deref();
         let render = || Notification::new(self.emails.sender(), to, change, origin, link, support);
-        Ok(vec![i18n::write_in(language_of(holder), render)])
+        Ok(vec![i18n::with_language(language_of(holder), render)])
     }
 
     /// Queues notifications. Failures are logged and not returned, because the change that they report is done.
@@ -102,8 +102,8 @@ pub(crate) fn deletion_notifications(
 ) -> Result<Notifications, InternalError> {
     let Some(notification) = notifications.first().cloned() else { return Ok(notifications) };
     for to in former_addresses(holder, now)? {
-        let email = Letter { to, ..notification.letter.clone() };
-        notifications.push(Notification { letter: email, ..notification.clone() });
+        let email = Email { to, ..notification.email.clone() };
+        notifications.push(Notification { email, ..notification.clone() });
     }
     Ok(notifications)
 }

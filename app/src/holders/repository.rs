@@ -23,7 +23,7 @@ impl HolderRepository {
 
     /// Returns when an account expires if nobody uses it from now on; `None`: never.
     pub(crate) fn account_expiry(&self, now: Timestamp) -> Option<Timestamp> {
-        self.backend.settings.unused_lasts.map(|ttl| now + ttl)
+        self.backend.settings.unused_account_ttl.map(|ttl| now + ttl)
     }
 
     /// Returns a holder, or an empty one if it has no record.
@@ -42,7 +42,7 @@ impl HolderRepository {
         let holder: Holder = self.backend.records.open(&key, &value)?;
         // Visitors are not cached, because anonymous requests could otherwise evict accounts.
         if holder.account.is_some() {
-            self.account_cache.keep(&key, value, &holder);
+            self.account_cache.insert(&key, value, &holder);
         }
         Ok(Some((holder, revision)))
     }

@@ -5,23 +5,23 @@ use std::time::Duration;
 
 use super::activity::{ActivityLog, AuthEvent, log};
 use super::index::{AccountIndex, UniqueKey, credentials};
-use super::keys::{self, deletions};
+use super::keys::{self, deletions_key};
 use super::links::Links;
 use super::notifier::Notifier;
 use super::repository::HolderRepository;
-use super::state::{Privileges, VisitState, address_of, check_admitted, former_addresses};
+use super::state::{Privileges, VisitState, address_of, check_session, former_addresses};
 use super::transaction::Transaction;
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use postern_core::assurance::{self, AccountAction};
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self};
 use postern_core::factor::{Factor, Factors};
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
-    ActivityPart, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder, HolderId, MailAddress,
-    Refusal, SessionHandle, Timestamp, Visit,
+    ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder,
+    HolderId, Refusal, SessionHandle, Timestamp, Visit,
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 
@@ -61,22 +61,22 @@ impl Holders {
     pub(crate) async fn update<T>(
         &self,
         visit: &Visit,
-        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
-    ) -> Answer<T> {
+        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
+    ) -> Result<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
         let admit = |stored: Option<Holder>| {
-            check_admitted(visit, stored.as_ref(), now)?;
+            check_session(visit, stored.as_ref(), now)?;
             Ok(stored.unwrap_or_default())
         };
         let (session, mut elevated) = (&visit.session, false);
         let change = |holder: &mut Holder, tx: &mut Transaction<'_>| {
-            let before = Privileges::of(holder, session.handle, tx.now);
+            let before = Privileges::for_session(holder, session.handle, tx.now);
             let result = change(holder, tx);
-            elevated = Privileges::of(holder, session.handle, tx.now).exceed(before);
+            elevated = Privileges::for_session(holder, session.handle, tx.now).exceed(before);
             result
         };
-        let outcome = self.update_record(session.holder, admit, Some(session.ends_at), change).await?;
+        let outcome = self.update_record(session.holder, admit, Some(session.expires_at), change).await?;
         visit.elevation.record(elevated);
         Ok(outcome)
     }
@@ -86,9 +86,10 @@ impl Holders {
     pub(crate) async fn update_account<T>(
         &self,
         id: HolderId,
-        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
-    ) -> Answer<T> {
-        let admit = |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
+        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let admit =
+            |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
         self.update_record(id, admit, None, change).await
     }
 
@@ -99,17 +100,18 @@ impl Holders {
         id: HolderId,
         admit: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
         visitor_expiry: Option<Timestamp>,
-        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
-    ) -> Answer<T> {
+        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
+    ) -> Result<T> {
         let now = self.backend.now();
         let key = keys::holder(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut holder = admit(update.load().await?)?;
-            holder.factors.retain(|factor| !factor.has_lapsed(now));
+            holder.factors.retain(|factor| !factor.has_expired(now));
             let mut tx = self.transaction(now);
             let outcome = change(&mut holder, &mut tx)?;
-            let expires_at = if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
+            let expires_at =
+                if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
             if update.write(&holder, expires_at, tx.effects).await?.is_some() {
                 self.notifier.send(tx.notifications, now).await;
                 return Ok(outcome);
@@ -150,7 +152,7 @@ impl Holders {
 
     /// Returns when a holder expires: a visitor's with the visit, an account when nobody has used it for long enough.
     pub(super) fn expiry(&self, visit: &Visit, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
-        if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.ends_at) }
+        if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.expires_at) }
     }
 
     /// Begins an enrolment, which the first valid code confirms. `state` returns the data to store. Replaces an
@@ -164,8 +166,8 @@ impl Holders {
         kind: &FactorKind,
         limit: usize,
         name: &str,
-        state: impl Fn(&Holder) -> Answer<FactorState>,
-    ) -> Answer<FactorRecord> {
+        state: impl Fn(&Holder) -> Result<FactorState>,
+    ) -> Result<FactorRecord> {
         let id: FactorId = self.backend.entropy.id();
         self.update(visit, |holder, tx| {
             self.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
@@ -177,7 +179,7 @@ impl Holders {
                 return Err(Refusal::Suspended.into());
             }
             let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(holder)?, tx.now);
-            record.provenance.begun_by = Some(visit.session.handle);
+            record.provenance.started_by = Some(visit.session.handle);
             holder.factors.push(record.clone());
             Ok(record)
         })
@@ -188,7 +190,7 @@ impl Holders {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Answer<()> {
+    pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Result<()> {
         self.update(visit, |holder, _| {
             let is_own =
                 |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
@@ -199,8 +201,8 @@ impl Holders {
     }
 
     /// Returns whether owners choose the names of factors of this kind.
-    pub(crate) fn has_own_name(&self, kind: &FactorKind) -> bool {
-        self.factors.of(kind).is_some_and(Factor::has_own_name)
+    pub(crate) fn is_renamable(&self, kind: &FactorKind) -> bool {
+        self.factors.get(kind).is_some_and(Factor::is_renamable)
     }
 
     /// Renames a factor and returns its name as it is stored. Refuses with [`Refusal::FixedName`] if owners do not
@@ -209,12 +211,12 @@ impl Holders {
     ///
     /// # Errors
     /// Also refuses an unknown factor, an invalid name and a session that needs a step-up.
-    pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
+    pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
         let name = checked_name(name)?;
         self.update(visit, |holder, tx| {
             self.authorize(AccountAction::Manage, visit, holder, tx.now)?;
             let factor = holder.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
-            if !self.has_own_name(&factor.kind) {
+            if !self.is_renamable(&factor.kind) {
                 return Err(Refusal::FixedName.into());
             }
             factor.name.clone_from(&name);
@@ -230,7 +232,7 @@ impl Holders {
     /// # Errors
     /// Refuses an unknown factor, an account's address, the last required second factor and a session that needs a
     /// step-up.
-    pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Answer<()> {
+    pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Result<()> {
         let (handle, mut keys, mut unprotected) = (visit.session.handle, Vec::new(), None);
         let removed = self.update(visit, |holder, tx| {
             keys = credentials(holder)?;
@@ -253,7 +255,8 @@ impl Holders {
             }
             tx.log(visit, &kind, EventKind::Removed)?;
             // Failed attempts are counted by kind, so they are reset with the last factor of the kind.
-            tx.effects.reset = holder.only(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
+            tx.effects.reset =
+                holder.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
             Ok(kind)
         });
         let kind = removed.await?;
@@ -261,7 +264,7 @@ impl Holders {
             self.index.release_keys(&keys, visit.session.holder, self.backend.now()).await;
         }
         if let Some(address) = unprotected {
-            figures::follow_up(
+            metrics::best_effort(
                 "address reservation",
                 self.index.unprotect_address(&address, visit.session.holder).await,
             );
@@ -294,12 +297,12 @@ impl Holders {
     }
 
     /// Refuses unless this session may add a factor now.
-    pub(crate) fn check_may_add(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
+    pub(crate) fn check_may_add(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         Ok(self.authorize(AccountAction::AddFactor, visit, state.holder(), state.now).map(drop)?)
     }
 
     /// Refuses unless this session may take actions of the kind [`AccountAction::Manage`].
-    pub(crate) fn check_may_manage(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
+    pub(crate) fn check_may_manage(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         Ok(self.authorize(AccountAction::Manage, visit, state.holder(), state.now).map(drop)?)
     }
 
@@ -311,7 +314,7 @@ impl Holders {
         for kind in self.factors.kinds() {
             self.backend.store.reset_attempts(&keys::attempts(holder, &kind)).await?;
         }
-        for part in ActivityPart::ALL {
+        for part in ActivityCategory::ALL {
             self.clear_log(keys::activity(holder, part), now).await?;
         }
         Ok(())
@@ -319,15 +322,15 @@ impl Holders {
 
     /// Empties a log by appending an entry that has expired: the newest entry decides when the whole log expires.
     pub(super) async fn clear_log(&self, log: Key, now: Timestamp) -> Result<(), InternalError> {
-        let expired_entry = LogEntry { log, value: Vec::new(), most: 1, ends: Some(now) };
+        let expired_entry = LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(now) };
         Ok(self.backend.store.append(expired_entry, now).await?)
     }
 
     /// Returns the record of a visit's holder. Refuses with [`Refusal::NoSession`] if the session has ended or does not
     /// belong to the holder.
-    pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Answer<Option<(Holder, Revision)>> {
+    pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(Holder, Revision)>> {
         let stored = self.repository.load(visit.session.holder, now).await?;
-        check_admitted(visit, stored.as_ref().map(|(holder, _)| holder), now)?;
+        check_session(visit, stored.as_ref().map(|(holder, _)| holder), now)?;
         Ok(stored)
     }
 
@@ -336,11 +339,14 @@ impl Holders {
         &self,
         id: HolderId,
         holder: &Holder,
-        address: &MailAddress,
+        address: &EmailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let ((ttl, max_entries), value) = (DELETIONS, id.to_string().into_bytes());
-        self.backend.store.append(LogEntry { log: deletions(), value, most: max_entries, ends: Some(now + ttl) }, now).await?;
+        self.backend
+            .store
+            .append(LogEntry { log: deletions_key(), value, capacity: max_entries, expires_at: Some(now + ttl) }, now)
+            .await?;
         self.purge(id, now).await?;
         self.index.release(UniqueKey::Address(address), id, now).await?;
         for former in former_addresses(holder, now)? {

@@ -10,9 +10,9 @@ use super::state::{VisitState, has_address, is_live};
 use super::transaction::Transaction;
 use crate::email::AccountChange;
 use postern_core::assurance::level;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{
     DeviceId, EventKind, FormerAddress, Holder, HolderId, Network, PendingSignIn, Proof, Refusal, Session,
     SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
@@ -36,20 +36,20 @@ pub struct NewAccountSession {
     /// Whether an email code is enough in this browser from now on.
     pub trusts_browser: bool,
     /// The former address that the sign-in restores.
-    pub restores: Option<FormerAddress>,
+    pub restored_address: Option<FormerAddress>,
 }
 
 impl NewAccountSession {
     /// Returns a session for a sign-in by email code, with or without a second factor.
     pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
-        Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restores: None }
+        Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restored_address: None }
     }
 
     /// Returns whether the session may still be opened: the account has all factors that were verified, and pending
     /// sign-ins were not ended.
     pub fn is_valid(&self, holder: &Holder) -> bool {
         let epoch = holder.sign_in_epoch();
-        let restored = self.restores.as_ref().map(|former| former.record.id);
+        let restored = self.restored_address.as_ref().map(|former| former.record.id);
         let has_factor = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
         epoch == Some(self.epoch) && self.entry.proofs.iter().all(has_factor)
     }
@@ -71,7 +71,7 @@ impl Holders {
     ///
     /// # Errors
     /// Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
-    pub async fn begin_visit(&self, network: Network) -> Answer<Session> {
+    pub async fn begin_visit(&self, network: Network) -> Result<Session> {
         let now = self.backend.now();
         if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &NEW_SESSIONS, now).await? {
             return Err(Refusal::TooManySessions { until }.into());
@@ -80,14 +80,14 @@ impl Holders {
         let (handle, holder) = (entropy.id(), entropy.id());
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
-        Ok(Session { handle, holder, kind, begun_at: now, ends_at, pending: None })
+        Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None })
     }
 
     /// Loads the holder of a visit and returns the state of both.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn load_visit_state(&self, visit: &Visit) -> Answer<VisitState> {
+    pub async fn load_visit_state(&self, visit: &Visit) -> Result<VisitState> {
         let now = self.backend.now();
         let holder = self.load(visit, now).await?.map(|(holder, _)| holder).unwrap_or_default();
         Ok(self.visit_state(visit, holder, now))
@@ -104,7 +104,7 @@ impl Holders {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn end_visit(&self, visit: &Visit) -> Answer<()> {
+    pub async fn end_visit(&self, visit: &Visit) -> Result<()> {
         if visit.is_signed_in() {
             self.sign_out(visit).await?;
         } else {
@@ -112,14 +112,14 @@ impl Holders {
             self.purge(visit.session.holder, now).await?;
             self.purge_sessions(&[visit.session.handle], now).await;
         }
-        figures::count_session_end(visit.session.kind);
+        metrics::count_session_end(visit.session.kind);
         Ok(())
     }
 
     /// Deletes the data that ended sessions left under their handles. Failures are logged and not returned.
     pub(crate) async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
         for handle in handles {
-            figures::follow_up("session cleanup", self.purge_session(*handle, now).await);
+            metrics::best_effort("session cleanup", self.purge_session(*handle, now).await);
         }
     }
 
@@ -139,14 +139,14 @@ impl Holders {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn admit(&self, visit: &Visit) -> Answer<Option<VisitState>> {
+    pub async fn touch_session(&self, visit: &Visit) -> Result<Option<VisitState>> {
         if !visit.is_signed_in() {
             return Ok(None);
         }
         let now = self.backend.now();
         let (mut holder, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
         let mut sessions = holder.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
-        if let Some(origin) = sessions.next().and_then(|session| session.opened.as_mut())
+        if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
         {
             origin.seen_at = now;
@@ -158,7 +158,7 @@ impl Holders {
     }
 
     /// Returns the account whose second factor the pending sign-in requires, and the time of the request.
-    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Answer<(Holder, Timestamp)> {
+    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(Holder, Timestamp)> {
         let now = self.backend.now();
         let (_, holder) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
         Ok((holder, now))
@@ -170,13 +170,13 @@ impl Holders {
         visit: &Visit,
         found: &FoundAccount,
         now: Timestamp,
-    ) -> Answer<(Visit, NewAccountSession)> {
+    ) -> Result<(Visit, NewAccountSession)> {
         self.index.renew_entries(found.id, &found.holder, now).await?;
         let signed_in_visit = account_visit(visit, found.id, now);
         let entry = SessionEntry {
             handle: signed_in_visit.session.handle,
             proofs: Vec::new(),
-            opened: Some(session_origin(&signed_in_visit)),
+            origin: Some(session_origin(&signed_in_visit)),
         };
         let epoch = found.holder.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
@@ -190,7 +190,7 @@ impl Holders {
         visit: &'v Visit,
         now: Timestamp,
     ) -> Result<Option<(&'v PendingSignIn, Holder)>, InternalError> {
-        let pending = visit.session.pending.as_ref().filter(|pending| now < pending.ends_at);
+        let pending = visit.session.pending.as_ref().filter(|pending| now < pending.expires_at);
         let Some(pending) = pending else { return Ok(None) };
         let Some((holder, _)) = self.repository.load(pending.holder, now).await? else { return Ok(None) };
         let epoch = holder.sign_in_epoch();
@@ -218,12 +218,12 @@ impl Holders {
         signed_in_visit: &Visit,
         new_session: &NewAccountSession,
         tx: &mut Transaction<'_>,
-    ) -> Answer<()> {
+    ) -> Result<()> {
         let now = tx.now;
-        holder.sessions.retain(|session| session.opened.as_ref().is_some_and(|origin| is_live(origin, now)));
-        holder.open(new_session.entry.clone());
+        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| is_live(origin, now)));
+        holder.add_session(new_session.entry.clone());
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
-        holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|origin| origin.seen_at));
+        holder.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
         holder.sessions.drain(..surplus);
         let Some(account) = &mut holder.account else { return Ok(()) };
         account.last_sign_in = now;
@@ -235,7 +235,7 @@ impl Holders {
                 browser: signed_in_visit.browser.name.clone(),
                 since: now,
                 last_used: now,
-                ends: now + ttl,
+                expires_at: now + ttl,
             });
         }
         let is_new = account.renew_device(&signed_in_visit.browser.devices, new_session.device);
@@ -259,9 +259,9 @@ impl Holders {
                 Ok(false) => Ok(()),
                 Err(error) => Err(error.into()),
             };
-            figures::follow_up("visitor cleanup", purged);
+            metrics::best_effort("visitor cleanup", purged);
         }
-        let others = signed_in_visit.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
+        let others = signed_in_visit.browser.devices.iter().filter(|other| !other.has_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
         SignedIn { session: signed_in_visit.session.clone(), devices, is_new: false }
     }
@@ -270,7 +270,7 @@ impl Holders {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn sign_out(&self, visit: &Visit) -> Answer<()> {
+    pub async fn sign_out(&self, visit: &Visit) -> Result<()> {
         let now = self.backend.now();
         self.update(visit, |holder, tx| {
             holder.sessions.retain(|session| session.handle != visit.session.handle);
@@ -298,13 +298,14 @@ pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Ti
 /// Returns the visit as it is after the sign-in.
 pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
     let (kind, ends_at) = (SessionKind::Account, now + limits::ACCOUNT_SESSION_LIFETIME);
-    let session = Session { handle: visit.session.handle, holder, kind, begun_at: now, ends_at, pending: None };
+    let session =
+        Session { handle: visit.session.handle, holder, kind, started_at: now, expires_at: ends_at, pending: None };
     Visit { session, ..visit.clone() }
 }
 
 /// Returns the start time, browser and network of a session, for the account's record.
 pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
     let (at, browser, network) =
-        (signed_in_visit.session.begun_at, signed_in_visit.browser.name.clone(), signed_in_visit.network.to_string());
+        (signed_in_visit.session.started_at, signed_in_visit.browser.name.clone(), signed_in_visit.network.to_string());
     SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
 }

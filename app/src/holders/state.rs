@@ -1,11 +1,11 @@
 //! The loaded state of a session and its holder, and the rules on it that need no I/O.
 
 use postern_core::assurance;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes};
 use postern_core::model::{
-    Account, FactorId, FactorKind, FactorRecord, Grade, Holder, MailAddress, Refusal, Session, SessionEntry,
+    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Holder, Refusal, Session, SessionEntry,
     SessionHandle, SessionOrigin, Timestamp, Visit,
 };
 use postern_core::rules::level::Level;
@@ -31,7 +31,7 @@ impl VisitState {
         self.holder
             .factors
             .iter()
-            .filter(|factor| !factor.has_lapsed(self.now) && factor.is_visible_to(self.session.handle))
+            .filter(|factor| !factor.has_expired(self.now) && factor.is_visible_to(self.session.handle))
     }
 
     /// Confirmed factors, oldest first.
@@ -40,7 +40,7 @@ impl VisitState {
     }
 
     /// The factor of a kind of which a holder has at most one, confirmed or being enrolled.
-    pub fn only(&self, kind: &FactorKind) -> Option<&FactorRecord> {
+    pub fn factor_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
         self.factors().find(|factor| factor.kind == *kind)
     }
 
@@ -48,12 +48,12 @@ impl VisitState {
     ///
     /// # Errors
     /// Fails if the stored state of the factor is unreadable.
-    pub fn address(&self) -> Result<Option<MailAddress>, InternalError> {
+    pub fn address(&self) -> Result<Option<EmailAddress>, InternalError> {
         Ok(address_of(&self.holder)?)
     }
 
     /// Returns the address of the account, or refuses a visitor with [`Refusal::NoSession`].
-    pub(crate) fn account_address(&self) -> Answer<MailAddress> {
+    pub(crate) fn account_address(&self) -> Result<EmailAddress> {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
 
@@ -81,27 +81,27 @@ impl VisitState {
     /// # Errors
     /// Fails if the stored state of the factor is unreadable.
     pub fn recovery_codes_left(&self) -> Result<Option<(usize, usize)>, InternalError> {
-        let record = self.only(&recovery_codes::KIND);
+        let record = self.factor_by_kind(&recovery_codes::KIND);
         let set = record.map(|record| recovery_codes::State::read(&record.state)).transpose()?;
         Ok(set.map(|set| (set.remaining(), set.entries.len())))
     }
 
     /// When this session last verified a factor.
-    pub fn proved_at(&self, factor: FactorId) -> Option<Timestamp> {
+    pub fn verified_at(&self, factor: FactorId) -> Option<Timestamp> {
         let proofs = self.holder.proofs(self.session.handle).iter();
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
     }
 
     /// Returns whether the session has verified this factor and no other, except the email code.
-    pub fn is_opened_by(&self, factor: FactorId) -> bool {
+    pub fn relies_only_on(&self, factor: FactorId) -> bool {
         let mut second_factors =
             self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
-        second_factors.all(|proof| proof.factor == factor) && self.proved_at(factor).is_some()
+        second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
     /// The live sessions of the account, the most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
-        let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.opened.as_ref()?)));
+        let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
         let mut live: Vec<_> = entries.filter(|(_, origin)| is_live(origin, self.now)).collect();
         live.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         live
@@ -118,7 +118,7 @@ pub fn is_live(origin: &SessionOrigin, now: Timestamp) -> bool {
 }
 
 /// Refuses with [`Refusal::NoSession`] if the session has ended or does not belong to the holder.
-pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
+pub fn check_session(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
     visit.session.check_live(now)?;
     let has_ended = |holder: &Holder| {
         let handle = visit.session.handle;
@@ -128,7 +128,7 @@ pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) ->
     };
     match holder {
         None if !visit.is_signed_in() => Ok(()),
-        Some(holder) if holder.admits(&visit.session) && !has_ended(holder) => Ok(()),
+        Some(holder) if holder.has_session(&visit.session) && !has_ended(holder) => Ok(()),
         _ => Err(Refusal::NoSession),
     }
 }
@@ -141,7 +141,7 @@ pub struct Privileges {
 }
 
 impl Privileges {
-    pub fn of(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
+    pub fn for_session(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
         let fresh_grade = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
         Self { level: assurance::level(holder, session), fresh_grade }
     }
@@ -152,18 +152,18 @@ impl Privileges {
 }
 
 /// Returns the confirmed address of a holder.
-pub fn address_of(holder: &Holder) -> Result<Option<MailAddress>, Unreadable> {
-    let state = holder.only(&KIND).map(|record| State::read(&record.state));
+pub fn address_of(holder: &Holder) -> Result<Option<EmailAddress>, Unreadable> {
+    let state = holder.find_by_kind(&KIND).map(|record| State::read(&record.state));
     Ok(state.transpose()?.map(|state| state.address))
 }
 
 /// Returns whether a holder has this address. Two spellings of one mailbox count as the same address.
-pub fn has_address(holder: &Holder, address: &MailAddress) -> Result<bool, Unreadable> {
+pub fn has_address(holder: &Holder, address: &EmailAddress) -> Result<bool, Unreadable> {
     Ok(address_of(holder)?.is_some_and(|current| current.lookup_form() == address.lookup_form()))
 }
 
 /// Returns the email factor for a confirmed address.
-pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> FactorRecord {
+pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> FactorRecord {
     FactorRecord {
         last_used_at: Some(now),
         ..FactorRecord::confirmed(id, KIND, address.to_string(), State { address: address.clone() }.write(), now)
@@ -175,18 +175,18 @@ pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> Fa
 /// and all sessions that verified it end, except `current_session`.
 pub fn set_address(
     holder: &mut Holder,
-    address: &MailAddress,
+    address: &EmailAddress,
     current_session: Option<SessionHandle>,
     new_id: FactorId,
     now: Timestamp,
 ) -> Result<FactorId, Unreadable> {
     if has_address(holder, address)?
-        && let Some(record) = holder.only_mut(&KIND)
+        && let Some(record) = holder.find_by_kind_mut(&KIND)
     {
         record.last_used_at = Some(now);
         return Ok(record.id);
     }
-    if let Some(previous) = holder.only(&KIND).map(|record| record.id) {
+    if let Some(previous) = holder.find_by_kind(&KIND).map(|record| record.id) {
         holder.remove(previous, current_session);
     }
     holder.factors.insert(0, address_factor(address, new_id, now));
@@ -194,7 +194,7 @@ pub fn set_address(
 }
 
 /// Returns the replaced addresses that an account can still restore.
-pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<MailAddress>, Unreadable> {
+pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<EmailAddress>, Unreadable> {
     let entries = holder.account.iter().flat_map(|account| account.former_addresses(now));
     entries.map(|former| Ok(State::read(&former.record.state)?.address)).collect()
 }

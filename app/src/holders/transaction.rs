@@ -4,7 +4,7 @@ use super::activity::ActivityLog;
 use super::notifier::{Notifications, Notifier};
 use crate::email::AccountChange;
 use postern_core::assurance;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{EventKind, FactorId, FactorKind, Holder, Refusal, Timestamp, Visit};
 use postern_core::port::SideEffects;
@@ -24,13 +24,13 @@ impl<'a> Transaction<'a> {
     }
 
     /// Sets the activity log entry of the write, which has at most one.
-    pub fn log(&mut self, visit: &Visit, factor: &FactorKind, event: EventKind) -> Answer<()> {
+    pub fn log(&mut self, visit: &Visit, factor: &FactorKind, event: EventKind) -> Result<()> {
         self.effects.event = Some(self.activity.event(visit, event, factor, self.now)?);
         Ok(())
     }
 
     /// Notifies the address that `holder` has at this point, if it is an account.
-    pub fn notify(&mut self, holder: &Holder, visit: &Visit, change: &AccountChange) -> Answer<()> {
+    pub fn notify(&mut self, holder: &Holder, visit: &Visit, change: &AccountChange) -> Result<()> {
         self.notifications.extend(self.notifier.prepare(holder, visit, change, self.now)?);
         Ok(())
     }
@@ -42,7 +42,7 @@ impl<'a> Transaction<'a> {
         visit: &Visit,
         factor: &FactorKind,
         change: &AccountChange,
-    ) -> Answer<()> {
+    ) -> Result<()> {
         self.log(visit, factor, change.kind())?;
         self.notify(holder, visit, change)
     }
@@ -55,9 +55,9 @@ pub(crate) fn restore_address(
     id: FactorId,
     visit: &Visit,
     tx: &mut Transaction<'_>,
-) -> Answer<()> {
+) -> Result<()> {
     let former = holder.account.as_mut().and_then(|account| account.take_former_address(id, tx.now));
-    let former = former.ok_or(Refusal::TicketOver)?;
+    let former = former.ok_or(Refusal::LinkExpired)?;
     let masked = email_code::State::read(&former.record.state)?.address.masked();
     tx.notify(holder, visit, &AccountChange::AddressRestored(masked))?;
     assurance::report(holder, id, former.replaced_by, tx.now);

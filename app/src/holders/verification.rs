@@ -4,23 +4,23 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use super::activity::{AuthEvent, log, logged};
+use super::activity::{AuthEvent, log, log_result};
 use super::delivery::{ChallengeSender, Delivery};
 use super::keys;
 use super::notifier::Notifications;
 use super::service::Holders;
 use super::sessions::NewAccountSession;
-use super::state::{Privileges, check_admitted};
+use super::state::{Privileges, check_session};
 use super::transaction::restore_address;
 use crate::email::AccountChange;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{
-    self, Answer, Committed, CountedAttempt, InternalError, Records, UseCaseError, VerificationContext, Verified,
+    self, Committed, CountedAttempt, InternalError, Records, Result, UseCaseError, VerificationContext, Verified,
 };
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{
-    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, Holder, HolderId, NextTry, Proof, Refusal, Secret,
+    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, Holder, HolderId, NextAttempt, Proof, Refusal, Secret,
     Timestamp, Visit,
 };
 use postern_core::port::{Expect, Key, SideEffects};
@@ -36,7 +36,7 @@ pub struct Passed {
     pub confirmed_now: bool,
     pub level: Level,
     /// Whether the level or the grade of the fresh proofs rose. If so, the session needs a new id.
-    pub rose: bool,
+    pub elevated: bool,
 }
 
 /// An answer to a challenge, typed by a person or filled in by a script.
@@ -64,7 +64,7 @@ pub trait FactorMethod: Factor {
     ///
     /// # Errors
     /// Refuses a malformed, wrong or replayed answer, and a throttled or locked factor.
-    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
         holders.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
@@ -75,30 +75,30 @@ pub trait FactorMethod: Factor {
 pub struct VerificationRequest<'a> {
     /// The current visit or, if a session is to be opened, the visit as it will be.
     pub(crate) visit: &'a Visit,
-    pub(crate) opens: Option<&'a NewAccountSession>,
+    pub(crate) new_session: Option<&'a NewAccountSession>,
 }
 
 impl<'a> From<&'a Visit> for VerificationRequest<'a> {
     fn from(visit: &'a Visit) -> Self {
-        Self { visit, opens: None }
+        Self { visit, new_session: None }
     }
 }
 
 impl<'a> VerificationRequest<'a> {
     /// Returns a request that creates an account session on success.
-    pub(crate) const fn opening(signed_in_visit: &'a Visit, opens: &'a NewAccountSession) -> Self {
-        Self { visit: signed_in_visit, opens: Some(opens) }
+    pub(crate) const fn for_sign_in(signed_in_visit: &'a Visit, opens: &'a NewAccountSession) -> Self {
+        Self { visit: signed_in_visit, new_session: Some(opens) }
     }
 
     /// Returns whether this is a passkey sign-in, which requires user verification.
     pub(crate) fn is_by_passkey(&self) -> bool {
-        self.opens.is_some_and(|new_session| new_session.by_passkey)
+        self.new_session.is_some_and(|new_session| new_session.by_passkey)
     }
 
     /// Checks that the session or pending sign-in is still valid for this holder.
     fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
-        match self.opens {
-            None => check_admitted(self.visit, Some(holder), now),
+        match self.new_session {
+            None => check_session(self.visit, Some(holder), now),
             Some(new_session) if new_session.is_valid(holder) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
@@ -115,7 +115,7 @@ pub struct Choice {
     pub digits: Option<u8>,
     /// Present if the kind has a [`ChallengeSender`].
     pub delivery: Option<Delivery>,
-    pub next: NextTry,
+    pub next_attempt: NextAttempt,
 }
 
 impl Holders {
@@ -131,13 +131,13 @@ impl Holders {
         request: VerificationRequest<'_>,
         kind: &FactorKind,
         submission: &Submission<'_>,
-    ) -> Answer<Passed> {
+    ) -> Result<Passed> {
         let now = self.backend.now();
-        let outcome = match engine::count(&self.verification(request), kind, now).await {
+        let outcome = match engine::count_attempt(&self.verification(request), kind, now).await {
             Ok(counted) => self.verify_counted(request, kind, submission, counted, now).await,
             Err(error) => Err(error),
         };
-        logged(request.visit, kind, AuthEvent::Verified, outcome)
+        log_result(request.visit, kind, AuthEvent::Verified, outcome)
     }
 
     /// Verifies an answer whose attempt was counted. Then notifies the owner if necessary.
@@ -148,11 +148,11 @@ impl Holders {
         submission: &Submission<'_>,
         counted: CountedAttempt,
         now: Timestamp,
-    ) -> Answer<Passed> {
+    ) -> Result<Passed> {
         let attempt = counted.attempt();
-        match engine::judge(&self.verification(request), kind, submission, counted, now).await {
+        match engine::verify(&self.verification(request), kind, submission, counted, now).await {
             Ok((passed, notifications)) => {
-                request.visit.elevation.record(passed.rose);
+                request.visit.elevation.record(passed.elevated);
                 self.notifier.send(notifications, now).await;
                 if passed.confirmed_now {
                     self.index.protect_addresses(request.visit).await;
@@ -161,7 +161,7 @@ impl Holders {
             }
             Err(error) => {
                 if let UseCaseError::Refused(Refusal::Wrong { next, .. }) = error {
-                    figures::follow_up(
+                    metrics::best_effort(
                         "failed attempts notification",
                         self.notify_of_failures(request.visit, kind, attempt, next).await,
                     );
@@ -178,13 +178,13 @@ impl Holders {
         visit: &Visit,
         kind: &FactorKind,
         attempt: u32,
-        next: NextTry,
+        next: NextAttempt,
     ) -> Result<(), InternalError> {
         let (change, event): (fn(String) -> AccountChange, _) = match next {
-            NextTry::At(_) if attempt == limits::FACTOR.free_attempts => {
+            NextAttempt::At(_) if attempt == limits::FACTOR.free_attempts => {
                 (AccountChange::FactorThrottled, AuthEvent::Throttled)
             }
-            NextTry::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
+            NextAttempt::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
             _ => return Ok(()),
         };
         let holder = self.repository.load_or_default(visit.session.holder, self.backend.now()).await?;
@@ -202,7 +202,7 @@ impl Holders {
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
-    pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Answer<NextTry> {
+    pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Result<NextAttempt> {
         Ok(self.next_try(visit.session.holder, kind, self.backend.now()).await?)
     }
 
@@ -212,17 +212,17 @@ impl Holders {
         id: HolderId,
         kind: &FactorKind,
         now: Timestamp,
-    ) -> Result<NextTry, InternalError> {
+    ) -> Result<NextAttempt, InternalError> {
         let throttle =
             limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
             let holder = self.repository.load_or_default(id, now).await?;
             let is_unlocked = other_factor_verified_since_failure(&holder, kind, throttle);
-            if is_unlocked { NextTry::Left(limits::FACTOR.free_attempts) } else { NextTry::Never }
+            if is_unlocked { NextAttempt::Left(limits::FACTOR.free_attempts) } else { NextAttempt::Never }
         } else if now < throttle.not_before {
-            NextTry::At(throttle.not_before)
+            NextAttempt::At(throttle.not_before)
         } else {
-            NextTry::Left(limits::FACTOR.free_attempts.saturating_sub(throttle.failures).max(1))
+            NextAttempt::Left(limits::FACTOR.free_attempts.saturating_sub(throttle.failures).max(1))
         })
     }
 }
@@ -237,9 +237,9 @@ pub(crate) struct HolderVerification<'a> {
 #[async_trait]
 impl VerificationContext for HolderVerification<'_> {
     /// The session's privileges before verification, and the grade with which it could authorise a new factor.
-    type Before = (Privileges, Result<Grade, Refusal>);
+    type PriorState = (Privileges, Result<Grade, Refusal>);
     /// Includes the notifications for the owner.
-    type Passed = (Passed, Notifications);
+    type Output = (Passed, Notifications);
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
@@ -250,7 +250,7 @@ impl VerificationContext for HolderVerification<'_> {
         &self.holders.factors
     }
 
-    fn place(&self) -> &Key {
+    fn holder_key(&self) -> &Key {
         &self.key
     }
 
@@ -258,18 +258,18 @@ impl VerificationContext for HolderVerification<'_> {
         policy(self.request.visit, now)
     }
 
-    fn ends(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
+    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
         self.holders.expiry(self.request.visit, holder, now)
     }
 
     /// Unlocks a factor if its owner has verified another one since it was locked. The write that resets the count is
     /// conditional on the record whose proofs were read *before* the count. So one proof unlocks the factor once, even
     /// if several requests find it locked at the same time.
-    async fn reopen(&self, kind: &FactorKind, now: Timestamp) -> Answer<bool> {
+    async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
         let Some((holder, revision)) = self.records().load::<Holder>(&self.key, now).await? else {
             return Ok(false);
         };
-        let attempts_key = engine::tries(&self.key, kind);
+        let attempts_key = engine::attempts_key(&self.key, kind);
         let throttle = limits::FACTOR.bounded(self.records().store.throttle_state(&attempts_key, now).await?, now);
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
@@ -282,29 +282,29 @@ impl VerificationContext for HolderVerification<'_> {
         Ok(true)
     }
 
-    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Refusal> {
+    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Refusal> {
         self.request.check(holder, now)?;
         let visit = self.request.visit;
         let may_add = self.holders.authorize(AccountAction::AddFactor, visit, holder, now);
-        Ok((Privileges::of(holder, visit.session.handle, now), may_add))
+        Ok((Privileges::for_session(holder, visit.session.handle, now), may_add))
     }
 
     /// A sign-in cannot confirm an enrolment; only the session that began it can.
-    fn may_answer(&self, record: &FactorRecord) -> bool {
-        match self.request.opens {
+    fn is_eligible(&self, record: &FactorRecord) -> bool {
+        match self.request.new_session {
             None => record.is_visible_to(self.request.visit.session.handle),
-            Some(NewAccountSession { restores: Some(former), .. }) => assurance::can_restore(record, former),
+            Some(NewAccountSession { restored_address: Some(former), .. }) => assurance::can_restore(record, former),
             Some(_) => record.confirmed_at.is_some(),
         }
     }
 
-    async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, _: Timestamp) -> Answer<()> {
+    async fn on_cloned_key(&self, holder: &Holder, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
         Ok(self.holders.record(holder, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
     /// Records the notice in the activity log, and notifies the owner if the key may be synced from now on. The answer
     /// stays accepted if this fails.
-    async fn noticed(
+    async fn on_notice(
         &self,
         holder: &Holder,
         verified: &Verified,
@@ -316,7 +316,7 @@ impl VerificationContext for HolderVerification<'_> {
         log(visit, kind, AuthEvent::KeyNotice(notice));
         match notice {
             Notice::BecameSynced => holders.record(holder, visit, kind, &AccountChange::KeySynced(name.clone())).await,
-            Notice::CountNotRisen => {
+            Notice::CounterNotIncreased => {
                 let event = holders.activity.event(visit, EventKind::CountNotRisen, kind, now)?;
                 Ok(holders.backend.store.append(event, now).await?)
             }
@@ -326,15 +326,15 @@ impl VerificationContext for HolderVerification<'_> {
     fn accept(
         &self,
         holder: &mut Holder,
-        (before, may_add): Self::Before,
+        (before, may_add): Self::PriorState,
         verified: &Verified,
         now: Timestamp,
-    ) -> Answer<Committed<(Passed, Notifications)>> {
-        let Self { holders, request: VerificationRequest { visit, opens }, .. } = self;
+    ) -> Result<Committed<(Passed, Notifications)>> {
+        let Self { holders, request: VerificationRequest { visit, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = visit.session.handle;
         let event = match opens {
-            Some(new_session) if new_session.restores.is_some() => EventKind::AddressRestored,
+            Some(new_session) if new_session.restored_address.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
@@ -349,7 +349,7 @@ impl VerificationContext for HolderVerification<'_> {
         let mut tx = holders.transaction(now);
         tx.log(visit, kind, event)?;
         if let Some(new_session) = opens {
-            if let Some(former) = &new_session.restores {
+            if let Some(former) = &new_session.restored_address {
                 restore_address(holder, former.record.id, visit, &mut tx)?;
             }
             holders.open_session(holder, visit, new_session, &mut tx)?;
@@ -360,7 +360,7 @@ impl VerificationContext for HolderVerification<'_> {
             // Whoever needs a recovery code may have lost a device, or somebody else has the codes.
             account.trusted_browsers.clear();
         }
-        let proof = Proof { stands_alone: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
+        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
         holder.record_proof(handle, proof);
         assurance::record_user_verification(holder, *id, handle)?;
         if let Some(codes) = holder.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
@@ -369,10 +369,10 @@ impl VerificationContext for HolderVerification<'_> {
         } else if event == EventKind::Enrolled {
             tx.notify(holder, visit, &AccountChange::FactorAdded(name.clone()))?;
         }
-        let after = Privileges::of(holder, handle, now);
+        let after = Privileges::for_session(holder, handle, now);
         let passed =
-            Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, rose: after.exceed(before) };
-        Ok(Committed { passed: (passed, tx.notifications), event: tx.effects.event })
+            Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
+        Ok(Committed { output: (passed, tx.notifications), event: tx.effects.event })
     }
 }
 
@@ -382,8 +382,9 @@ fn other_factor_verified_since_failure(holder: &Holder, kind: &FactorKind, throt
     let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
     let is_other_kind = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
-    proofs
-        .any(|proof| proof.at > last_failure && is_other_kind(proof) && (holder.account.is_none() || proof.grade > Grade::Mail))
+    proofs.any(|proof| {
+        proof.at > last_failure && is_other_kind(proof) && (holder.account.is_none() || proof.grade > Grade::Mail)
+    })
 }
 
 /// Returns the throttle policy of a visit. A visitor's counts expire with the session.
@@ -391,6 +392,6 @@ fn policy(visit: &Visit, now: Timestamp) -> Policy {
     if visit.is_signed_in() {
         return limits::FACTOR;
     }
-    let memory = now.until(visit.session.ends_at).max(Duration::from_secs(1));
-    Policy { memory: memory.min(limits::FACTOR.memory), ..limits::FACTOR }
+    let memory = now.until(visit.session.expires_at).max(Duration::from_secs(1));
+    Policy { ttl: memory.min(limits::FACTOR.ttl), ..limits::FACTOR }
 }

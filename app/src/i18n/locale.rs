@@ -40,7 +40,7 @@ pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
 }
 
 /// Runs `write` with another current language, for example for an email to a person who did not send the request.
-pub fn write_in<T>(language: Language, write: impl FnOnce() -> T) -> T {
+pub fn with_language<T>(language: Language, write: impl FnOnce() -> T) -> T {
     let mut locale = Locale { language, page: None };
     let _current = LocaleGuard::new(&mut locale);
     write()
@@ -72,7 +72,7 @@ mod tests {
         let inside = scope(german, async {
             let before = current();
             tokio::task::yield_now().await;
-            (before, write_in(Language::English, current), current())
+            (before, with_language(Language::English, current), current())
         });
         let (inside, outside) = tokio::join!(inside, async { current() });
         assert_eq!(inside, (Language::German, Language::English, Language::German));

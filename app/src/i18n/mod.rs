@@ -39,7 +39,7 @@ use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
 use postern_core::model::{BrowserName, EventSource, Language};
 
-pub use locale::{Locale, current, page, scope, write_in};
+pub use locale::{Locale, current, page, scope, with_language};
 
 #[derive(rust_embed::Embed)]
 #[folder = "i18n"]
@@ -107,7 +107,7 @@ impl Message {
 
 /// The text of a note with a countdown: what happened, then how long to wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pause {
+pub struct CountdownMessage {
     pub title: String,
     pub text: CountdownText,
     pub secs: u64,

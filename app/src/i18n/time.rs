@@ -88,7 +88,7 @@ fn date(at: Timestamp, month_name: fn(u8) -> String) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::write_in;
+    use crate::i18n::with_language;
     use postern_core::model::Language;
 
     #[test]
@@ -97,7 +97,7 @@ mod tests {
         assert_eq!(day(at), "21 September 2026");
         assert_eq!(day(Timestamp::from_secs(0)), "1 January 1970");
         assert_eq!(day_and_time(at), "21\u{a0}Sep\u{a0}2026, 14:13\u{a0}UTC");
-        assert_eq!(write_in(Language::German, || day(at)), "21. September 2026");
+        assert_eq!(with_language(Language::German, || day(at)), "21. September 2026");
     }
 
     #[test]
@@ -117,6 +117,6 @@ mod tests {
         assert_eq!(duration(91), "2 minutes");
         assert_eq!(Units::Short.format(2430), "41 min");
         assert_eq!(Units::Short.format(0), "0 s");
-        assert_eq!(write_in(Language::German, || duration(91)), "2 Minuten");
+        assert_eq!(with_language(Language::German, || duration(91)), "2 Minuten");
     }
 }

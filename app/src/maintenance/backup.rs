@@ -8,10 +8,10 @@ use super::service::{Maintenance, emptied_key};
 use super::version::{MOVED, STORE_VERSION, write_version};
 use crate::backend::identity_key;
 use crate::holders::keys::HOLDER;
-use postern_core::engine::{Answer, records};
-use postern_core::figures;
+use postern_core::engine::{Result, records};
+use postern_core::metrics;
 use postern_core::model::{Holder, Timestamp};
-use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreFault, StoredValue, Write};
+use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
 use postern_core::seal::Sealer;
 
 /// Enough for a year of hourly backups.
@@ -55,12 +55,12 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable, or was emptied or replaced.
-    pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
+    pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
         // Backups of an emptied store would push the good ones out.
-        self.check_identity().await.map_err(|error| StoreFault(error.to_string()))?;
+        self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
         if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
-            return Err(StoreFault("it was emptied, so it is not backed up: restore it first".to_owned()).into());
+            return Err(StoreError("it was emptied, so it is not backed up: restore it first".to_owned()).into());
         }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;
@@ -69,7 +69,7 @@ impl Maintenance {
         let sealer = Arc::clone(&self.backend.records.sealer);
         let pages = stream::try_unfold((scan, sealer), move |(mut scan, sealer)| async move {
             let Some(mut values) = scan.next().await? else { return Ok(None) };
-            values.retain(|value| value.is_lasting(now) || is_account_data(&sealer, value));
+            values.retain(|value| value.is_long_lived(now) || is_account_data(&sealer, value));
             Ok(Some((values, (scan, sealer))))
         });
         Ok((position, pages))
@@ -79,8 +79,8 @@ impl Maintenance {
     /// be opened and backed up.
     pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
         let value = new_checkpoint(&*self.backend.entropy, last_commit);
-        let checkpoint = LogEntry { log: checkpoints(), value, most: MAX_CHECKPOINTS, ends: None };
-        figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
+        let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
+        metrics::best_effort("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
     }
 
     pub fn backup_sealer(&self) -> BackupSealer {
@@ -93,7 +93,7 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn mark_moved(&self) -> Answer<()> {
+    pub async fn mark_moved(&self) -> Result<()> {
         Ok(write_version(&*self.backend.store, MOVED, self.backend.now()).await?)
     }
 }
@@ -141,7 +141,7 @@ fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) 
 /// # Errors
 ///
 /// Fails if the store is unavailable.
-pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreFault> {
+pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreError> {
     let key = identity_key("version");
     let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
     let Some(found) = found else { return Ok(()) };

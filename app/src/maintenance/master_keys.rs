@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::version::OpenError;
 use crate::backend::identity_key;
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
-use postern_core::port::{Expect, Key, Store, StoreFault, Write, WriteOutcome};
+use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
 use postern_core::rules::record_sizes;
 use postern_core::seal::Sealer;
 
@@ -42,7 +42,7 @@ pub(super) fn list_key() -> Key {
     identity_key("master-keys")
 }
 
-async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreFault> {
+async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreError> {
     Ok(match store.load(&list_key(), now).await? {
         Some(found) => (serde_json::from_slice(&found.value).unwrap_or_default(), Expect::Revision(found.revision)),
         None => (Vec::new(), Expect::Absent),
@@ -62,7 +62,7 @@ pub(super) async fn update(
     store: &dyn Store,
     now: Timestamp,
     change: impl Fn(&mut Vec<KeyInUse>) + Send,
-) -> Result<(), StoreFault> {
+) -> Result<(), StoreError> {
     loop {
         let (mut keys, expect) = load(store, now).await?;
         let before = keys.clone();
@@ -78,7 +78,7 @@ pub(super) async fn update(
 }
 
 /// Records that the newest key is in use. In a store that has no list yet, all given keys may have sealed records.
-pub(super) async fn register_newest(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), StoreFault> {
+pub(super) async fn register_newest(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), StoreError> {
     let ids = sealer.ids();
     update(store, now, |keys| {
         let in_use = if keys.is_empty() { &ids[..] } else { &ids[..1] };

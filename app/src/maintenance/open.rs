@@ -12,7 +12,7 @@ use super::version::{OpenError, STORE_VERSION, check_version};
 use crate::backend::{Adapters, Backend, Settings, identity_key};
 use postern_core::engine::Records;
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreFault, Write};
+use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, Write};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 
 /// A known plaintext, which shows whether the master key is the right one.
@@ -41,9 +41,9 @@ pub(crate) async fn open_store(
     let identity = StoreIdentity { records, text: identity_text(&lookup), lost_at: AtomicI64::new(0) };
     master_keys::register_newest(store, &sealer, now).await?;
     let restored_at = restored_at(store, now).await?;
-    let Adapters { store, clock, entropy, heavy, .. } = adapters;
+    let Adapters { store, clock, entropy, blocking_pool, .. } = adapters;
     let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
-    Ok((Backend { settings, store, clock, entropy, heavy, records, lookup, restored_at }, identity))
+    Ok((Backend { settings, store, clock, entropy, blocking_pool, records, lookup, restored_at }, identity))
 }
 
 /// The key and the value of a record.
@@ -80,7 +80,7 @@ async fn load_or_create(
     key: &Key,
     create: impl Fn() -> Vec<u8>,
     now: Timestamp,
-) -> Result<LoadedRecord, StoreFault> {
+) -> Result<LoadedRecord, StoreError> {
     loop {
         if let Some(stored) = store.load(key, now).await? {
             return Ok(stored);
@@ -120,7 +120,7 @@ pub async fn check(
             return Err(OpenError::StoreEmptied(expected.to_owned()));
         }
         let initial_keys = IDENTITY_RECORDS.into_iter().map(identity_key).chain([master_keys::list_key()]);
-        if store.is_vacant(&initial_keys.collect::<Vec<_>>(), now).await? {
+        if store.is_empty_except(&initial_keys.collect::<Vec<_>>(), now).await? {
             return Ok(StoreState::Empty);
         }
         // Another instance may have created them in the meantime. Creating them again beside other data would give
@@ -142,7 +142,7 @@ pub async fn check(
 }
 
 /// Loads the records that identify a store, or returns the name of the first one that is missing.
-async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreFault> {
+async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreError> {
     let mut records = [const { Vec::new() }; 3];
     for (name, record) in IDENTITY_RECORDS.into_iter().zip(&mut records) {
         match store.load(&identity_key(name), now).await? {
@@ -153,7 +153,7 @@ async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<
     Ok(Ok(records))
 }
 
-/// Returns a sealed text that proves possession of the master key to `Maintenance::opens_canary`; `None` without a
+/// Returns a sealed text that proves possession of the master key to `Maintenance::verify_canary`; `None` without a
 /// master key.
 pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
     Sealer::new(masters).map(|sealer| sealer.seal(&identity_key("canary"), CANARY, entropy))
@@ -185,7 +185,7 @@ pub(super) fn restored_key() -> Key {
 }
 
 /// Returns when the store was restored, if that was within the last minutes.
-async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Option<Timestamp>, StoreFault> {
+async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Option<Timestamp>, StoreError> {
     let found = store.load(&restored_key(), now).await?;
     let millis = found.and_then(|found| String::from_utf8_lossy(&found.value).parse().ok());
     Ok(millis.map(Timestamp::from_millis))

@@ -15,15 +15,15 @@ use super::master_keys;
 use super::open::restored_key;
 use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
-use crate::backend::{CODES_LAST, WRITES_AT_ONCE, identity_key};
-use crate::holders::keys::{HOLDER, deletions};
+use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
+use crate::holders::keys::{HOLDER, deletions_key};
 use crate::holders::{DELETIONS, FactorMethod, address_of, language_of};
 use crate::{email, i18n};
-use postern_core::engine::{Answer, InternalError, records};
+use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
-use postern_core::model::{Holder, MailAddress, Timestamp};
+use postern_core::model::{EmailAddress, Holder, Timestamp};
 use postern_core::port::{
-    Content, Entropy, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Scope, Store, StoreFault, StoredValue, Tally, Write,
+    Content, Entropy, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
 };
 use postern_core::seal::{MasterBytes, Sealer};
 
@@ -78,7 +78,7 @@ pub struct RestoreReport {
     pub has_diverged: bool,
     pub accounts_from_newer_store: usize,
     /// The accounts whose changes after the snapshot are lost.
-    pub accounts_from_backup: Vec<MailAddress>,
+    pub accounts_from_backup: Vec<EmailAddress>,
     pub vaults_from_newer_store: usize,
     pub vaults_from_backup: usize,
     /// The number of other records whose changes after the snapshot are lost, by kind. Excludes vaults.
@@ -121,8 +121,9 @@ impl Merge {
         };
         // The journal extends a snapshot beyond its checkpoint, and the store may have branched off in between.
         let shared_position = history[..index].last().map_or(last_commit, |next| position_before(next));
-        self.position
-            .is_none_or(|position| shared_position.is_some_and(|shared| shared.wrapping_sub(position) < MAX_COMMIT_DISTANCE))
+        self.position.is_none_or(|position| {
+            shared_position.is_some_and(|shared| shared.wrapping_sub(position) < MAX_COMMIT_DISTANCE)
+        })
     }
 
     fn drop_deleted_accounts(&mut self) {
@@ -172,7 +173,7 @@ impl Restorer {
         let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key));
         let mut merge = Merge {
-            deleted_accounts: take_log(&mut backup, deletions()),
+            deleted_accounts: take_log(&mut backup, deletions_key()),
             checkpoints: take_log(&mut backup, checkpoints()),
             backup,
             merged: Values::new(),
@@ -206,13 +207,13 @@ impl Restorer {
             }
             merged.insert((key, kind), content);
         }
-        merged.insert((deletions(), ValueKind::Log), Content::Log(deleted_accounts, Some(self.now + DELETIONS.0)));
+        merged.insert((deletions_key(), ValueKind::Log), Content::Log(deleted_accounts, Some(self.now + DELETIONS.0)));
         merged.insert((checkpoints(), ValueKind::Log), Content::Log(history, None));
         RestorePlan { values: merged, report, now: self.now }
     }
 
-    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreFault> {
-        let mut deleted = store.recent(&deletions(), DELETIONS.1, self.now).await?;
+    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreError> {
+        let mut deleted = store.recent(&deletions_key(), DELETIONS.1, self.now).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
         merge.deleted_accounts = deleted;
         merge.drop_deleted_accounts();
@@ -296,17 +297,17 @@ impl Restorer {
     }
 
     fn keep_newer(&self, merge: &mut Merge, value: StoredValue) {
-        let is_lasting = value.is_lasting(self.now);
+        let is_long_lived = value.is_long_lived(self.now);
         let (id, mut content) = map_entry(value);
         let is_in_backup = merge.backup.contains_key(&id);
         match self.prepare(&id.0, &mut content, false) {
-            Ok(address) if is_lasting || is_in_backup || address.is_some() => {
+            Ok(address) if is_long_lived || is_in_backup || address.is_some() => {
                 merge.backup.remove(&id);
                 // A scan may return a value twice.
                 let is_new = merge.merged.insert(id, content).is_none();
                 merge.report.accounts_from_newer_store += usize::from(is_new && address.is_some());
             }
-            Err(error) if is_lasting && !is_in_backup => {
+            Err(error) if is_long_lived && !is_in_backup => {
                 merge.report.problems.insert(format!("{error}, and the backup has no copy of it"));
             }
             _ => {}
@@ -345,7 +346,7 @@ impl Restorer {
     }
 
     /// Checks that a value is readable. If it is an account, ends its sessions and returns its address.
-    fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<MailAddress>, InternalError> {
+    fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<EmailAddress>, InternalError> {
         let sealed = match content {
             Content::Record(record, _) if key.name() == HOLDER => {
                 let mut holder = records::open::<Holder>(&self.sealer, key, &record.value)?;
@@ -366,7 +367,7 @@ impl Restorer {
         if master_keys::is_sealed_by_portal(key.name())
             && let Some(error) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
         {
-            return Err(InternalError::Unreadable { place: record_kind(key).to_owned(), why: error.to_string() });
+            return Err(InternalError::Unreadable { name: record_kind(key).to_owned(), reason: error.to_string() });
         }
         Ok(None)
     }
@@ -380,7 +381,7 @@ impl Restorer {
         }
         let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
         for record in holder.factors.iter_mut().chain(suspended) {
-            if let Some(factor) = self.factors.of(&record.kind) {
+            if let Some(factor) = self.factors.get(&record.kind) {
                 record.state = factor.after_restore(&record.state, self.now)?;
             }
         }
@@ -404,7 +405,7 @@ impl RestorePlan {
     /// # Errors
     ///
     /// Fails if the store is unavailable or full.
-    pub async fn write(self, store: &dyn Store) -> Result<RestoreReport, StoreFault> {
+    pub async fn write(self, store: &dyn Store) -> Result<RestoreReport, StoreError> {
         let Self { mut values, report, now } = self;
         let version = identity_key("version");
         if !report.used_newer_store {
@@ -433,7 +434,7 @@ impl RestorePlan {
         }
         if !report.is_move {
             let at = now.as_millis().to_string().into_bytes();
-            store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODES_LAST)), now).await?;
+            store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODE_REPLAY_WINDOW)), now).await?;
         }
         write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)
@@ -447,7 +448,7 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Answer<()> {
+    pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
         self.holders.index.repair().await?;
         if report.is_move {
             return Ok(());
@@ -456,15 +457,15 @@ impl Maintenance {
         let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             let queued = stream::iter(values).map(|value| self.notify_of_restore(value, as_of, now));
-            queued.buffer_unordered(WRITES_AT_ONCE).try_collect::<()>().await?;
+            queued.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<()>().await?;
         }
         Ok(())
     }
 
-    async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Answer<()> {
+    async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
         let Some(holder) = self.backend.records.open_scanned::<Holder>(&value)? else { return Ok(()) };
         let Some(to) = holder.account.as_ref().and(address_of(&holder)?) else { return Ok(()) };
-        let email = i18n::write_in(language_of(&holder), || email::restored(self.emails.sender(), to, as_of, now));
+        let email = i18n::with_language(language_of(&holder), || email::restored(self.emails.sender(), to, as_of, now));
         Ok(self.emails.enqueue(Lane::Bulk, &email).await?)
     }
 }
@@ -514,7 +515,7 @@ async fn reconcile(
     existing: Content,
     planned: Option<&mut Content>,
     now: Timestamp,
-) -> Result<(), StoreFault> {
+) -> Result<(), StoreError> {
     match (existing, planned) {
         (Content::Log(existing, _), Some(Content::Log(planned, _))) if planned.ends_with(&existing) => {
             planned.truncate(planned.len() - existing.len());
@@ -525,11 +526,11 @@ async fn reconcile(
         (Content::Record(..), None) => store.delete(&key, Expect::Anything, now).await.map(drop),
         (Content::Attempts(..), None) => store.reset_attempts(&key).await,
         (Content::Sum(sum), None) => {
-            store.tally(&Tally { key, by: 0_i64.saturating_sub_unsigned(sum), most: u64::MAX }).await.map(drop)
+            store.tally(&Tally { key, delta: 0_i64.saturating_sub_unsigned(sum), limit: u64::MAX }).await.map(drop)
         }
     }
 }
 
-async fn clear_log(store: &dyn Store, log: Key, now: Timestamp) -> Result<(), StoreFault> {
-    store.append(LogEntry { log, value: Vec::new(), most: 1, ends: Some(now) }, now).await
+async fn clear_log(store: &dyn Store, log: Key, now: Timestamp) -> Result<(), StoreError> {
+    store.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(now) }, now).await
 }

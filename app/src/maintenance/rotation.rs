@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::master_keys::{KeyInUse, OLD_KEY_GRACE_PERIOD, is_sealed_by_client, is_sealed_by_portal, update};
 use super::service::Maintenance;
-use crate::backend::WRITES_AT_ONCE;
-use postern_core::engine::{Answer, InternalError};
+use crate::backend::MAX_CONCURRENT_WRITES;
+use postern_core::engine::{InternalError, Result};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue, Write, WriteOutcome};
 use postern_core::seal::KeyAge;
@@ -48,7 +48,7 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Answer<Option<RotationCounts>> {
+    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Result<Option<RotationCounts>> {
         let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
         for _ in 0..MAX_PASSES {
@@ -77,12 +77,12 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<RotationCounts>>> {
+    pub async fn reseal(&self, grace: Duration) -> Result<impl Stream<Item = Result<RotationCounts>>> {
         let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
             let mut resealed =
-                stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
+                stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(MAX_CONCURRENT_WRITES);
             let mut counts = RotationCounts::default();
             while let Some(value_counts) = resealed.try_next().await? {
                 counts += value_counts;
@@ -96,7 +96,7 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn retire_older_keys(&self, grace: Duration) -> Answer<()> {
+    pub async fn retire_older_keys(&self, grace: Duration) -> Result<()> {
         let (store, now) = (&*self.backend.store, self.backend.now());
         let newest = self.backend.records.sealer.ids().swap_remove(0);
         let retire = |keys: &mut Vec<KeyInUse>| {
@@ -133,7 +133,7 @@ impl Maintenance {
             KeyAge::Older => match self.reseal_content(&key, content, now).await {
                 Ok(true) => counts.changed += 1,
                 Ok(false) => counts.contended += 1,
-                Err(error) if error.is_damage() => counts.unreadable += 1,
+                Err(error) if error.is_corruption() => counts.unreadable += 1,
                 Err(error) => return Err(error),
             },
             KeyAge::Unknown if is_sealed_by_client(key.name()) => counts.of_clients += 1,
@@ -147,12 +147,12 @@ impl Maintenance {
         let (records, store) = (&self.backend.records, &self.backend.store);
         match content {
             Content::Record(LoadedRecord { value, revision }, expires_at) => {
-                let sealed = records.seal_again(key, &value)?;
+                let sealed = records.reseal(key, &value)?;
                 let write = Write::new(key.clone(), Expect::Revision(revision), sealed, expires_at);
                 Ok(matches!(store.write(write, now).await?, WriteOutcome::Done(_)))
             }
             Content::Log(entries, _) => {
-                let sealed = entries.iter().map(|entry| records.seal_again(key, entry));
+                let sealed = entries.iter().map(|entry| records.reseal(key, entry));
                 let sealed = sealed.collect::<Result<Vec<_>, _>>()?;
                 Ok(store.replace_entries(key, &entries, &sealed).await?)
             }

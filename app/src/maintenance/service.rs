@@ -16,9 +16,9 @@ use super::version::MOVED;
 use crate::backend::{Backend, identity_key};
 use crate::email::EmailQueue;
 use crate::holders::Holders;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, StoreFault, Write};
+use postern_core::port::{Expect, Key, StoreError, Write};
 
 /// How long a loss is reported after the records were written again.
 const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
@@ -46,8 +46,8 @@ pub enum NotReady {
     Moved,
 }
 
-impl From<StoreFault> for NotReady {
-    fn from(error: StoreFault) -> Self {
+impl From<StoreError> for NotReady {
+    fn from(error: StoreError) -> Self {
         Self::Store(error.0)
     }
 }
@@ -67,7 +67,7 @@ impl Maintenance {
     }
 
     /// Returns whether this was sealed with one of the portal's master keys.
-    pub fn opens_canary(&self, sealed: &[u8]) -> bool {
+    pub fn verify_canary(&self, sealed: &[u8]) -> bool {
         is_canary(&self.backend.records.sealer, sealed)
     }
 
@@ -76,7 +76,7 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if it is unreachable, read-only or full.
-    pub async fn ping_store(&self) -> Answer<()> {
+    pub async fn ping_store(&self) -> Result<()> {
         Ok(self.backend.store.ping().await?)
     }
 

@@ -2,7 +2,7 @@
 
 use crate::backend::identity_key;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Store, StoreFault, Write};
+use postern_core::port::{Expect, Store, StoreError, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are refused.
 pub(super) const STORE_VERSION: u32 = 4;
@@ -11,7 +11,7 @@ pub(super) const STORE_VERSION: u32 = 4;
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     #[error(transparent)]
-    Store(#[from] StoreFault),
+    Store(#[from] StoreError),
     #[error("no master key is given")]
     NoMasterKey,
     #[error(
@@ -56,6 +56,6 @@ pub(super) fn check_version(stamp: &[u8]) -> Result<(), OpenError> {
     }
 }
 
-pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreFault> {
+pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreError> {
     store.write(Write::new(identity_key("version"), Expect::Anything, stamp.into(), None), now).await.map(drop)
 }

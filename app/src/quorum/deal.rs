@@ -29,7 +29,7 @@ pub struct Deal {
 
 /// The shares of a deal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Dealt {
+pub struct ShareSet {
     pub prefix: String,
     /// In the order of their numbers: a line each, or an armored age file for its recipient.
     pub shares: Vec<Secret<String>>,
@@ -43,7 +43,7 @@ impl Deal {
     /// # Errors
     ///
     /// Fails if the secret, the numbers or a recipient is invalid.
-    pub fn split(&self, entropy: &dyn Entropy) -> Result<Dealt, QuorumRefusal> {
+    pub fn split(&self, entropy: &dyn Entropy) -> Result<ShareSet, QuorumRefusal> {
         let secret = self.secret.expose().parse()?;
         create_shares(&secret, validate_threshold(self.threshold, self.size)?, &self.recipients, entropy)
     }
@@ -55,16 +55,16 @@ pub(super) fn create_shares(
     (threshold, size): (u8, u8),
     recipients: &[String],
     entropy: &dyn Entropy,
-) -> Result<Dealt, QuorumRefusal> {
+) -> Result<ShareSet, QuorumRefusal> {
     let recipients = parse_recipients(recipients, size)?;
     let shares = shamir::split(secret, (threshold, size), entropy.id(), &entropy.id());
     let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
-    let public_keys = shares.iter().map(|share| DrillKey::of(share).public_key()).collect();
+    let public_keys = shares.iter().map(|share| DrillKey::from_share(share).public_key()).collect();
     let shares = shares.iter().enumerate().map(|(i, share)| match recipients.get(i) {
-        None => Ok(share.line()),
-        Some(recipient) => recipient.encrypt(&share.line()).ok_or(QuorumRefusal::InvalidRecipient(i + 1)),
+        None => Ok(share.encode()),
+        Some(recipient) => recipient.encrypt(&share.encode()).ok_or(QuorumRefusal::InvalidRecipient(i + 1)),
     });
-    Ok(Dealt { prefix, shares: shares.collect::<Result<_, _>>()?, public_keys })
+    Ok(ShareSet { prefix, shares: shares.collect::<Result<_, _>>()?, public_keys })
 }
 
 /// Checks that `2 <= threshold <= size <= 255`, and returns both.

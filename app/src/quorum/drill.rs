@@ -22,7 +22,7 @@ pub struct Drill {
     pub custodians: Vec<DrillCustodian>,
     /// Random nonce that the custodians sign, new for each drill.
     pub challenge: String,
-    pub began_at: Timestamp,
+    pub started_at: Timestamp,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ pub struct DrillCustodian {
 pub struct DrillKey(Ed25519KeyPair);
 
 impl DrillKey {
-    pub fn of(share: &Share) -> Self {
+    pub fn from_share(share: &Share) -> Self {
         let mut seed = Zeroizing::new([0; 32]);
         let hkdf = Hkdf::<Sha256>::new(Some(&share.group.id), share.bytes.expose());
         hkdf.expand(CONTEXT.as_bytes(), &mut *seed).expect("HKDF yields 32 bytes");
@@ -84,7 +84,7 @@ mod tests {
         let example: serde_json::Value =
             serde_json::from_str(include_str!("../../tests/integration/quorum/shares.json")).expect("JSON");
         let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
-        let key = DrillKey::of(&text(&example["shares"][0]).parse().expect("valid share"));
+        let key = DrillKey::from_share(&text(&example["shares"][0]).parse().expect("valid share"));
         let drill = &example["drill"];
         let (id, challenge) = (text(&drill["id"]).parse().expect("valid id"), text(&drill["challenge"]));
         assert_eq!(key.public_key(), text(&drill["public_key"]));

@@ -14,8 +14,8 @@ pub enum QuorumRefusal {
     InvalidSecret(#[from] SecretError),
     #[error("shares must be 2 to 255, and threshold 2 to shares")]
     InvalidNumbers,
-    #[error("this portal allows up to {most} shares (quorum.max_shares)")]
-    TooManyShares { most: u8 },
+    #[error("this portal allows up to {limit} shares (quorum.max_shares)")]
+    TooManyShares { limit: u8 },
     #[error("recipient {0} is not a public key of age (age1…) or SSH (ssh-ed25519 or ssh-rsa)")]
     InvalidRecipient(usize),
     #[error("recipient {0} is an age key of a type that is not supported; age-keygen makes one that is")]
@@ -29,7 +29,7 @@ pub enum QuorumRefusal {
     #[error(transparent)]
     InvalidShare(#[from] ShareError),
     #[error("the share belongs to a group of {size} with a threshold of {threshold}")]
-    OtherNumbers { threshold: u8, size: u8 },
+    ParameterMismatch { threshold: u8, size: u8 },
     #[error("ttl must be 60 to 86400 seconds")]
     InvalidDuration,
     #[error("the reason can have up to 200 characters")]
@@ -53,7 +53,7 @@ pub enum QuorumRefusal {
     #[error("too many encrypted shares are waiting in this session")]
     TooManyWaiting,
     #[error("too many encrypted shares from this network are waiting")]
-    TooManyWaitingOfNetwork,
+    TooManyWaitingFromNetwork,
     #[error("this is not the private key of this session")]
     WrongPrivateKey,
     #[error("{provided} of {threshold} custodians have approved")]
@@ -78,7 +78,7 @@ pub enum QuorumRefusal {
 
 pub type UseCaseError = engine::UseCaseError<QuorumRefusal>;
 
-pub type Answer<T> = engine::Answer<T, QuorumRefusal>;
+pub type Result<T, E = engine::UseCaseError<QuorumRefusal>> = std::result::Result<T, E>;
 
 impl From<QuorumRefusal> for UseCaseError {
     fn from(refusal: QuorumRefusal) -> Self {

@@ -25,9 +25,9 @@ mod shamir;
 mod share;
 mod shared_secret;
 
-pub use deal::{Deal, Dealt, share_file_name};
+pub use deal::{Deal, ShareSet, share_file_name};
 pub use drill::DrillKey;
-pub use error::{Answer, QuorumRefusal, UseCaseError};
+pub use error::{QuorumRefusal, Result, UseCaseError};
 pub use pages::events::Streams;
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};

@@ -25,7 +25,7 @@ pub(super) enum Recipient {
 /// The reason why a text is not the public key of a recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RecipientError {
-    Form,
+    Malformed,
     /// A type of age key that needs a plugin or a newer version.
     AgeType,
 }
@@ -50,13 +50,13 @@ impl FromStr for Recipient {
     fn from_str(text: &str) -> Result<Self, RecipientError> {
         let key = normalize_key(text);
         if key.starts_with("ssh-") {
-            return key.parse().map(Self::Ssh).map_err(|_| RecipientError::Form);
+            return key.parse().map(Self::Ssh).map_err(|_| RecipientError::Malformed);
         }
         let parsed = key.parse().map(Self::Age).or_else(|_| key.parse().map(Self::Hardware));
         parsed.or_else(|_| key.parse().map(|key| Self::PostQuantum(Box::new(key)))).map_err(|_| {
             // Bech32 data contains no `1` (BIP 173), so a second `1` ends the prefix of another key type.
             let has_type = key.strip_prefix("age1").is_some_and(|rest| rest.contains('1'));
-            if has_type { RecipientError::AgeType } else { RecipientError::Form }
+            if has_type { RecipientError::AgeType } else { RecipientError::Malformed }
         })
     }
 }
@@ -92,7 +92,7 @@ pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipie
     }
     let parse = |(i, text): (usize, &String)| {
         text.parse().map_err(|error| match error {
-            RecipientError::Form => QuorumRefusal::InvalidRecipient(i + 1),
+            RecipientError::Malformed => QuorumRefusal::InvalidRecipient(i + 1),
             RecipientError::AgeType => QuorumRefusal::UnsupportedAgeKey(i + 1),
         })
     };

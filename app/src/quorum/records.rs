@@ -14,8 +14,8 @@ use serde_bytes::{ByteArray, ByteBuf};
 use sha2::{Digest, Sha256};
 use zeroize::Zeroizing;
 
-use super::deal::Dealt;
-use super::error::{Answer, QuorumRefusal, UseCaseError};
+use super::deal::ShareSet;
+use super::error::{QuorumRefusal, Result, UseCaseError};
 use super::search::{self, Candidate};
 use super::shamir;
 use super::share::{Group, Share};
@@ -39,11 +39,11 @@ const MAX_FORGED: usize = 64;
 pub(super) struct Session {
     pub group: Group,
     /// The session's age public key, to which shares are encrypted.
-    pub tek: String,
+    pub public_key: String,
     pub reason: String,
     /// The new custodians, if the session replaces the shares of its group instead of giving codes.
     pub redeal: Option<Redeal>,
-    pub ends_at: Timestamp,
+    pub expires_at: Timestamp,
     /// The requester's own share first, then the others in the order of submission.
     shares: Vec<StoredShare>,
     pub waiting: Vec<WaitingShare>,
@@ -61,7 +61,7 @@ pub struct Redeal {
     pub threshold: u8,
     pub custodians: Vec<NewCustodian>,
     /// The new shares, once they were created.
-    pub dealt: Option<Dealt>,
+    pub new_shares: Option<ShareSet>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,7 +78,8 @@ struct Fingerprint(ByteArray<16>);
 
 impl Fingerprint {
     fn new(share: &Share) -> Self {
-        let digest = Sha256::new().chain_update(b"postern quorum share").chain_update(share.line().expose()).finalize();
+        let digest =
+            Sha256::new().chain_update(b"postern quorum share").chain_update(share.encode().expose()).finalize();
         Self(std::array::from_fn(|index| digest[index]).into())
     }
 }
@@ -111,13 +112,13 @@ impl Session {
         tek: &Recipient,
         reason: String,
         ends_at: Timestamp,
-    ) -> Answer<Self> {
+    ) -> Result<Self> {
         Ok(Self {
             group: share.group.clone(),
-            tek: tek.to_string(),
+            public_key: tek.to_string(),
             reason,
             redeal: None,
-            ends_at,
+            expires_at: ends_at,
             shares: vec![encrypt_share(tek, share, network)?],
             waiting: Vec::new(),
             dropped: Vec::new(),
@@ -127,12 +128,12 @@ impl Session {
     }
 
     /// Keeps the new shares until `ends_at`, and deletes the old ones. Does nothing if new shares exist.
-    pub(super) fn store_new_shares(&mut self, dealt: &Dealt, ends_at: Timestamp) {
-        if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.dealt.is_none()) {
-            redeal.dealt = Some(dealt.clone());
+    pub(super) fn store_new_shares(&mut self, dealt: &ShareSet, ends_at: Timestamp) {
+        if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.new_shares.is_none()) {
+            redeal.new_shares = Some(dealt.clone());
             self.shares.clear();
             self.waiting.clear();
-            self.ends_at = ends_at;
+            self.expires_at = ends_at;
         }
     }
 
@@ -142,12 +143,12 @@ impl Session {
     }
 
     /// Fails if the session replaces the shares and the custodian has not seen who gets the new ones.
-    pub(super) fn require_review(&mut self, reviewed: bool) -> Answer<&mut Self> {
+    pub(super) fn require_review(&mut self, reviewed: bool) -> Result<&mut Self> {
         if self.redeal.is_some() && !reviewed { Err(QuorumRefusal::ReplacesShares.into()) } else { Ok(self) }
     }
 
     /// Adds a share. A forged share with the same index does not exclude the genuine one.
-    pub(super) fn add_share(&mut self, share: &Share, network: &str) -> Answer<()> {
+    pub(super) fn add_share(&mut self, share: &Share, network: &str) -> Result<()> {
         if share.group != self.group {
             return Err(QuorumRefusal::OtherGroup.into());
         }
@@ -161,7 +162,7 @@ impl Session {
         if self.shares.iter().enumerate().any(is_duplicate) {
             return Err(QuorumRefusal::DuplicateShare(share.index).into());
         }
-        let tek = self.tek.parse().map_err(|_| unreadable("its key"))?;
+        let tek = self.public_key.parse().map_err(|_| unreadable("its key"))?;
         let candidate = encrypt_share(&tek, share, network)?;
         self.evict_candidate(share.index);
         self.shares.push(candidate);
@@ -185,9 +186,9 @@ impl Session {
     }
 
     /// Adds an encrypted share, which waits for the session's private key.
-    pub(super) fn add_encrypted_share(&mut self, network: &str, file: &str) -> Answer<()> {
+    pub(super) fn add_encrypted_share(&mut self, network: &str, file: &str) -> Result<()> {
         if self.waiting.iter().filter(|waiting| waiting.network == network).count() >= MAX_WAITING_PER_NETWORK {
-            return Err(QuorumRefusal::TooManyWaitingOfNetwork.into());
+            return Err(QuorumRefusal::TooManyWaitingFromNetwork.into());
         }
         if self.waiting.len() >= usize::from(self.group.size) {
             return Err(QuorumRefusal::TooManyWaiting.into());
@@ -202,7 +203,7 @@ impl Session {
         let private: Zeroizing<String> = Zeroizing::new(token_chars(private).collect());
         let identity = Identity::from_str(&private).ok()?;
         // The duration of this comparison reveals nothing about the private key, because it compares public keys.
-        (identity.to_public().to_string() == self.tek).then_some(identity)
+        (identity.to_public().to_string() == self.public_key).then_some(identity)
     }
 
     /// Returns why there is no code, if that is known without decrypting a share.
@@ -224,7 +225,7 @@ impl Session {
     }
 
     /// Decrypts the waiting shares. Each is added, or dropped with a reason.
-    pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Answer<()> {
+    pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Result<()> {
         for WaitingShare { encrypted, network } in std::mem::take(&mut self.waiting) {
             let decrypted = decrypt(identity, &encrypted).ok_or(QuorumRefusal::NotEncrypted);
             let share = decrypted.and_then(|text| text.expose().parse::<Share>().map_err(QuorumRefusal::from));
@@ -244,7 +245,7 @@ impl Session {
 
     /// Returns the secret if enough custodians have approved. Forged shares are found, dropped and not decrypted again.
     /// If no secret is found, the next search takes place only after another share was added.
-    pub(super) fn recover_secret(&mut self, identity: &Identity) -> Answer<SharedSecret> {
+    pub(super) fn recover_secret(&mut self, identity: &Identity) -> Result<SharedSecret> {
         if let Some(refusal) = self.known_refusal() {
             return Err(refusal.into());
         }
@@ -290,7 +291,7 @@ impl StoredShare {
 
 /// Encrypts a share for the record.
 fn encrypt_share(tek: &Recipient, share: &Share, network: &str) -> Result<StoredShare, InternalError> {
-    let encrypted = age::encrypt(tek, share.line().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
+    let encrypted = age::encrypt(tek, share.encode().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
     Ok(StoredShare {
         index: share.index,
         encrypted: ByteBuf::from(encrypted),
@@ -312,5 +313,5 @@ fn decrypt(identity: &Identity, file: &[u8]) -> Option<Secret<String>> {
 }
 
 fn unreadable(subject: &str) -> InternalError {
-    InternalError::Unreadable { place: "quorum".to_owned(), why: format!("{subject} cannot be read") }
+    InternalError::Unreadable { name: "quorum".to_owned(), reason: format!("{subject} cannot be read") }
 }

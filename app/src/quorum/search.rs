@@ -76,7 +76,9 @@ impl Search<'_> {
             for newest in [true, false] {
                 let pick_one = |group: &Vec<usize>| vec![if newest { group[group.len() - 1] } else { group[0] }];
                 let groups: Vec<Vec<usize>> = groups.iter().map(pick_one).collect();
-                if let Some(set) = self.first_valid_set(candidate_sets(&groups, self.needed()).take(SETS_PER_SOURCE)).ok()? {
+                if let Some(set) =
+                    self.first_valid_set(candidate_sets(&groups, self.needed()).take(SETS_PER_SOURCE)).ok()?
+                {
                     return Some(set);
                 }
             }

@@ -10,9 +10,9 @@ use data_encoding::{BASE32, BASE64URL_NOPAD};
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
 use postern_core::port::{Count, Expect, Key, SideEffects, Window, WorkOrder, WorkPriority, Write};
 
-use super::deal::{Deal, Dealt, MAX_NAME_CHARS, create_shares, parse_label, validate_threshold};
+use super::deal::{Deal, MAX_NAME_CHARS, ShareSet, create_shares, parse_label, validate_threshold};
 use super::drill::{self, Drill, DrillCustodian};
-use super::error::{Answer, QuorumRefusal};
+use super::error::{QuorumRefusal, Result};
 use super::pasted::normalize_armor;
 use super::recipient::{normalize_key, parse_recipients};
 use super::records::{NewCustodian, Redeal, Session};
@@ -74,22 +74,22 @@ pub struct SessionRequest<'a> {
     /// The custodian's own share.
     pub share: &'a str,
     /// The duration of the session in seconds, 60 to 86,400.
-    pub secs: u64,
+    pub ttl_secs: u64,
     /// The reason, which the other custodians see. At most 200 characters.
     pub reason: &'a str,
     /// The expected threshold and size, if they are to be compared with those of the share.
-    pub numbers: (Option<u64>, Option<u64>),
+    pub threshold_and_size: (Option<u64>, Option<u64>),
 }
 
 /// A session that has begun. The private key is not stored.
 #[derive(Debug)]
 pub struct NewSession {
     pub id: QuorumId,
-    pub private: Secret<String>,
+    pub private_key: Secret<String>,
     pub group: Group,
     /// The public key, for custodians who encrypt their share.
-    pub tek: String,
-    pub ends_at: Timestamp,
+    pub public_key: String,
+    pub expires_at: Timestamp,
 }
 
 /// A share as a custodian submits it.
@@ -118,8 +118,8 @@ pub struct Progress {
     pub threshold: u8,
     pub size: u8,
     /// The session's public key, for custodians who encrypt their share.
-    pub tek: String,
-    pub ends_at: Timestamp,
+    pub public_key: String,
+    pub expires_at: Timestamp,
     /// The reasons why waiting shares were dropped, newest last.
     pub dropped: Vec<QuorumRefusal>,
     /// The new custodians, if the session replaces the shares. It has the new shares once the old ones are retired.
@@ -184,7 +184,7 @@ impl Quorum {
 
     fn check_size(&self, size: usize) -> Result<(), QuorumRefusal> {
         let limit = self.max_shares;
-        if size > limit.into() { Err(QuorumRefusal::TooManyShares { most: limit }) } else { Ok(()) }
+        if size > limit.into() { Err(QuorumRefusal::TooManyShares { limit }) } else { Ok(()) }
     }
 
     fn now(&self) -> Timestamp {
@@ -196,13 +196,13 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the deal is invalid or too large, or the network is rate limited.
-    pub async fn deal(&self, network: Network, deal: Deal) -> Answer<Dealt> {
+    pub async fn deal(&self, network: Network, deal: Deal) -> Result<ShareSet> {
         self.count_request(&DEALS, network).await?;
         // Sizes above 255 are refused as invalid numbers instead.
         self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;
         let entropy = Arc::clone(&self.backend.entropy);
         let order = WorkOrder::new(WorkPriority::Creation, network);
-        Ok(self.backend.heavy.answer(order, move || deal.split(&*entropy)).await??)
+        Ok(self.backend.blocking_pool.execute(order, move || deal.split(&*entropy)).await??)
     }
 
     /// Begins a session with the requester's own share.
@@ -210,19 +210,20 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the request is invalid, the share is retired, or the network is rate limited.
-    pub async fn begin_session(&self, network: Network, request: SessionRequest<'_>) -> Answer<NewSession> {
+    pub async fn begin_session(&self, network: Network, request: SessionRequest<'_>) -> Result<NewSession> {
         self.begin(network, request, None).await
     }
 
-    async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Answer<NewSession> {
+    async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Result<NewSession> {
         self.count_request(&SESSIONS, network).await?;
-        let SessionRequest { share, secs, reason, numbers } = request;
+        let SessionRequest { share, ttl_secs: secs, reason, threshold_and_size: numbers } = request;
         let share: Share = share.parse().map_err(QuorumRefusal::from)?;
         let Group { threshold, size, .. } = share.group;
         self.check_size(size.into())?;
-        let differs = |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
+        let differs =
+            |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
         if differs(numbers.0, threshold) || differs(numbers.1, size) {
-            return Err(QuorumRefusal::OtherNumbers { threshold, size }.into());
+            return Err(QuorumRefusal::ParameterMismatch { threshold, size }.into());
         }
         if !(60..=86_400).contains(&secs) {
             return Err(QuorumRefusal::InvalidDuration.into());
@@ -239,7 +240,13 @@ impl Quorum {
         records.write(&session_key(&id), Expect::Absent, &session, Some(ends_at), effects, now).await?;
         self.write_tombstone(&id, ends_at).await?;
         let private = Secret::new(identity.to_string().expose_secret().to_owned());
-        Ok(NewSession { id, private, group: share.group, tek: session.tek, ends_at })
+        Ok(NewSession {
+            id,
+            private_key: private,
+            group: share.group,
+            public_key: session.public_key,
+            expires_at: ends_at,
+        })
     }
 
     /// Submits a share to a session that gives codes.
@@ -252,7 +259,7 @@ impl Quorum {
         id: &QuorumId,
         network: Network,
         share: SubmittedShare<'_>,
-    ) -> Answer<ShareStatus> {
+    ) -> Result<ShareStatus> {
         self.submit(id, network, share, false).await
     }
 
@@ -267,7 +274,7 @@ impl Quorum {
         id: &QuorumId,
         network: Network,
         share: SubmittedShare<'_>,
-    ) -> Answer<ShareStatus> {
+    ) -> Result<ShareStatus> {
         self.submit(id, network, share, true).await
     }
 
@@ -277,7 +284,7 @@ impl Quorum {
         network: Network,
         share: SubmittedShare<'_>,
         reviewed: bool,
-    ) -> Answer<ShareStatus> {
+    ) -> Result<ShareStatus> {
         self.count_request(&SHARES, network).await?;
         let source = self.hash_network(id, network);
         self.count_in_session(&SHARES_PER_SESSION, &source).await?;
@@ -307,12 +314,12 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the session has ended or never existed.
-    pub async fn progress(&self, id: &QuorumId) -> Answer<Progress> {
+    pub async fn progress(&self, id: &QuorumId) -> Result<Progress> {
         let session = self.find(id, self.now()).await?;
         let provided = session.provided();
-        let Session { group, tek, reason, ends_at, waiting, dropped, mut redeal, .. } = session;
+        let Session { group, public_key: tek, reason, expires_at: ends_at, waiting, dropped, mut redeal, .. } = session;
         // Another session may have replaced the shares first.
-        if let Some(Redeal { dealt: dealt @ Some(_), .. }) = &mut redeal
+        if let Some(Redeal { new_shares: dealt @ Some(_), .. }) = &mut redeal
             && self.retired_by(&group).await? != Some(*id)
         {
             *dealt = None;
@@ -324,8 +331,8 @@ impl Quorum {
             waiting: waiting.len(),
             threshold: group.threshold,
             size: group.size,
-            tek,
-            ends_at,
+            public_key: tek,
+            expires_at: ends_at,
             dropped,
             redeal,
         })
@@ -337,7 +344,7 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the session has ended, the key is wrong, too few shares are genuine, or a rate limit is reached.
-    pub async fn code(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<Code> {
+    pub async fn code(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<Code> {
         let secret = self.recover_secret(id, network, private_key, false).await?;
         // Reads the clock again, because the work may have been queued.
         let (digits, expires_in) = secret.code(self.now());
@@ -351,7 +358,7 @@ impl Quorum {
         network: Network,
         private_key: &str,
         is_redeal: bool,
-    ) -> Answer<SharedSecret> {
+    ) -> Result<SharedSecret> {
         let (now, key) = (self.now(), session_key(id));
         let mut is_counted = false;
         let mut update = self.backend.records.update(&key, now);
@@ -377,8 +384,8 @@ impl Quorum {
                 (session, secret, changed)
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
-            let (session, secret, changed) = self.backend.heavy.answer(order, recover).await?;
-            if !changed || update.write(&session, Some(session.ends_at), SideEffects::default()).await?.is_some() {
+            let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
+            if !changed || update.write(&session, Some(session.expires_at), SideEffects::default()).await?.is_some() {
                 return secret;
             }
         }
@@ -389,7 +396,7 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the session does not exist or the key is wrong.
-    pub async fn end(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
+    pub async fn end(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let now = self.now();
         let session = self.find(id, now).await?;
         self.authenticate(id, &session, network, private_key).await?;
@@ -404,20 +411,20 @@ impl Quorum {
         session: &Session,
         network: Network,
         private_key: &str,
-    ) -> Answer<Identity> {
+    ) -> Result<Identity> {
         match session.parse_private_key(private_key) {
             Some(identity) => Ok(identity),
             None => self.refuse_key(id, network).await,
         }
     }
 
-    async fn find(&self, id: &QuorumId, now: Timestamp) -> Answer<Session> {
+    async fn find(&self, id: &QuorumId, now: Timestamp) -> Result<Session> {
         let found = self.backend.records.load::<Session>(&session_key(id), now).await?;
         self.require_session(id, found.map(|(session, _)| session), now).await
     }
 
     /// Returns the session, or fails depending on whether it has ended or never existed.
-    async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Answer<Session> {
+    async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Result<Session> {
         if let Some(session) = found {
             return Ok(session);
         }
@@ -425,13 +432,13 @@ impl Quorum {
         Err(if has_ended { QuorumRefusal::SessionEnded } else { QuorumRefusal::NoSession }.into())
     }
 
-    async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Answer<()>) -> Answer<()> {
+    async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<()>) -> Result<()> {
         let (now, key) = (self.now(), session_key(id));
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
             change(&mut session)?;
-            if update.write(&session, Some(session.ends_at), SideEffects::default()).await?.is_some() {
+            if update.write(&session, Some(session.expires_at), SideEffects::default()).await?.is_some() {
                 return Ok(());
             }
         }
@@ -446,7 +453,7 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails like [`Self::begin_session`], or if the threshold or a recipient is invalid.
-    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Answer<NewSession> {
+    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewSession> {
         self.count_request(&REDEALS, network).await?;
         let RedealRequest { session, threshold, names, recipients } = request;
         self.check_size(recipients.len())?;
@@ -459,15 +466,15 @@ impl Quorum {
         let mut names = names.into_iter();
         let custodian = |recipient| NewCustodian { name: names.next().unwrap_or_default(), recipient };
         let custodians = recipients.into_iter().map(custodian).collect();
-        self.begin(network, session, Some(Redeal { threshold, custodians, dealt: None })).await
+        self.begin(network, session, Some(Redeal { threshold, custodians, new_shares: None })).await
     }
 
     /// Checks that the shares can be replaced: enough custodians have approved, or new shares exist and the old ones
     /// are not retired yet.
-    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
+    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id, self.now()).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        if session.redeal.is_some_and(|redeal| redeal.dealt.is_some()) {
+        if session.redeal.is_some_and(|redeal| redeal.new_shares.is_some()) {
             return self.check_not_retired(&session.group).await;
         }
         self.recover_secret(id, network, private_key, true).await.map(drop)
@@ -478,18 +485,18 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails like [`Self::code`], or if another session has retired the shares first.
-    pub async fn redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
+    pub async fn redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id, self.now()).await?;
         self.authenticate(id, &session, network, private_key).await?;
         let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
-        if redeal.dealt.is_none() {
+        if redeal.new_shares.is_none() {
             let secret = self.recover_secret(id, network, private_key, true).await?;
             let entropy = Arc::clone(&self.backend.entropy);
             let order = WorkOrder::new(WorkPriority::Creation, network);
             let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
             let numbers = validate_threshold(redeal.threshold.into(), keys.len())?;
             let split = move || create_shares(&secret, numbers, &keys, &*entropy);
-            let dealt = self.backend.heavy.answer(order, split).await??;
+            let dealt = self.backend.blocking_pool.execute(order, split).await??;
             let ends_at = self.now() + NEW_SHARES_RETENTION;
             self.update_session(id, |session| {
                 session.store_new_shares(&dealt, ends_at);
@@ -506,17 +513,17 @@ impl Quorum {
     }
 
     /// Returns the session that replaced the shares of a group.
-    async fn retired_by(&self, group: &Group) -> Answer<Option<QuorumId>> {
+    async fn retired_by(&self, group: &Group) -> Result<Option<QuorumId>> {
         Ok(self.backend.records.load(&retired_key(group), self.now()).await?.map(|(id, _)| id))
     }
 
     /// Fails if the shares of a group were replaced.
-    async fn check_not_retired(&self, group: &Group) -> Answer<()> {
+    async fn check_not_retired(&self, group: &Group) -> Result<()> {
         if self.retired_by(group).await?.is_some() { Err(QuorumRefusal::Retired.into()) } else { Ok(()) }
     }
 
     /// Writes a tombstone that outlives the session by a day.
-    async fn write_tombstone(&self, id: &QuorumId, ends_at: Timestamp) -> Answer<()> {
+    async fn write_tombstone(&self, id: &QuorumId, ends_at: Timestamp) -> Result<()> {
         let expires_at = Some(ends_at + ENDED_SESSION_RETENTION);
         let tombstone = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), expires_at);
         self.backend.store.write(tombstone, self.now()).await?;
@@ -533,7 +540,7 @@ impl Quorum {
         prefix: String,
         threshold: u64,
         custodians: &[String],
-    ) -> Answer<(DrillId, Drill)> {
+    ) -> Result<(DrillId, Drill)> {
         self.count_request(&NEW_DRILLS, network).await?;
         if BASE32.decode(prefix.as_bytes()).map_or(0, |id| id.len()) != 5 {
             return Err(QuorumRefusal::InvalidPrefix.into());
@@ -542,24 +549,24 @@ impl Quorum {
         let parse = |(i, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(i + 1));
         let custodians = custodians.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
         let (id, now): (DrillId, _) = (self.backend.entropy.id(), self.now());
-        let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), began_at: now };
+        let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
         let (key, expires_at, effects) = (drill_key(&id), Some(now + DRILL_RETENTION), SideEffects::default());
         self.backend.records.write(&key, Expect::Absent, &drill, expires_at, effects, now).await?;
         Ok((id, drill))
     }
 
     /// Returns the last drill of a group.
-    pub(super) async fn drill(&self, id: &DrillId) -> Answer<Drill> {
+    pub(super) async fn drill(&self, id: &DrillId) -> Result<Drill> {
         let found = self.backend.records.load(&drill_key(id), self.now()).await?;
         Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
     }
 
     /// Begins another drill, in which nobody has answered yet.
-    pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Answer<Drill> {
+    pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Result<Drill> {
         let (challenge, now) = (self.new_challenge(), self.now());
         let restart = |drill: &mut Drill| {
             drill.challenge.clone_from(&challenge);
-            drill.began_at = now;
+            drill.started_at = now;
             drill.custodians.iter_mut().for_each(|custodian| custodian.has_answered = false);
             Ok(())
         };
@@ -573,7 +580,7 @@ impl Quorum {
         network: Network,
         public_key: &str,
         signature: &str,
-    ) -> Answer<Drill> {
+    ) -> Result<Drill> {
         let now = self.now();
         let answer = |drill: &mut Drill| {
             let custodian = drill.custodians.iter_mut().find(|custodian| custodian.public_key == public_key);
@@ -593,7 +600,7 @@ impl Quorum {
         id: &DrillId,
         network: Network,
         change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
-    ) -> Answer<Drill> {
+    ) -> Result<Drill> {
         self.count_request(&DRILLS, network).await?;
         let (now, key) = (self.now(), drill_key(id));
         let mut update = self.backend.records.update(&key, now);
@@ -615,19 +622,19 @@ impl Quorum {
 /// Rate limits. Wrong private keys are counted separately, so that nobody else can lock out the requester.
 impl Quorum {
     /// Counts a request of a network. Fails with [`QuorumRefusal::TooManyRequests`] above the limit.
-    async fn count_request(&self, limit: &Limit, network: Network) -> Answer<()> {
+    async fn count_request(&self, limit: &Limit, network: Network) -> Result<()> {
         check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)
     }
 
     /// Counts a request in the slot of a session, or of a network in a session.
-    async fn count_in_session(&self, limit: &Limit, slot: &str) -> Answer<()> {
+    async fn count_in_session(&self, limit: &Limit, slot: &str) -> Result<()> {
         let key = Key::new(slot, limit.name);
         check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
     }
 
     /// Counts a wrong private key and refuses it. A key has 256 random bits, so the limit protects against load, not
     /// against guessing.
-    async fn refuse_key<T>(&self, id: &QuorumId, network: Network) -> Answer<T> {
+    async fn refuse_key<T>(&self, id: &QuorumId, network: Network) -> Result<T> {
         // The limit for all sessions comes first, so that a network that tries many sessions creates no more records
         // than that limit allows.
         let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEYS, self.now()).await?;
@@ -648,7 +655,7 @@ impl Quorum {
     }
 }
 
-fn check_limit(count: Count) -> Answer<()> {
+fn check_limit(count: Count) -> Result<()> {
     match count {
         Count::Within(_) => Ok(()),
         Count::Over(until) => Err(QuorumRefusal::TooManyRequests { until }.into()),

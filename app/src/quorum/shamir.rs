@@ -53,7 +53,7 @@ pub fn combine(group: &Group, shares: &[Share]) -> Result<SharedSecret, CombineE
     if commitment(&payload) != group.commitment {
         return Err(CombineError::Forged);
     }
-    SharedSecret::read(&payload).ok_or(CombineError::Forged)
+    SharedSecret::from_payload(&payload).ok_or(CombineError::Forged)
 }
 
 #[cfg(test)]

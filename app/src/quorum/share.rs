@@ -60,17 +60,17 @@ pub struct Share {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum ShareError {
     #[error("a share is one line like ABCDEFGH$1$…: 8 letters or digits, a number, and a long text")]
-    Form,
+    Malformed,
     #[error("the number of the share is not between 1 and 255")]
     Index,
     #[error("the share is damaged: a part of it seems to be missing")]
-    Cut,
+    Truncated,
     #[error("the share was created by a newer version of the portal")]
     Version,
     #[error("the share is damaged: a character is wrong or missing")]
     Damaged,
     #[error("the parts of the share contradict each other")]
-    Contradiction,
+    Inconsistent,
 }
 
 /// Returns the first bytes of SHA-256 over the prefix and everything before the checksum.
@@ -81,7 +81,7 @@ fn checksum(prefix: &str, body: &[u8]) -> [u8; CHECKSUM_BYTES] {
 
 impl Share {
     /// Encodes the share as `PREFIX$INDEX$DATA`.
-    pub fn line(&self) -> Secret<String> {
+    pub fn encode(&self) -> Secret<String> {
         let prefix = self.group.prefix();
         let Group { id, threshold, size, commitment } = &self.group;
         let body = [&[VERSION][..], id, &[*threshold, *size, self.index], commitment, self.bytes.expose()];
@@ -97,7 +97,7 @@ impl FromStr for Share {
     /// Reads a share as people paste it: wrapped, quoted, with other text before and after it, the prefix in either
     /// case. The rest of a share is case-sensitive.
     fn from_str(text: &str) -> Result<Self, ShareError> {
-        let text = clean_pasted(text).ok_or(ShareError::Form)?;
+        let text = clean_pasted(text).ok_or(ShareError::Malformed)?;
         let mut error = None;
         for (position, _) in text.match_indices('$') {
             let Some((index, rest)) = text[position + 1..].split_once('$') else { break };
@@ -109,13 +109,13 @@ impl FromStr for Share {
                 Err(cause) => error = error.or(Some(cause)),
             }
         }
-        Err(error.unwrap_or(ShareError::Form))
+        Err(error.unwrap_or(ShareError::Malformed))
     }
 }
 
 /// Reads a share whose prefix is at the end of `before`, and whose data is at the start of `rest`.
 fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
-    let start = before.len().checked_sub(PREFIX_CHARS).ok_or(ShareError::Cut)?;
+    let start = before.len().checked_sub(PREFIX_CHARS).ok_or(ShareError::Truncated)?;
     let prefix = before.get(start..).ok_or(ShareError::Damaged)?.to_ascii_uppercase();
     if BASE32.decode(prefix.as_bytes()).is_err() {
         return Err(ShareError::Damaged);
@@ -130,9 +130,10 @@ fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareErro
         parse_data(&prefix, index, &data)
     };
     (0..=length).rev().find_map(parse_length).unwrap_or_else(|| {
-        let is_common_length = COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
+        let is_common_length =
+            COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
         // With other text after it, its length is unknown.
-        Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Cut })
+        Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Truncated })
     })
 }
 
@@ -157,7 +158,7 @@ fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, Shar
     Some(if is_consistent {
         Ok(Share { group, index, bytes: Secret::new(bytes.to_vec()) })
     } else {
-        Err(ShareError::Contradiction)
+        Err(ShareError::Inconsistent)
     })
 }
 
@@ -174,7 +175,7 @@ mod tests {
 
     #[test]
     fn line_round_trips_and_has_documented_layout() {
-        let line = share().line();
+        let line = share().encode();
         assert_eq!(line.expose().parse(), Ok(share()));
         assert_eq!(format!(" {}\n", line.expose()).parse(), Ok(share()));
         let parts: Vec<&str> = line.expose().split('$').collect();
@@ -194,7 +195,7 @@ mod tests {
 
     #[test]
     fn share_survives_wrapping_quotes_and_invisible_characters() {
-        let line = share().line().expose().clone();
+        let line = share().encode().expose().clone();
         let (prefix, rest) = line.split_once('$').expect("has a separator");
         let wrapped: String = line.chars().flat_map(|c| [c, '\r', '\n']).collect();
         let quoted: String = line.as_bytes().chunks(20).fold(String::new(), |mut quoted, part| {
@@ -230,7 +231,7 @@ mod tests {
 
     #[test]
     fn every_bit_flip_and_truncation_is_rejected() {
-        let line = share().line().expose().clone();
+        let line = share().encode().expose().clone();
         for position in 0..line.len() {
             for bit in 0..7 {
                 let mut bytes = line.clone().into_bytes();
@@ -248,18 +249,18 @@ mod tests {
     #[test]
     fn damaged_truncated_and_unrelated_text_have_distinct_errors() {
         let share = Share { bytes: Secret::new(vec![1; 19 + 20]), ..share() };
-        let line = share.line().expose().clone();
+        let line = share.encode().expose().clone();
         let changed = |position: usize, to: &str| format!("{}{to}{}", &line[..position], &line[position + 1..]);
         for (text, error) in [
             (changed(40, if &line[40..41] == "A" { "B" } else { "A" }), ShareError::Damaged),
             (changed(40, "!"), ShareError::Damaged),
             (changed(3, "0"), ShareError::Damaged),
             (format!("{}. Regards, Ada", &line[..100]), ShareError::Damaged),
-            (line[..line.len() - 1].to_owned(), ShareError::Cut),
-            (line[..line.len() - 3].to_owned(), ShareError::Cut),
-            (line[..60].to_owned(), ShareError::Cut),
-            (line[2..].to_owned(), ShareError::Cut),
-            ("Please approve, it costs $5.".to_owned(), ShareError::Form),
+            (line[..line.len() - 1].to_owned(), ShareError::Truncated),
+            (line[..line.len() - 3].to_owned(), ShareError::Truncated),
+            (line[..60].to_owned(), ShareError::Truncated),
+            (line[2..].to_owned(), ShareError::Truncated),
+            ("Please approve, it costs $5.".to_owned(), ShareError::Malformed),
         ] {
             assert_eq!(text.parse::<Share>(), Err(error), "{text}");
         }
@@ -270,18 +271,18 @@ mod tests {
         let line = |change: fn(&mut Share)| {
             let mut share = share();
             change(&mut share);
-            share.line().expose().parse::<Share>()
+            share.encode().expose().parse::<Share>()
         };
         assert_eq!(line(|share| share.index = 0), Err(ShareError::Index));
-        assert_eq!(line(|share| share.index = 6), Err(ShareError::Contradiction));
-        assert_eq!(line(|share| share.group.threshold = 1), Err(ShareError::Contradiction));
-        assert_eq!(line(|share| share.group.threshold = 6), Err(ShareError::Contradiction));
-        assert_eq!(line(|share| share.bytes = Secret::new(Vec::new())), Err(ShareError::Cut));
+        assert_eq!(line(|share| share.index = 6), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.group.threshold = 1), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.group.threshold = 6), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.bytes = Secret::new(Vec::new())), Err(ShareError::Truncated));
     }
 
     #[test]
     fn malformed_shares_are_rejected() {
-        let line = share().line().expose().clone();
+        let line = share().encode().expose().clone();
         for malformed in [
             line.to_lowercase(),
             line.replace("$2$", "$02$"),
@@ -309,7 +310,7 @@ mod tests {
     proptest! {
         #[test]
         fn share_parses_at_any_wrap_width(share in any_share(), width in 1..80_usize) {
-            let line = share.line();
+            let line = share.encode();
             let characters = line.expose().chars().collect::<Vec<_>>();
             let wrapped = characters.chunks(width).map(|part| part.iter().collect::<String>()).collect::<Vec<_>>();
             prop_assert_eq!(wrapped.join("\r\n> ").parse(), Ok(share));
@@ -321,7 +322,7 @@ mod tests {
             position in any::<proptest::sample::Index>(),
             other in prop_oneof![proptest::char::range(' ', '~'), any::<char>()],
         ) {
-            let mut changed = share.line().expose().chars().collect::<Vec<_>>();
+            let mut changed = share.encode().expose().chars().collect::<Vec<_>>();
             let position = position.index(changed.len());
             changed[position] = other;
             let changed: String = changed.into_iter().collect();

@@ -26,7 +26,7 @@ pub struct SharedSecret {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum SecretError {
     #[error("the secret is neither a base32 key nor an otpauth://totp/ URI")]
-    Form,
+    Malformed,
     #[error("a key must have 10 to 128 bytes, which are 16 to 205 letters and digits")]
     Length,
     #[error("keys for counter-based codes (HOTP) are not supported")]
@@ -50,7 +50,7 @@ impl SharedSecret {
     pub fn code(&self, now: Timestamp) -> (Secret<String>, u64) {
         let state =
             State { key: self.key.clone(), period: self.period.into(), account: String::new(), last_step: None };
-        (state.code_at(now), now.secs_until(state.step_ends(now)))
+        (state.code_at(now), now.secs_until(state.step_ends_at(now)))
     }
 
     /// Returns the seconds for which each code is valid.
@@ -65,7 +65,7 @@ impl SharedSecret {
     }
 
     /// Reads a payload. Returns `None` if it is invalid.
-    pub(super) fn read(payload: &[u8]) -> Option<Self> {
+    pub(super) fn from_payload(payload: &[u8]) -> Option<Self> {
         let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
         let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
         let (digits, period) = (header[SALT_BYTES + 1], header[SALT_BYTES + 2]);
@@ -90,7 +90,7 @@ impl FromStr for SharedSecret {
 
     /// Reads a key in base32 or an `otpauth://totp/` URI, in any spelling that people paste.
     fn from_str(text: &str) -> Result<Self, SecretError> {
-        let SetupKey { key, moving_factor, .. } = SetupKey::read(text)?;
+        let SetupKey { key, moving_factor, .. } = SetupKey::parse(text)?;
         let MovingFactor::Time { period } = moving_factor else { return Err(SecretError::Counter) };
         Self::new(key.algorithm, key.digits, period, key.secret.expose().clone())
     }
@@ -99,7 +99,7 @@ impl FromStr for SharedSecret {
 impl From<SetupError> for SecretError {
     fn from(error: SetupError) -> Self {
         match error {
-            SetupError::Scheme | SetupError::Secret => Self::Form,
+            SetupError::Scheme | SetupError::Secret => Self::Malformed,
             SetupError::Migration => Self::Export,
             SetupError::Type => Self::Type,
             SetupError::Algorithm => Self::Algorithm,
@@ -156,13 +156,13 @@ mod tests {
     #[test]
     fn invalid_secret_fails_with_specific_error() {
         for (text, error) in [
-            ("", SecretError::Form),
+            ("", SecretError::Malformed),
             ("GEZDGNBV", SecretError::Length),
-            ("not base32!", SecretError::Form),
+            ("not base32!", SecretError::Malformed),
             ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ&counter=0", SecretError::Counter),
-            ("otpauth://totp/A", SecretError::Form),
+            ("otpauth://totp/A", SecretError::Malformed),
             ("otpauth://", SecretError::Type),
-            ("otpauth:totp/A", SecretError::Form),
+            ("otpauth:totp/A", SecretError::Malformed),
             ("otpauth-migration://offline?data=CjEKCkhlbGxvId6tvu8", SecretError::Export),
             ("otpauth://totp/Steam:A?secret=GEZDGNBVGY3TQOJQ&encoder=steam", SecretError::Type),
             ("otpauth://steam/A?secret=GEZDGNBVGY3TQOJQ", SecretError::Type),
@@ -181,13 +181,13 @@ mod tests {
         let secret: SharedSecret =
             format!("otpauth://totp/A?secret={KEY}&digits=8&period=60").parse().expect("valid secret");
         let payload = secret.payload(&[9; SALT_BYTES]);
-        let parsed = SharedSecret::read(&payload).expect("valid payload");
+        let parsed = SharedSecret::from_payload(&payload).expect("valid payload");
         let now = Timestamp::from_secs(1_000_000);
         assert_eq!(parsed.code(now).0, secret.code(now).0);
         assert_eq!((parsed.period, parsed.key.digits), (60, 8));
         assert_ne!(commitment(&payload), commitment(&secret.payload(&[8; SALT_BYTES])));
         for broken in [&payload[..HEADER_BYTES], &payload[..5], &[]] {
-            assert!(SharedSecret::read(broken).is_none());
+            assert!(SharedSecret::from_payload(broken).is_none());
         }
     }
 }

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 
 use crate::api::Description;
 use crate::api::prelude::*;
-use crate::ui::components::{Heading, Plain};
+use crate::ui::components::{Heading, SingleColumn};
 use crate::ui::path::API_REFERENCE;
 use crate::ui::{Site, render_document};
 
@@ -28,7 +28,7 @@ struct Reference {
 
 /// Returns the routes of the reference, which covers them and all that were described before.
 pub fn routes(mut description: Description) -> Router<Site> {
-    let router = description.of(OpenApiRouter::new().routes(routes!(openapi)));
+    let router = description.register(OpenApiRouter::new().routes(routes!(openapi)));
     let serialize = move || description.finish().to_json().unwrap_or_default().into();
     let reference = Reference { json: LazyLock::new(Box::new(serialize)), html: OnceLock::new() };
     router.route(API_REFERENCE, get(docs)).layer(Extension(Arc::new(reference)))
@@ -39,11 +39,11 @@ async fn docs(State(site): State<Site>, Extension(reference): Extension<Arc<Refe
         let render = || page::reference(&serde_json::from_slice(&reference.json).unwrap_or_default()).to_html();
         let html = reference.html.get_or_init(render).clone();
         view! {
-            <Plain class="api-reference">
+            <SingleColumn class="api-reference">
                 <Heading title=t!("api-reference-title") lede=t!("api-reference-intro") />
                 <p><a href=OPENAPI>{t!("api-reference-document")}</a></p>
                 <div lang="en" class="reference-text" inner_html=html></div>
-            </Plain>
+            </SingleColumn>
         }
     }))
 }

@@ -22,7 +22,8 @@ pub fn language_cookie(language: Language, https: bool) -> Cookie<'static> {
 /// Returns the language that the browser's cookie names, else the one that it accepts, else English.
 pub fn language(headers: &HeaderMap, https: bool) -> Language {
     let chosen = cookies::values(headers, language_cookie_name(https)).find_map(|tag| tag.parse().ok());
-    let accepted = || headers.get(header::ACCEPT_LANGUAGE).and_then(|header| Language::accepted(header.to_str().ok()?));
+    let accepted =
+        || headers.get(header::ACCEPT_LANGUAGE).and_then(|header| Language::negotiate(header.to_str().ok()?));
     chosen.or_else(accepted).unwrap_or_default()
 }
 
@@ -36,7 +37,7 @@ const fn device_cookie_name(https: bool) -> &'static str {
     if https { "__Host-postern-device" } else { "postern-device" }
 }
 
-pub fn of_request(headers: &HeaderMap, https: bool) -> Browser {
+pub fn from_headers(headers: &HeaderMap, https: bool) -> Browser {
     let agent = headers.get(header::USER_AGENT).and_then(|agent| agent.to_str().ok()).unwrap_or_default();
     Browser { name: name(agent), devices: devices(headers, https), language: language(headers, https) }
 }
@@ -126,10 +127,14 @@ mod tests {
     fn device_cookie_is_parsed_back_and_malformed_ids_are_ignored() {
         let (device, other) = (DeviceId::from([7; 16]), DeviceId::from([8; 16]));
         let set_cookie = device_cookie(&[device, other], true).to_string();
-        assert!(set_cookie.starts_with("__Host-postern-device=") && set_cookie.contains("; Secure") && set_cookie.contains("HttpOnly"));
+        assert!(
+            set_cookie.starts_with("__Host-postern-device=")
+                && set_cookie.contains("; Secure")
+                && set_cookie.contains("HttpOnly")
+        );
         let parse_devices = |line: String| {
             let headers = HeaderMap::from_iter([(header::COOKIE, HeaderValue::from_str(&line).expect("valid header"))]);
-            of_request(&headers, true).devices
+            from_headers(&headers, true).devices
         };
         assert!(set_cookie.contains(&format!("{device}.{other};")), "{set_cookie}");
         assert_eq!(parse_devices(format!("a=b; __Host-postern-device={device}")), [device]);

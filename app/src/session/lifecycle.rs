@@ -9,10 +9,10 @@ use axum::extract::rejection::ExtensionRejection;
 use cookie::Cookie;
 use http::request::Parts;
 use http::{HeaderMap, Method};
-use postern_core::engine::{Answer, InternalError, UseCaseError};
-use postern_core::figures;
+use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_core::metrics;
 use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
-use postern_core::port::{Expect, Key, StoreFault, Write};
+use postern_core::port::{Expect, Key, StoreError, Write};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tower_sessions::session::{Error, Id};
@@ -79,7 +79,7 @@ impl Sessions {
             stored: stored.unwrap_or_else(|| self.open(None)),
             presented_id: ids.first().copied(),
             network,
-            browser: browser::of_request(headers, self.https),
+            browser: browser::from_headers(headers, self.https),
             elevation: Elevation::default(),
             state: Mutex::new(State { session, cookies: Vec::new() }),
             sessions: self,
@@ -130,7 +130,7 @@ impl Sessions {
     ///
     /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage signs nobody out.
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
-        figures::follow_up("id rotation marker", self.mark_rotated(old_id).await);
+        metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
         let new = self.open(None);
         for key in [SESSION, RETURN_PAGE] {
             if let Some(value) = old.get_value(key).await? {
@@ -210,11 +210,11 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the account cannot be read.
-    pub async fn resume(&self) -> Answer<SessionStatus> {
+    pub async fn resume(&self) -> Result<SessionStatus> {
         let sessions = &self.0.sessions;
         let Some(visit) = self.visit() else { return Ok(SessionStatus::Missing) };
         if visit.session.check_live(sessions.backend.now()).is_ok() {
-            match sessions.holders.admit(&visit).await {
+            match sessions.holders.touch_session(&visit).await {
                 Err(UseCaseError::Refused(_)) => {}
                 state => return Ok(SessionStatus::Active(visit, state?.map(Arc::new))),
             }
@@ -227,10 +227,10 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the network has begun too many sessions, or the store is unavailable.
-    pub async fn begin(&self) -> Answer<Visit> {
+    pub async fn begin(&self) -> Result<Visit> {
         let session = self.0.sessions.holders.begin_visit(self.0.network).await?;
         self.update(&session).await?;
-        figures::count_session_begin(session.kind);
+        metrics::count_session_start(session.kind);
         Ok(self.build_visit(session))
     }
 
@@ -239,7 +239,7 @@ impl CurrentSession {
     /// # Errors
     ///
     /// See [`resume`](Self::resume) and [`begin`](Self::begin).
-    pub async fn resume_or_begin(&self) -> Answer<Visit> {
+    pub async fn resume_or_begin(&self) -> Result<Visit> {
         match self.resume().await? {
             SessionStatus::Active(visit, _) => Ok(visit),
             SessionStatus::SignedOut | SessionStatus::Missing => self.begin().await,
@@ -254,7 +254,7 @@ impl CurrentSession {
     pub async fn sign_in(&self, SignedIn { session, devices, .. }: SignedIn) -> Result<(), InternalError> {
         self.update(&session).await?;
         self.state().cookies.push(browser::device_cookie(&devices, self.0.sessions.https));
-        figures::count_session_begin(session.kind);
+        metrics::count_session_start(session.kind);
         Ok(())
     }
 
@@ -275,7 +275,7 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the session was already revoked, or the store is unavailable.
-    pub async fn end(&self, visit: &Visit) -> Answer<()> {
+    pub async fn end(&self, visit: &Visit) -> Result<()> {
         let Inner { sessions, stored, .. } = &*self.0;
         sessions.holders.end_visit(visit).await?;
         self.state().session = None;
@@ -328,7 +328,7 @@ impl CurrentSession {
             return Ok(None);
         }
         let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
-        stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.ends_at + retention))));
+        stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));
         let new_id = match stored.id() {
             Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),
@@ -359,8 +359,10 @@ impl<S: Send + Sync> FromRequestParts<S> for CurrentSession {
 
 fn to_internal_error(error: impl Into<Error>) -> InternalError {
     match error.into() {
-        Error::Store(error) => StoreFault(error.to_string()).into(),
+        Error::Store(error) => StoreError(error.to_string()).into(),
         // The message of the error could quote session data.
-        Error::SerdeJson(_) => InternalError::Unreadable { place: SESSION.to_owned(), why: "invalid data".to_owned() },
+        Error::SerdeJson(_) => {
+            InternalError::Unreadable { name: SESSION.to_owned(), reason: "invalid data".to_owned() }
+        }
     }
 }

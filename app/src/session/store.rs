@@ -8,7 +8,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use data_encoding::BASE64_NOPAD;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, StoreFault, Write, WriteOutcome};
+use postern_core::port::{Expect, Key, StoreError, Write, WriteOutcome};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
@@ -172,7 +172,7 @@ fn record_key(hashed_id: &Id) -> Key {
     Key::new(format_args!("session:{hashed_id}"), "record")
 }
 
-fn backend_error(StoreFault(reason): StoreFault) -> Error {
+fn backend_error(StoreError(reason): StoreError) -> Error {
     Error::Backend(reason)
 }
 

@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 
 use crate::backend::Backend;
 use crate::holders::keys;
-use postern_core::engine::{Answer, InternalError, TRIES};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
 use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Write};
 use postern_core::seal::Sealer;
@@ -44,7 +44,7 @@ pub struct SubmissionToken {
 
 impl SubmissionToken {
     /// Parses a token; `None` if it is malformed.
-    pub fn read(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let (created_at, random) = text.split_once('-')?;
         let created_at = Timestamp::from_secs(created_at.parse().ok()?);
         let bytes = BASE64URL_NOPAD.decode(random.as_bytes()).ok()?;
@@ -57,7 +57,7 @@ impl SubmissionToken {
         struct Form {
             submission: String,
         }
-        Self::read(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
+        Self::parse(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
     }
 
     pub fn as_str(&self) -> &str {
@@ -182,10 +182,10 @@ impl Submissions {
     /// # Errors
     ///
     /// Fails if the store is unavailable, or every attempt to take the lease conflicts.
-    pub async fn begin(&self, submission: &Submission) -> Answer<SubmissionState> {
+    pub async fn begin(&self, submission: &Submission) -> Result<SubmissionState> {
         let now = self.backend.now();
         let Submission { marker, submitter, .. } = submission;
-        for _ in 0..TRIES {
+        for _ in 0..MAX_WRITE_ATTEMPTS {
             let expect = match self.backend.records.load::<Marker>(marker, now).await? {
                 None => match self.count_submission(*submitter, now).await? {
                     Count::Within(_) => Expect::Absent,
@@ -220,7 +220,7 @@ impl Submissions {
         }
     }
 
-    async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Answer<Option<Vec<u8>>> {
+    async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let Some((Outcome(sealed), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await? else {
             return Ok(None);
         };

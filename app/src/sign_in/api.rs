@@ -1,6 +1,6 @@
 //! `/api/v1/passkeys`: signing in to an account with a passkey alone.
 
-use postern_core::factor::security_key::AssertionAnswer;
+use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::Visit;
 
 use crate::api::prelude::*;
@@ -44,7 +44,7 @@ fn already_signed_in() -> Problem {
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions,
             headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
-        ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorAlone)>,
+        ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorOnly)>,
     ),
 )]
 async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
@@ -68,14 +68,14 @@ async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Vis
     responses(
         (status = OK, description = "The session is signed in.", body = Verified,
             headers(("Set-Cookie" = String, description = "The new cookie of the session."))),
-        ErrorResponses<(SessionRoute, StateChange, JsonBody, PasskeySignIn, KeyAssertion, VisitorAlone)>,
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, PasskeySignIn, KeyAssertion, VisitorOnly)>,
     ),
 )]
 async fn finish(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     session: CurrentSession,
-    Json(answer): Json<AssertionAnswer>,
+    Json(answer): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     if visit.is_signed_in() {
         return Err(already_signed_in());

@@ -7,7 +7,7 @@ use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::Factor;
-use postern_core::model::{FactorKind, Grade, NextTry, Refusal, Timestamp};
+use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
 
 /// The scripts of a page with a challenge.
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
@@ -61,7 +61,7 @@ impl<'a> Challenge<'a> {
         let contact = support_contact(self.support);
         let Some(current) = self.current() else { return unsupported(&contact) };
         let others: Vec<&Choice> = self.choices.iter().filter(|choice| choice.kind != current.kind).collect();
-        let form = self.form(current, others.iter().any(|choice| choice.next != NextTry::Never));
+        let form = self.form(current, others.iter().any(|choice| choice.next_attempt != NextAttempt::Never));
         let links = (!others.is_empty()).then(|| {
             view! {
                 <section class="ways" aria-labelledby="ways">
@@ -86,14 +86,14 @@ impl<'a> Challenge<'a> {
 
     /// A first factor is only offered alone, so it has no title and no help about lost factors.
     fn is_first_factor(&self, choice: &Choice) -> bool {
-        self.factors.of(&choice.kind).is_some_and(|factor| factor.grade() == Grade::Mail)
+        self.factors.get(&choice.kind).is_some_and(|factor| factor.grade() == Grade::Mail)
     }
 
     /// Returns the kind of factor that the flash message is about.
     fn answered_kind(&self) -> Option<String> {
         let mut kinds = self.factors.iter().map(Factor::kind);
         let posted = kinds.find(|kind| self.flash.is_from(&(self.flow.action)(kind.clone())));
-        posted.map(|kind| kind.to_string()).or_else(|| self.flash.typed(WITH).map(str::to_owned))
+        posted.map(|kind| kind.to_string()).or_else(|| self.flash.echoed(WITH).map(str::to_owned))
     }
 
     /// Returns the requested factor, else the one that was just answered, else the first that is not locked, else the
@@ -101,7 +101,7 @@ impl<'a> Challenge<'a> {
     fn current(&self) -> Option<&Choice> {
         let wanted = self.requested.clone().or_else(|| self.answered_kind());
         let wanted = self.choices.iter().find(|choice| Some(choice.kind.as_str()) == wanted.as_deref());
-        let unlocked = self.choices.iter().find(|choice| choice.next != NextTry::Never);
+        let unlocked = self.choices.iter().find(|choice| choice.next_attempt != NextAttempt::Never);
         wanted.or(unlocked).or(self.choices.first())
     }
 
@@ -113,15 +113,15 @@ impl<'a> Challenge<'a> {
 
     /// Returns `None` for a kind that this version does not support.
     fn form(&self, choice: &Choice, has_alternatives: bool) -> Option<AnyView> {
-        if choice.next == NextTry::Never {
+        if choice.next_attempt == NextAttempt::Never {
             let text =
                 if has_alternatives { t!("challenge-locked", "text") } else { t!("challenge-locked", "only-factor") };
             return Some(
                 view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any(),
             );
         }
-        let factor = self.factors.of(&choice.kind)?;
-        let ChallengeForm { above, form } = factor.challenge(ChallengeRequest {
+        let factor = self.factors.get(&choice.kind)?;
+        let ChallengeForm { note: above, form } = factor.challenge(ChallengeRequest {
             choice,
             flash: self.current_flash(),
             now: self.now,
@@ -149,7 +149,7 @@ impl<'a> Challenge<'a> {
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
-        let (label, is_locked) = (self.factors.label(&choice.kind), choice.next == NextTry::Never);
+        let (label, is_locked) = (self.factors.label(&choice.kind), choice.next_attempt == NextAttempt::Never);
         let name = choice.name.clone().filter(|name| *name != label.name);
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
         let content = view! {
@@ -191,7 +191,7 @@ async fn send_challenge() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());
     let reply = match sign_in.send_challenge(&context.visit, &kind).await {
-        Ok(true) => Reply::done(Outcome::CodeSentAnew, page),
+        Ok(true) => Reply::done(Outcome::CodeResent, page),
         Ok(false) => Reply::redirect(page),
         Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
         Err(error) => return Err(error.into()),

@@ -4,7 +4,7 @@ use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, answer_routes, read_answer};
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
-use crate::factors::email::cards::{AddressForm, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::holders::SignedIn;
 use crate::i18n::{Message, support_contact};
@@ -13,9 +13,9 @@ use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
-use postern_core::factor::security_key::AssertionAnswer;
-use postern_core::factor::{is_second, recovery_codes};
-use postern_core::model::{Grade, KeyFlaw, Refusal, Timestamp};
+use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::{is_second_factor, recovery_codes};
+use postern_core::model::{Grade, KeyResponseError, Refusal, Timestamp};
 
 const PAGE: Page = Page::SignIn;
 
@@ -38,12 +38,12 @@ async fn load() -> UiResult {
     }
     let step = load_step(&context, &sign_in).await?;
     let is_from_gate = context.session.return_page().await? == Some(Page::Gate);
-    let application = if is_from_gate { context.waiting_application().await? } else { None };
+    let application = if is_from_gate { context.return_host().await? } else { None };
     Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
 }
 
 async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let (support, now) = (context.app.support.as_deref(), context.app.now());
     if let Some(pending) = sign_in.pending(&context.visit).await? {
         if pending.needs_recovery {
@@ -52,16 +52,16 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
         }
         let mut challenge = Challenge::new(context, FLOW, &pending.choices, &flash);
         challenge.trust_days = sign_in.browser_trust_days();
-        return Ok(second_factor_step(&pending.address.to_string(), pending.proved_at, &challenge));
+        return Ok(second_factor_step(&pending.address.to_string(), pending.verified_at, &challenge));
     }
-    let address = flash.typed(field!(SendCode.address));
+    let address = flash.echoed(field!(SendCode.address));
     if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
         return Ok(no_account(address, support));
     }
     if let (Some(code), None) = (sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?, address) {
-        return Ok(code_step(Sent::new(&code, Some(&flash), now)));
+        return Ok(code_step(SentCodeView::new(&code, Some(&flash), now)));
     }
-    let has_factors = context.state().await?.enrolled().any(is_second);
+    let has_factors = context.state().await?.enrolled().any(is_second_factor);
     Ok(address_step(&flash, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
 }
 
@@ -84,7 +84,7 @@ async fn send_code(address: Input) -> UiResult {
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
-    Ok(Reply::done(Outcome::CodeSentAnew, PAGE))
+    Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/another")]
@@ -100,12 +100,12 @@ async fn verify_code(code: Input) -> UiResult {
     let code = code.code()?;
     let sent = sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?;
     match (sign_in.verify_email_code(&context.visit, &code).await, sent) {
-        (Ok(SignInOutcome::Second(session)), _) => {
+        (Ok(SignInOutcome::SecondFactorRequired(session)), _) => {
             context.session.update(&session).await?;
             Ok(Reply::redirect(PAGE))
         }
-        (Ok(SignInOutcome::In(signed_in)), _) => {
-            complete(&context, signed_in.is_new.then_some(Outcome::AccountMade), signed_in).await
+        (Ok(SignInOutcome::SignedIn(signed_in)), _) => {
+            complete(&context, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
         }
         (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
             Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
@@ -128,7 +128,7 @@ async fn verify_passkey(answer: Input) -> UiResult {
     if context.visit.is_signed_in() {
         return Ok(Reply::done(Outcome::AlreadySignedIn, Page::Account));
     }
-    let answer = AssertionAnswer::read(answer.text()).map_err(Refusal::BadAssertion)?;
+    let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     let (_, signed_in) = keys.sign_in_with_passkey(&context.visit, &answer).await?;
     complete(&context, None, signed_in).await
 }
@@ -144,7 +144,7 @@ async fn complete(context: &RequestContext, outcome: Option<Outcome>, signed_in:
 #[component]
 pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
     let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = host)}</p> });
-    view! { <Plain class="sign-in">{application} {step}</Plain> }
+    view! { <SingleColumn class="sign-in">{application} {step}</SingleColumn> }
 }
 
 /// `has_factors` says whether the visitor has second factors that a new account could keep.
@@ -156,40 +156,40 @@ pub fn address_step(
     now: Timestamp,
 ) -> AnyView {
     let form = AddressForm::new(Some(flash), now, &SignInWording);
-    let note = match flash.done() {
+    let note = match flash.outcome() {
         Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
         Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
         Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
         _ => form.note.clone(),
     };
-    let is_unknown = flash.refusal() == Some(&Refusal::BadAssertion(KeyFlaw::UnknownKey));
+    let is_unknown = flash.refusal() == Some(&Refusal::BadAssertion(KeyResponseError::UnknownKey));
     let passkey = passkey_form(note, is_unknown, VerifyPasskey::PATH, origin);
     let save = (can_sign_up && has_factors).then(|| {
         view! {
             <Note note=NoteView::info(message!("sign-in-not-saved")) />
             <div class="actions">
-                <ButtonLink label=t!("save-account-heading") href=Page::Keep.path() kind=Kind::Outlined />
+                <ButtonLink label=t!("save-account-heading") href=Page::SaveVisit.path() kind=Kind::Outlined />
             </div>
         }
     });
     view! {
         {steps(None)}
         <Heading title=t!("sign-in-heading") lede=t!("sign-in-intro") />
-        {passkey.above}
+        {passkey.note}
         {save}
-        <AskCard send=SendCode::PATH form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
+        <AddressCard send=SendCode::PATH form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
         {passkey.form}
         {can_sign_up.then(|| view! { <p class="quiet">{t!("sign-in-creates-account")}</p> })}
     }
     .into_any()
 }
 
-pub fn code_step(sent: Sent) -> AnyView {
+pub fn code_step(sent: SentCodeView) -> AnyView {
     view! {
         {steps(None)}
         <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
         {sent.note.clone().map(|note| view! { <Note note /> })}
-        <SentCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
+        <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
     }
     .into_any()
 }
@@ -201,7 +201,7 @@ pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge
         {challenge.view()}
         <div class="way-out">
             <span class="quiet">{t!("sign-in-not-you")}</span>
-            <OneButton action=Cancel::PATH label=t!("sign-in-start-over") kind=Kind::Quiet />
+            <ButtonForm action=Cancel::PATH label=t!("sign-in-start-over") kind=Kind::Quiet />
         </div>
     }
     .into_any()
@@ -221,7 +221,7 @@ fn DeadEnd(text: String) -> impl IntoView {
     view! {
         <Card>
             <p>{text}</p>
-            <OneButton action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
+            <ButtonForm action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
         </Card>
     }
 }

@@ -15,7 +15,7 @@ async fn load() -> UiResult {
         Err(UseCaseError::Refused(_)) => view! { <InvalidLink support=site().support.clone() /> }.into_any(),
         Err(error) => return Err(error.into()),
     };
-    Ok(Reply::page(t!("recovery-title"), &[], view! { <Plain class="act">{content}</Plain> }))
+    Ok(Reply::page(t!("recovery-title"), &[], view! { <SingleColumn class="act">{content}</SingleColumn> }))
 }
 
 /// Sends the email code in a new session, and continues on the sign-in page.
@@ -39,7 +39,7 @@ fn ValidLink(address: String, ticket: String) -> impl IntoView {
         <Heading title=t!("recovery-title") lede=t!("recovery-intro", address = address) />
         <Card>
             <ul class="points">{points.map(|text| view! { <li>{text}</li> })}</ul>
-            <OneButton once=true action=Recover::PATH label=t!("challenge-email-send") hidden />
+            <ButtonForm once=true action=Recover::PATH label=t!("challenge-email-send") hidden />
         </Card>
     }
 }

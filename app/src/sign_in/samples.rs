@@ -6,19 +6,19 @@ use super::challenge::{Challenge, Flow};
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
-use crate::factors::email::cards::Sent;
+use crate::factors::email::cards::SentCodeView;
 use crate::holders::{Choice, Delivery, SentCode};
 use crate::ui::RefusedForm;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
-use postern_core::model::{AddressError, FactorId, FactorKind, KeyFlaw, NextTry, Refusal, SendLimit};
+use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
 
 const ADDRESS: &str = "ada@example.org";
 const ORIGIN: &str = "http://localhost:3000";
 const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: Option<&str> = Some("the front desk, extension 12");
-const UNTHROTTLED: NextTry = NextTry::Left(3);
+const UNTHROTTLED: NextAttempt = NextAttempt::Left(3);
 const WRONG: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hint: None });
 
 pub fn samples(samples: &mut Samples) {
@@ -37,8 +37,8 @@ fn first_steps(samples: &mut Samples) {
     for (name, flash, can_sign_up) in [
         ("ask", FlashMessage::default(), true),
         ("ask-unsaved", FlashMessage::default(), true),
-        ("unknown-passkey", Refusal::BadAssertion(KeyFlaw::UnknownKey).into(), false),
-        ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyFlaw::Unverified)), true),
+        ("unknown-passkey", Refusal::BadAssertion(KeyResponseError::UnknownKey).into(), false),
+        ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyResponseError::UserNotVerified)), true),
         ("ask-bad", echoed("ada@", NOT_AN_ADDRESS), true),
         ("ask-wait", echoed(ADDRESS, too_many_sends()), true),
         ("signed-out", Outcome::SignedOut.into(), false),
@@ -48,7 +48,8 @@ fn first_steps(samples: &mut Samples) {
     ] {
         add(samples, name, || address_step(&flash, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
     }
-    let resent = Sent { tries_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
+    let resent =
+        SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
     add(samples, "sent", || code_step(sent(None)));
     add(samples, "sent-fresh", || code_step(resent));
     add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));
@@ -64,17 +65,17 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usi
         name: name.map(str::to_owned),
         digits: Some(6),
         delivery: None,
-        next,
+        next_attempt: next,
     };
     let next = match refusal {
-        Some(Refusal::Throttled { until }) => NextTry::At(until),
-        Some(Refusal::Blocked) => NextTry::Never,
+        Some(Refusal::Throttled { until }) => NextAttempt::At(until),
+        Some(Refusal::Blocked) => NextAttempt::Never,
         _ => UNTHROTTLED,
     };
     let mut choices = vec![
         choice(security_key::KIND, None, UNTHROTTLED),
         choice(totp::KIND, Some(PHONE), UNTHROTTLED),
-        choice(hotp::KIND, Some("The grey token"), NextTry::Never),
+        choice(hotp::KIND, Some("The grey token"), NextAttempt::Never),
         choice(recovery_codes::KIND, None, UNTHROTTLED),
     ];
     choices.retain(|other| other.kind != *kind);
@@ -125,12 +126,12 @@ fn second_steps(samples: &mut Samples) {
         ("recovery-locked", &recovery, Some(Refusal::Blocked)),
         ("key", &key, None),
         ("key-missing", &key, Some(Refusal::Missing)),
-        ("key-late", &key, invalid(KeyFlaw::NoCeremony)),
-        ("key-elsewhere", &key, invalid(KeyFlaw::OtherOrigin)),
-        ("key-unknown", &key, invalid(KeyFlaw::UnknownKey)),
-        ("key-untouched", &key, invalid(KeyFlaw::Untouched)),
-        ("key-malformed", &key, invalid(KeyFlaw::Malformed)),
-        ("key-signature", &key, invalid(KeyFlaw::Signature)),
+        ("key-late", &key, invalid(KeyResponseError::NoCeremony)),
+        ("key-elsewhere", &key, invalid(KeyResponseError::OriginMismatch)),
+        ("key-unknown", &key, invalid(KeyResponseError::UnknownKey)),
+        ("key-untouched", &key, invalid(KeyResponseError::UserNotPresent)),
+        ("key-malformed", &key, invalid(KeyResponseError::Malformed)),
+        ("key-signature", &key, invalid(KeyResponseError::Signature)),
         ("key-cloned", &key, Some(Refusal::Cloned { factor: FactorId::from([1; 16]) })),
         ("key-often", &key, Some(Refusal::TooManyChallenges { until: soon })),
         ("key-throttled", &key, throttled()),
@@ -153,7 +154,7 @@ fn step_ups(samples: &mut Samples) {
             _ => (Page::Account, ("factor", "1")),
         };
         let echoed = vec![(field.into(), value.to_owned())];
-        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, typed: echoed }
+        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, echoed }
     };
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
         samples.add(
@@ -168,13 +169,13 @@ fn step_ups(samples: &mut Samples) {
         let (to, expires_at, resend_at) =
             (ADDRESS.to_owned(), at() + Duration::from_secs(272), at() + Duration::from_secs(18));
         let delivery = Some(if is_sent {
-            Delivery::Sent(SentCode { to, digits: 6, ends: expires_at, resend_at, next: NextTry::Left(4) })
+            Delivery::Sent(SentCode { to, digits: 6, expires_at, resend_at, next_attempt: NextAttempt::Left(4) })
         } else {
             Delivery::NotSent { to }
         });
         render(
             step_up::FLOW,
-            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next: UNTHROTTLED }],
+            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next_attempt: UNTHROTTLED }],
             refusal,
         )
     };
@@ -192,27 +193,27 @@ fn step_ups(samples: &mut Samples) {
 }
 
 /// Returns a code that was sent, as it is shown after this refusal.
-fn sent(refusal: Option<Refusal>) -> Sent {
+fn sent(refusal: Option<Refusal>) -> SentCodeView {
     let flash = refusal.map(FlashMessage::from);
-    Sent::new(&pending_code(NextTry::Left(4)), flash.as_ref(), at())
+    SentCodeView::new(&pending_code(NextAttempt::Left(4)), flash.as_ref(), at())
 }
 
 /// Returns a code that was answered incorrectly too often.
-fn exhausted_code() -> Sent {
-    Sent::new(&pending_code(NextTry::Never), None, at())
+fn exhausted_code() -> SentCodeView {
+    SentCodeView::new(&pending_code(NextAttempt::Never), None, at())
 }
 
 const fn wrong_code() -> Refusal {
-    Refusal::Wrong { next: NextTry::Left(4), hint: None }
+    Refusal::Wrong { next: NextAttempt::Left(4), hint: None }
 }
 
-fn pending_code(next: NextTry) -> EmailCode {
+fn pending_code(next: NextAttempt) -> EmailCode {
     EmailCode {
         to: "ada@example.org".parse().expect("valid address"),
         digits: 6,
-        ends: at() + Duration::from_secs(272),
+        expires_at: at() + Duration::from_secs(272),
         resend_at: at() + Duration::from_secs(18),
-        next,
+        next_attempt: next,
     }
 }
 

@@ -5,18 +5,18 @@ use std::sync::Arc;
 
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
-use crate::factors::email::{EmailCodes, Sent};
+use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::holders::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
     Recipient, RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor,
-    address_of, has_address, logged, recovery_ticket_key, restored_address, session_origin,
+    address_of, has_address, log_result, recovery_ticket_key, restored_address, session_origin,
 };
 use crate::session::Notes;
 use postern_core::assurance;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::model::{
-    Account, Code, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, MailAddress, PendingSignIn, Proof,
+    Account, Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, PendingSignIn, Proof,
     Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
 };
 use postern_core::port::Expect;
@@ -26,18 +26,18 @@ use postern_core::rules::sign_up::SignUp;
 /// The result of a correct email code.
 #[derive(Debug)]
 pub enum SignInOutcome {
-    In(SignedIn),
+    SignedIn(SignedIn),
     /// The account has a second factor. Contains the session with the pending sign-in, to be stored under a new id.
-    Second(Session),
+    SecondFactorRequired(Session),
 }
 
 /// A pending sign-in and the factors that can complete it.
 #[derive(Debug)]
 pub struct PendingSignInState {
-    pub address: MailAddress,
+    pub address: EmailAddress,
     /// When the email code was verified.
-    pub proved_at: Timestamp,
-    pub ends_at: Timestamp,
+    pub verified_at: Timestamp,
+    pub expires_at: Timestamp,
     pub choices: Vec<Choice>,
     /// Whether the account has no usable second factor, so that only a recovery link opens it.
     pub needs_recovery: bool,
@@ -68,7 +68,7 @@ impl SignIn {
     }
 
     /// Sends a code for the pending sign-in or for a step-up. Returns whether it replaces an earlier one.
-    pub(super) async fn send_challenge(&self, visit: &Visit, kind: &FactorKind) -> Answer<bool> {
+    pub(super) async fn send_challenge(&self, visit: &Visit, kind: &FactorKind) -> Result<bool> {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
         let now = self.backend.now();
         let (account, holder) = if visit.is_signed_in() {
@@ -85,7 +85,7 @@ impl SignIn {
     }
 
     /// Returns the pending sign-in and its account, with only the factors that can complete it.
-    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Answer<Option<(PendingSignIn, Holder)>> {
+    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Result<Option<(PendingSignIn, Holder)>> {
         let Some((pending, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
         let former = restored_address(pending, &holder, now);
         holder.factors.retain(|factor| {
@@ -95,8 +95,8 @@ impl SignIn {
     }
 
     /// Verifies an answer by the method of its kind.
-    async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Answer<Passed> {
-        self.method(&answer.kind)?.verify(&self.holders, request, answer.text.expose()).await
+    async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Result<Passed> {
+        self.method(&answer.kind)?.verify_answer(&self.holders, request, answer.text.expose()).await
     }
 
     /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
@@ -105,18 +105,18 @@ impl SignIn {
     /// # Errors
     ///
     /// Refuses a wrong or expired code, and with [`Refusal::SignUpClosed`] an address that may not sign up.
-    pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Answer<SignInOutcome> {
+    pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Result<SignInOutcome> {
         let outcome = match self.email_codes.consume(visit, Purpose::SignIn, code).await {
             Ok(address) => self.sign_in(visit, address).await,
             Err(error) => Err(error),
         };
-        logged(visit, &EMAIL, AuthEvent::Verified, outcome)
+        log_result(visit, &EMAIL, AuthEvent::Verified, outcome)
     }
 
-    async fn sign_in(&self, visit: &Visit, address: MailAddress) -> Answer<SignInOutcome> {
+    async fn sign_in(&self, visit: &Visit, address: EmailAddress) -> Result<SignInOutcome> {
         let now = self.backend.now();
         let Some(found) = self.holders.index.find_by_address(&address, now).await? else {
-            return self.sign_up(visit, address, now).await.map(SignInOutcome::In);
+            return self.sign_up(visit, address, now).await.map(SignInOutcome::SignedIn);
         };
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let epoch = found.holder.sign_in_epoch().unwrap_or_default();
@@ -125,10 +125,16 @@ impl SignIn {
             && link.is_none()
             && !self.trusts_browser(&found.holder, visit, now)
         {
-            let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
-            let pending =
-                Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at, restores: None });
-            return Ok(SignInOutcome::Second(Session { pending, ..visit.session.clone() }));
+            let ends_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending = Some(PendingSignIn {
+                holder: found.id,
+                address,
+                proved_at: now,
+                epoch,
+                expires_at: ends_at,
+                restores: None,
+            });
+            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..visit.session.clone() }));
         }
         let signed_in_visit = account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
@@ -136,7 +142,10 @@ impl SignIn {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
             let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
             let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
-            let entry = SessionEntry { opened, ..session_entry(&signed_in_visit, holder.only(&EMAIL), tx.now)? };
+            let entry = SessionEntry {
+                origin: opened,
+                ..session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), tx.now)?
+            };
             let new_session = NewAccountSession::new(entry, epoch, device);
             // In the meantime the account may have got a second factor or another address.
             let may_sign_in = !is_remembered || self.trusts_browser(holder, visit, tx.now);
@@ -155,11 +164,11 @@ impl SignIn {
             tx.log(&signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
         opened.await?;
-        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await))
+        Ok(SignInOutcome::SignedIn(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await))
     }
 
     /// Creates an account for an address whose email code was verified.
-    async fn sign_up(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<SignedIn> {
+    async fn sign_up(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         self.holders.index.check_sign_up(&address, now).await?;
         // Derived from the session, so that the reservation of a failed attempt does not block a retry.
         let visitor = visit.session.handle;
@@ -170,7 +179,8 @@ impl SignIn {
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-        let new_session = NewAccountSession::new(session_entry(&signed_in_visit, holder.only(&EMAIL), now)?, 0, device);
+        let new_session =
+            NewAccountSession::new(session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), now)?, 0, device);
         let mut tx = self.holders.transaction(now);
         self.holders.open_session(&mut holder, &signed_in_visit, &new_session, &mut tx)?;
         // The first browser is not reported as new.
@@ -189,13 +199,13 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn pending(&self, visit: &Visit) -> Answer<Option<PendingSignInState>> {
+    pub async fn pending(&self, visit: &Visit) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
         let Some((pending, holder)) = self.pending_account(visit, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
         let choices = self.choices(visit, pending.holder, &holder, now).await?;
-        let PendingSignIn { address, proved_at, ends_at, .. } = pending;
-        Ok(Some(PendingSignInState { address, proved_at, ends_at, choices, needs_recovery }))
+        let PendingSignIn { address, proved_at, expires_at: ends_at, .. } = pending;
+        Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at: ends_at, choices, needs_recovery }))
     }
 
     /// Verifies the second factor of a pending sign-in. The write that consumes the answer also opens the account's
@@ -209,17 +219,21 @@ impl SignIn {
         visit: &Visit,
         answer: &FactorAnswer,
         trusts_browser: bool,
-    ) -> Answer<SignedIn> {
+    ) -> Result<SignedIn> {
         let now = self.backend.now();
         let (pending, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
         let signed_in_visit = account_visit(visit, pending.holder, now);
         let device = self.holders.new_device(pending.holder);
         let restores = restored_address(pending, &holder, now);
-        let email = restores.as_ref().map(|former| &former.record).or(holder.only(&EMAIL));
+        let email = restores.as_ref().map(|former| &former.record).or(holder.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_visit, email, pending.proved_at)?;
-        let new_session =
-            NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, pending.epoch, device) };
-        self.verify_factor(VerificationRequest { visit: &signed_in_visit, opens: Some(&new_session) }, answer).await?;
+        let new_session = NewAccountSession {
+            trusts_browser,
+            restored_address: restores,
+            ..NewAccountSession::new(entry, pending.epoch, device)
+        };
+        self.verify_factor(VerificationRequest { visit: &signed_in_visit, new_session: Some(&new_session) }, answer)
+            .await?;
         Ok(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await)
     }
 
@@ -228,7 +242,7 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn cancel(&self, visit: &Visit) -> Answer<Session> {
+    pub async fn cancel(&self, visit: &Visit) -> Result<Session> {
         self.email_codes.cancel(visit, Purpose::SignIn).await?;
         Ok(Session { pending: None, ..visit.session.clone() })
     }
@@ -239,7 +253,7 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState) -> Answer<Vec<Choice>> {
+    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState) -> Result<Vec<Choice>> {
         let (id, holder) = (state.session.holder, state.holder());
         if state.has_second_factor() {
             return self.choices(visit, id, holder, state.now).await;
@@ -252,12 +266,12 @@ impl SignIn {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if there is no factor of this kind, otherwise the factor's refusal.
-    pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Answer<Passed> {
+    pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Result<Passed> {
         self.verify_factor(visit.into(), answer).await
     }
 
     /// Returns the kinds of second factor that an account has, the strongest first.
-    async fn choices(&self, visit: &Visit, account: HolderId, holder: &Holder, now: Timestamp) -> Answer<Vec<Choice>> {
+    async fn choices(&self, visit: &Visit, account: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
         for method in self.holders.factors.by_strength() {
             choices.extend(self.choice(visit, account, holder, method.kind(), now).await?);
@@ -272,10 +286,10 @@ impl SignIn {
         holder: &Holder,
         kind: FactorKind,
         now: Timestamp,
-    ) -> Answer<Option<Choice>> {
+    ) -> Result<Option<Choice>> {
         let (method, factors) = (self.method(&kind)?, confirmed_factors(holder, &kind).collect::<Vec<_>>());
         let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
-        let name = (others.is_empty() && method.has_own_name()).then(|| factor.name.clone());
+        let name = (others.is_empty() && method.is_renamable()).then(|| factor.name.clone());
         let digits = method.code_digits(&factor.state)?;
         let digits =
             digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
@@ -284,7 +298,7 @@ impl SignIn {
             None => None,
         };
         let next = self.holders.next_try(account, &kind, now).await?;
-        Ok(Some(Choice { kind, name, digits, delivery, next }))
+        Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
     }
 
     /// Returns whether an account trusts the browser of a visit.
@@ -306,14 +320,14 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// [`Refusal::TicketOver`] if the link is invalid, used, replaced or expired.
-    pub async fn read_recovery_link(&self, text: &str) -> Answer<MailAddress> {
+    /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
+    pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
         let ticket: RecoveryTicket =
-            self.holders.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::TicketOver)?;
+            self.holders.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::LinkExpired)?;
         let found = self.holders.repository.load(ticket.holder, self.backend.now()).await?;
         let (holder, _) =
-            found.filter(|(holder, _)| ticket.is_valid(holder, self.backend.now())).ok_or(Refusal::TicketOver)?;
-        Ok(address_of(&holder)?.ok_or(Refusal::TicketOver)?)
+            found.filter(|(holder, _)| ticket.is_valid(holder, self.backend.now())).ok_or(Refusal::LinkExpired)?;
+        Ok(address_of(&holder)?.ok_or(Refusal::LinkExpired)?)
     }
 
     /// Sends a sign-in code to the account of a recovery link. Entering it in this session redeems the link.
@@ -321,7 +335,7 @@ impl SignIn {
     /// # Errors
     ///
     /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
-    pub async fn begin_recovery(&self, visit: &Visit, text: &str) -> Answer<Sent> {
+    pub async fn begin_recovery(&self, visit: &Visit, text: &str) -> Result<SendReceipt> {
         let address = self.read_recovery_link(text).await?;
         self.notes.put_with_ttl(visit, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
         self.email_codes.send(visit, CodeForm::SignIn, &address.to_string()).await
@@ -351,7 +365,11 @@ fn session_entry(
 ) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
     let opened = Some(session_origin(signed_in_visit));
-    Ok(SessionEntry { handle: signed_in_visit.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
+    Ok(SessionEntry {
+        handle: signed_in_visit.session.handle,
+        proofs: vec![Proof::new(email.id, GRADE, proved_at)],
+        origin: opened,
+    })
 }
 
 fn confirmed_factors<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {

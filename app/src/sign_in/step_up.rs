@@ -6,9 +6,9 @@ use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
-use crate::ui::{INTENT, Intent, RefusedForm};
+use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE};
 use postern_core::factor::security_key;
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
 
 const PAGE: Page = Page::StepUp;
@@ -27,14 +27,15 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
 
 async fn load() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    let intent: Option<Intent> = sign_in.notes.get(&context.visit, INTENT).await?;
+    let intent: Option<PendingStepUp> = sign_in.notes.get(&context.visit, STEP_UP_NOTE).await?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let (form, kinds, is_confirmed) = intent.map(|intent| (Some(intent.form), intent.with, intent.is_confirmed)).unwrap_or_default();
+    let (form, kinds, is_confirmed) =
+        intent.map(|intent| (Some(intent.form), intent.accepted_kinds, intent.is_confirmed)).unwrap_or_default();
     let back = form.as_ref().map(|form| form.page).filter(|page| *page != Page::Gate).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
-            let id = form.typed("factor").and_then(|id| id.parse().ok());
+            let id = form.echoed("factor").and_then(|id| id.parse().ok());
             let factor = state.enrolled().chain(state.suspended()).find(|factor| Some(factor.id) == id);
             confirmed_step(form, factor.map(|factor| factor.name.as_str()))
         }
@@ -54,7 +55,7 @@ async fn load_challenge(
     state: &VisitState,
     kinds: &[FactorKind],
 ) -> UiResult<AnyView> {
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let mut choices = sign_in.step_up_choices(&context.visit, state).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
     Ok(Challenge::new(context, FLOW, &choices, &flash).view())
@@ -78,15 +79,17 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 
 /// Offers to send the interrupted form again or, if some of its fields were not stored, to fill it in again.
 async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
-    match figures::follow_up("intent", sign_in.notes.take::<Intent>(&context.visit, INTENT).await).flatten() {
+    match metrics::best_effort("intent", sign_in.notes.take::<PendingStepUp>(&context.visit, STEP_UP_NOTE).await)
+        .flatten()
+    {
         None => Reply::done(Outcome::SteppedUp, Page::Account),
         Some(intent) if intent.form.has_all_fields => {
-            let intent = Intent { is_confirmed: true, ..intent };
-            figures::follow_up("intent", sign_in.notes.put(&context.visit, INTENT, &intent).await);
+            let intent = PendingStepUp { is_confirmed: true, ..intent };
+            metrics::best_effort("intent", sign_in.notes.put(&context.visit, STEP_UP_NOTE, &intent).await);
             Reply::redirect(PAGE)
         }
-        Some(Intent { form, .. }) => {
-            Reply::flash(FlashMessage::new(FlashContent::Done(Outcome::SteppedUp), form.typed), form.page)
+        Some(PendingStepUp { form, .. }) => {
+            Reply::flash(FlashMessage::new(FlashContent::Done(Outcome::SteppedUp), form.echoed), form.page)
         }
     }
 }
@@ -94,10 +97,10 @@ async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
 #[component]
 pub fn StepUpPage(back: Page, step: AnyView) -> impl IntoView {
     view! {
-        <Plain class="step-up">
+        <SingleColumn class="step-up">
             {step}
             <p class="way-out"><a href=back.path()>{t!("step-up-back")}</a></p>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -114,7 +117,7 @@ pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, chal
 pub fn confirmed_step(form: RefusedForm, factor_name: Option<&str>) -> AnyView {
     let (_, label) = describe_form(&form, factor_name);
     let is_destructive = form.path == REMOVE_FACTOR || matches!(form.page, Page::DeleteAccount | Page::DisableClient);
-    let fields = form.typed.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> });
+    let fields = form.echoed.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> });
     view! {
         <Heading title=t!("step-up-confirmed-heading") lede=t!("step-up-confirmed-intro") />
         <Card>
@@ -139,12 +142,12 @@ fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, Stri
         ),
         (_, "end-others") => (t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions")),
         (Page::Gate, _) => (
-            t!("step-up-intro-application", host = form.typed("host").unwrap_or_default()),
+            t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default()),
             t!("step-up-submit-continue"),
         ),
         (Page::ChangeAddress, _) => (
             t!("step-up-intro-change-address"),
-            match form.typed("address") {
+            match form.echoed("address") {
                 Some(address) => t!("step-up-submit-send-code", address = address),
                 None => t!("step-up-submit-resend-code"),
             },
@@ -153,7 +156,7 @@ fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, Stri
         (Page::DisableClient, _) => (t!("step-up-intro-disable-key"), t!("step-up-submit-disable-key")),
         (Page::NewAppPassword, _) => (
             t!("step-up-intro-create-app-password"),
-            match form.typed("name") {
+            match form.echoed("name") {
                 Some(name) => t!("step-up-submit-create-app-password-named", name = name),
                 None => t!("step-up-submit-create-app-password"),
             },
@@ -171,7 +174,7 @@ fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, Stri
         (_, "release-address") => (t!("step-up-intro-release-address"), t!("step-up-submit-release-address")),
         (_, "rename") => (
             t!("step-up-intro-rename-factor"),
-            match form.typed("name") {
+            match form.echoed("name") {
                 Some(name) => t!("step-up-submit-rename-factor-named", name = name),
                 None => t!("step-up-submit-rename-factor"),
             },

@@ -13,7 +13,7 @@ use super::form::PageToken;
 use super::path::Page;
 use crate::holders::{Holders, VisitState};
 use crate::session::{CurrentSession, Notes, Submissions};
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::model::{Timestamp, Visit};
 
 /// The key of the session's flash message.
@@ -37,11 +37,11 @@ pub struct SiteData {
     /// Whether this is a demo, with a simulated mailbox and authenticator app.
     pub demo: bool,
     /// Whether the front page is the walkthrough.
-    pub begins_with_walkthrough: bool,
+    pub walkthrough_is_home: bool,
 }
 
 impl SiteData {
-    pub fn new(holders: &Holders, assets: Assets, demo: bool, begins_with_walkthrough: bool) -> Site {
+    pub fn new(holders: &Holders, assets: Assets, demo: bool, walkthrough_is_home: bool) -> Site {
         let backend = &holders.backend;
         Arc::new(Self {
             holders: holders.clone(),
@@ -51,7 +51,7 @@ impl SiteData {
             origin: backend.settings.origin.clone(),
             support: backend.settings.support.clone(),
             demo,
-            begins_with_walkthrough,
+            walkthrough_is_home,
         })
     }
 
@@ -66,7 +66,7 @@ impl SiteData {
 
     /// Returns the page with the walkthrough.
     pub const fn walkthrough(&self) -> Page {
-        if self.begins_with_walkthrough { Page::Overview } else { Page::Walkthrough }
+        if self.walkthrough_is_home { Page::Overview } else { Page::Walkthrough }
     }
 
     /// Returns whether browsers use HTTPS, so that cookies are `Secure` and their names begin with `__Host-`.
@@ -127,7 +127,7 @@ pub struct LoadedState(pub Arc<VisitState>);
 
 impl RequestContext {
     /// Reads what the session middleware has put into a request.
-    pub(crate) fn of(app: Site, extensions: &Extensions) -> Result<Self, InternalError> {
+    pub(crate) fn from_extensions(app: Site, extensions: &Extensions) -> Result<Self, InternalError> {
         let visit = extensions.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
         let session = extensions.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
         let loaded = extensions.get::<LoadedState>().cloned();
@@ -136,7 +136,7 @@ impl RequestContext {
 
     /// Returns the state of the visit. For a session of an account this is the state at the beginning of the request,
     /// without later changes.
-    pub(crate) async fn state(&self) -> Answer<Arc<VisitState>> {
+    pub(crate) async fn state(&self) -> Result<Arc<VisitState>> {
         match &self.loaded {
             Some(LoadedState(state)) => Ok(Arc::clone(state)),
             None => Ok(Arc::new(self.app.holders.load_visit_state(&self.visit).await?)),
@@ -145,36 +145,36 @@ impl RequestContext {
 
     /// Stores the message of a form for a page. The page shows it until the next form, for at most two minutes, so that
     /// a second request shows it too: after a double click, a reload or a change of the language.
-    pub(crate) async fn leave_message(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
+    pub(crate) async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         self.app.notes.put_with_ttl(&self.visit, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the message for a page.
-    pub(crate) async fn message(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
+    pub(crate) async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
         Ok(found.filter(|(target, _)| *target == page).map(|(_, message)| message))
     }
 
     /// Returns the host of the application behind the gate that the browser has yet to return to. The gate stores it
     /// first in the note of its page.
-    pub(crate) async fn waiting_application(&self) -> Result<Option<String>, InternalError> {
+    pub(crate) async fn return_host(&self) -> Result<Option<String>, InternalError> {
         let note = self.app.notes.get(&self.visit, Page::Gate).await?;
         Ok(note.map(|(host, serde::de::IgnoredAny)| host))
     }
 
     /// Deletes the message of an earlier form.
-    pub(crate) async fn clear_message(&self) -> Result<(), InternalError> {
+    pub(crate) async fn clear_flash(&self) -> Result<(), InternalError> {
         self.app.notes.delete(&self.visit, FLASH_KEY).await
     }
 
     /// Ends this session, and returns the context of a new visitor's session under a new id.
-    pub(crate) async fn start_over(&self) -> Answer<Self> {
+    pub(crate) async fn start_over(&self) -> Result<Self> {
         self.app.holders.end_visit(&self.visit).await?;
         self.replace_with_visitor_session().await
     }
 
     /// Replaces this session by that of a new visitor, and returns its context.
-    pub(crate) async fn replace_with_visitor_session(&self) -> Answer<Self> {
+    pub(crate) async fn replace_with_visitor_session(&self) -> Result<Self> {
         let context = Self { visit: self.session.begin().await?, loaded: None, ..self.clone() };
         // The flash message of the reply belongs to the new session.
         provide_context(context.clone());
@@ -187,7 +187,9 @@ pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
     provide_context(site.clone());
-    if let Some(Ok(context)) = with_context(|parts: &Parts| RequestContext::of(Arc::clone(site), &parts.extensions)) {
+    if let Some(Ok(context)) =
+        with_context(|parts: &Parts| RequestContext::from_extensions(Arc::clone(site), &parts.extensions))
+    {
         provide_context(context);
     }
 }

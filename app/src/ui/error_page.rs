@@ -3,12 +3,12 @@
 use http::{StatusCode, header};
 use leptos::prelude::*;
 
-use super::components::{ButtonLink, Door, FactorCardState, OneButton, Plain, embed};
+use super::components::{ButtonForm, ButtonLink, Door, FactorCardState, SingleColumn, embed};
 use super::context::Site;
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
-use crate::api::{FaultKind, FaultReport};
+use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::i18n::{Message, SLOT, time};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
@@ -97,21 +97,21 @@ impl ErrorPage {
         let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
         let button = self.button(path);
         view! {
-            <Plain class="message">
+            <SingleColumn class="message">
                 <Door state=FactorCardState::Closed />
                 <h1>{title}</h1>
                 <p class="lede">{text}</p>
                 {detail.map(|detail| view! { <p>{detail}</p> })}
                 {button}
                 {support}
-            </Plain>
+            </SingleColumn>
         }
         .into_any()
     }
 
     fn button(&self, path: &str) -> AnyView {
         let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
-        let begin = |label: String, hidden| view! { <OneButton action=BEGIN_SESSION label hidden /> }.into_any();
+        let begin = |label: String, hidden| view! { <ButtonForm action=BEGIN_SESSION label hidden /> }.into_any();
         match self {
             Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
             Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
@@ -135,13 +135,13 @@ pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
         }
         UseCaseError::Refused(_) => (ErrorPage::Forbidden, StatusCode::FORBIDDEN),
         UseCaseError::InternalError(error) => {
-            let FaultReport { kind, reference } = FaultReport::log(error);
-            let wait_secs = FaultKind::RETRY_AFTER;
+            let InternalErrorReport { kind, reference } = InternalErrorReport::log(error);
+            let wait_secs = InternalErrorKind::RETRY_AFTER;
             let page = match kind {
-                FaultKind::Unavailable => ErrorPage::Unavailable { wait_secs },
-                FaultKind::ShareExceeded => ErrorPage::RateLimited { wait_secs },
-                FaultKind::Overloaded => ErrorPage::Overloaded { wait_secs },
-                FaultKind::Internal => ErrorPage::InternalError { reference },
+                InternalErrorKind::Unavailable => ErrorPage::Unavailable { wait_secs },
+                InternalErrorKind::ShareExceeded => ErrorPage::RateLimited { wait_secs },
+                InternalErrorKind::Overloaded => ErrorPage::Overloaded { wait_secs },
+                InternalErrorKind::Internal => ErrorPage::InternalError { reference },
             };
             (page, kind.status())
         }

@@ -12,7 +12,7 @@ use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
 use crate::holders::{Choice, FactorMethod, Holders};
-use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
+use postern_core::model::{FactorKind, NextAttempt, Refusal, Timestamp};
 
 /// A kind of factor with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
@@ -24,7 +24,7 @@ pub trait FactorModule: FactorMethod {
     }
 
     /// Returns whether an account that has `count` factors of this kind may add another.
-    fn has_room(&self, count: usize) -> bool {
+    fn can_add(&self, count: usize) -> bool {
         count == 0
     }
 
@@ -61,14 +61,14 @@ impl ChallengeRequest<'_> {
 
     /// Returns the state of the form, which follows from the last answer and the throttle.
     pub fn state(&self, wording: &dyn Wording) -> AnswerState {
-        AnswerState::new(self.flash.and_then(FlashMessage::refusal), self.choice.next, self.now, wording)
+        AnswerState::new(self.flash.and_then(FlashMessage::refusal), self.choice.next_attempt, self.now, wording)
     }
 }
 
 /// The form of a challenge.
 pub struct ChallengeForm {
     /// The note about the last answer, which is above the card.
-    pub above: AnyView,
+    pub note: AnyView,
     /// The content of the card.
     pub form: AnyView,
 }
@@ -107,13 +107,13 @@ impl FactorCatalog {
         self.0.iter().map(AsRef::as_ref)
     }
 
-    pub fn of(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {
+    pub fn get(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {
         self.iter().find(|factor| factor.kind() == *kind)
     }
 
     /// Returns the texts for a kind, or generic ones if it is not registered.
     pub fn label(&self, kind: &FactorKind) -> FactorLabel {
-        match self.of(kind) {
+        match self.get(kind) {
             Some(factor) => factor.label(),
             None => FactorLabel {
                 name: t!("factor-unknown-name"),
@@ -134,7 +134,7 @@ pub struct AnswerState {
     /// The note about the last answer, or about a wait or a lock.
     pub note: Option<NoteView>,
     /// Whether the refusal is about what was typed, so that the field is marked.
-    pub is_marked: bool,
+    pub is_invalid: bool,
     /// After a wrong answer: how many attempts are left before the first wait.
     pub attempts_left: Option<u32>,
     /// Seconds until the next attempt is allowed.
@@ -143,10 +143,10 @@ pub struct AnswerState {
 
 impl AnswerState {
     /// `refusal` belongs to the last answer; `next` is when the next attempt is allowed.
-    pub fn new(refusal: Option<&Refusal>, next: NextTry, now: Timestamp, wording: &dyn Wording) -> Self {
+    pub fn new(refusal: Option<&Refusal>, next: NextAttempt, now: Timestamp, wording: &dyn Wording) -> Self {
         let effective_refusal = effective_refusal(refusal, next);
         let attempts_left = match (&effective_refusal, next) {
-            (Some(Refusal::Wrong { .. }), NextTry::Left(left)) => Some(left),
+            (Some(Refusal::Wrong { .. }), NextAttempt::Left(left)) => Some(left),
             _ => None,
         };
         let wait_secs = match &effective_refusal {
@@ -155,7 +155,7 @@ impl AnswerState {
         };
         Self {
             note: effective_refusal.as_ref().map(|refusal| describe(refusal, now, wording)),
-            is_marked: effective_refusal.as_ref().is_some_and(Refusal::is_about_input),
+            is_invalid: effective_refusal.as_ref().is_some_and(Refusal::is_about_input),
             attempts_left,
             wait_secs,
         }
@@ -163,25 +163,25 @@ impl AnswerState {
 }
 
 /// Returns the refusal to show, by priority: lockout, replayed code or cloned key, throttling, then any other.
-fn effective_refusal(refusal: Option<&Refusal>, next: NextTry) -> Option<Refusal> {
+fn effective_refusal(refusal: Option<&Refusal>, next: NextAttempt) -> Option<Refusal> {
     match (refusal, next) {
-        (_, NextTry::Never) => Some(Refusal::Blocked),
+        (_, NextAttempt::Never) => Some(Refusal::Blocked),
         (Some(refusal @ (Refusal::Replayed { .. } | Refusal::Cloned { .. })), _) => Some(refusal.clone()),
-        (_, NextTry::At(until)) => Some(Refusal::Throttled { until }),
+        (_, NextAttempt::At(until)) => Some(Refusal::Throttled { until }),
         // This refusal was about a wait that is over.
-        (Some(Refusal::Throttled { .. }), NextTry::Left(_)) => None,
-        (refusal, NextTry::Left(_)) => refusal.cloned(),
+        (Some(Refusal::Throttled { .. }), NextAttempt::Left(_)) => None,
+        (refusal, NextAttempt::Left(_)) => refusal.cloned(),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::refusals::General;
+    use crate::ui::refusals::DefaultWording;
     use std::time::Duration;
 
-    fn state(refusal: Option<&Refusal>, next: NextTry) -> AnswerState {
-        AnswerState::new(refusal, next, now(), &General)
+    fn state(refusal: Option<&Refusal>, next: NextAttempt) -> AnswerState {
+        AnswerState::new(refusal, next, now(), &DefaultWording)
     }
 
     fn now() -> Timestamp {
@@ -191,27 +191,27 @@ mod tests {
     #[test]
     fn wait_time_follows_throttle_state_not_last_refusal() {
         let until = now() + Duration::from_secs(30);
-        let wrong = Refusal::Wrong { next: NextTry::At(until), hint: None };
-        assert_eq!(state(Some(&wrong), NextTry::At(until)).wait_secs, Some(30));
-        assert_eq!(state(None, NextTry::At(until)).wait_secs, Some(30));
-        let later = state(Some(&Refusal::Throttled { until }), NextTry::Left(1));
+        let wrong = Refusal::Wrong { next: NextAttempt::At(until), hint: None };
+        assert_eq!(state(Some(&wrong), NextAttempt::At(until)).wait_secs, Some(30));
+        assert_eq!(state(None, NextAttempt::At(until)).wait_secs, Some(30));
+        let later = state(Some(&Refusal::Throttled { until }), NextAttempt::Left(1));
         assert_eq!((later.note, later.wait_secs), (None, None));
     }
 
     #[test]
     fn lockout_takes_precedence_over_other_refusals() {
-        let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Never };
-        let locked = state(Some(&replayed), NextTry::Never);
-        assert!(!locked.is_marked);
-        assert_eq!(locked.note, Some(describe(&Refusal::Blocked, now(), &General)));
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Never };
+        let locked = state(Some(&replayed), NextAttempt::Never);
+        assert!(!locked.is_invalid);
+        assert_eq!(locked.note, Some(describe(&Refusal::Blocked, now(), &DefaultWording)));
     }
 
     #[test]
     fn remaining_attempts_are_shown_only_after_wrong_answer() {
-        let wrong = Refusal::Wrong { next: NextTry::Left(3), hint: None };
-        assert_eq!(state(Some(&wrong), NextTry::Left(3)).attempts_left, Some(3));
-        let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Left(3) };
-        assert_eq!(state(Some(&replayed), NextTry::Left(3)).attempts_left, None);
-        assert_eq!(state(None, NextTry::Left(3)).note, None);
+        let wrong = Refusal::Wrong { next: NextAttempt::Left(3), hint: None };
+        assert_eq!(state(Some(&wrong), NextAttempt::Left(3)).attempts_left, Some(3));
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Left(3) };
+        assert_eq!(state(Some(&replayed), NextAttempt::Left(3)).attempts_left, None);
+        assert_eq!(state(None, NextAttempt::Left(3)).note, None);
     }
 }

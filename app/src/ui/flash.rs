@@ -11,18 +11,18 @@ use postern_core::model::Refusal;
 /// The outcome of a form. Stored until the next page is rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    CodeSentAnew,
+    CodeResent,
     AnotherAddress,
-    AddressProved,
+    AddressVerified,
     /// The first correct answer confirmed an enrolment.
     FactorConfirmed,
     FactorVerified,
     /// A code was right, but it was not that of the authenticator app that is being added.
     OtherAppVerified,
     /// Two codes resynchronized a hardware token.
-    FactorInStep,
+    FactorResynced,
     KeyAdded,
-    KeyPassed,
+    KeyVerified,
     Renamed,
     Removed,
     Scanned,
@@ -31,7 +31,7 @@ pub enum Outcome {
     SignedOut,
     /// A sign-in was begun in a browser that is signed in.
     AlreadySignedIn,
-    AccountMade,
+    AccountCreated,
     AccountDeleted,
     /// A recovery code was used to sign in.
     RecoveryUsed,
@@ -44,15 +44,15 @@ pub enum Outcome {
 
 impl Outcome {
     /// Returns whether the form has marked a factor as passed.
-    pub const fn is_pass(self) -> bool {
-        matches!(self, Self::AddressProved | Self::FactorConfirmed | Self::KeyPassed)
+    pub const fn is_verification(self) -> bool {
+        matches!(self, Self::AddressVerified | Self::FactorConfirmed | Self::KeyVerified)
     }
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FlashMessage {
     pub content: FlashContent,
-    typed: EchoedFields,
+    echoed: EchoedFields,
     /// The path of the form that was refused.
     pub(crate) form: Option<String>,
 }
@@ -62,7 +62,7 @@ pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
     pub fn new(content: FlashContent, echoed: EchoedFields) -> Self {
-        Self { content, typed: truncate_fields(echoed), form: None }
+        Self { content, echoed: truncate_fields(echoed), form: None }
     }
 
     /// Returns a message with a feature's own outcome, which [`get`](Self::get) reads.
@@ -70,11 +70,11 @@ impl FlashMessage {
         Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
     }
 
-    /// Adds a value, which [`echoed`](Self::typed) reads.
+    /// Adds a value, which [`echoed`](Self::echoed) reads.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
-        self.typed.push((name.into(), value.into()));
-        Self { typed: truncate_fields(self.typed), ..self }
+        self.echoed.push((name.into(), value.into()));
+        Self { echoed: truncate_fields(self.echoed), ..self }
     }
 
     /// Returns whether this is the refusal of the form with this path.
@@ -88,16 +88,16 @@ impl FlashMessage {
     }
 
     /// Returns what was typed in a field, if it may be shown again.
-    pub fn typed(&self, field: &str) -> Option<&str> {
-        self.typed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    pub fn echoed(&self, field: &str) -> Option<&str> {
+        self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 
     /// Returns what was chosen in a field that may occur more than once.
-    pub fn all_typed(&self, field: &str) -> impl Iterator<Item = &str> {
-        self.typed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
+    pub fn echoed_values(&self, field: &str) -> impl Iterator<Item = &str> {
+        self.echoed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 
-    pub fn done(&self) -> Option<Outcome> {
+    pub fn outcome(&self) -> Option<Outcome> {
         if let FlashContent::Done(outcome) = self.content { Some(outcome) } else { None }
     }
 
@@ -196,7 +196,7 @@ mod tests {
         let mut echoed = vec![("address".into(), "\u{e9}".repeat(60_000)), ("name".into(), "Phone".to_owned())];
         echoed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
         let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), echoed);
-        assert_eq!(note.typed("address"), Some("\u{e9}".repeat(254).as_str()));
-        assert_eq!((note.typed("name"), note.all_typed("host").count()), (Some("Phone"), 14));
+        assert_eq!(note.echoed("address"), Some("\u{e9}".repeat(254).as_str()));
+        assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 14));
     }
 }

@@ -34,8 +34,8 @@ pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{Input, TOKEN_FIELD, action};
 pub use notice::{Notice, other_host};
-pub(crate) use rail::{beside, cards, next_step, session_of};
-pub(crate) use refused_form::{INTENT, Intent, RefusedForm, refused};
+pub(crate) use rail::{cards, next_step, session_view, with_rail};
+pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
 pub use reply::{Reply, UiError, UiResult, extract};
 pub use routes::{Routes, ServerForm, SessionPolicy};
 
@@ -49,7 +49,7 @@ pub mod prelude {
     pub use super::factor::catalog;
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
-    pub use super::refusals::{General, Wording, describe};
+    pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::{Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
     pub use crate::field;
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 const MAX_URL_LEN: usize = 2_000;
 
 /// The query parameters that pages read. Each page reads at most one.
-pub const QUERIES: [&str; 4] = ["with", "factor", "client", "ticket"];
+pub const QUERY_PARAMETERS: [&str; 4] = ["with", "factor", "client", "ticket"];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
@@ -27,14 +27,14 @@ pub enum Page {
     StepUp,
     Account,
     /// Creates an account from a visit.
-    Keep,
+    SaveVisit,
     RemoveFactor,
     EndSessions,
     ChangeAddress,
     DeleteAccount,
     NewAppPassword,
     /// Reports an unauthorized change. Notifications link to this page.
-    NotMe,
+    ReportChange,
     /// Redeems a recovery link.
     Recover,
     /// Leads to an application behind the gate.
@@ -49,7 +49,7 @@ pub enum Page {
     RotateClient,
     Vault,
     Quorum,
-    AskTogether,
+    QuorumRequest,
     /// Asks the custodians of a group to approve a new set of shares.
     Redeal,
     SessionEnded,
@@ -65,13 +65,13 @@ impl Page {
             Self::SignIn => "/sign-in",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
-            Self::Keep => "/account/keep",
+            Self::SaveVisit => "/account/keep",
             Self::RemoveFactor => "/account/remove",
             Self::EndSessions => "/account/sessions",
             Self::ChangeAddress => "/account/address",
             Self::DeleteAccount => "/account/delete",
             Self::NewAppPassword => "/account/app-password",
-            Self::NotMe => "/not-me",
+            Self::ReportChange => "/not-me",
             Self::Recover => "/recover",
             Self::Gate => "/gate",
             Self::EmailCode => "/email-code",
@@ -84,7 +84,7 @@ impl Page {
             Self::RotateClient => "/clients/rotate",
             Self::Vault => "/vault",
             Self::Quorum => "/quorum",
-            Self::AskTogether => "/quorum/ask",
+            Self::QuorumRequest => "/quorum/ask",
             Self::Redeal => "/quorum/redeal",
             Self::SessionEnded => "/session-ended",
             Self::Outbox => "/outbox",

@@ -4,13 +4,13 @@ use std::mem;
 
 use leptos::prelude::*;
 
-use super::components::{self, Beside, CardView, FactorCardState, Link, SessionView};
+use super::components::{self, CardView, FactorCardState, Link, RailLayout, SessionView};
 use super::context::RequestContext;
 use super::factor::catalog;
 use super::flash::Outcome;
 use super::path::Page;
 use crate::holders::VisitState;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::model::{FactorKind, Timestamp};
 
 /// Returns the cards of all factors in the order of the walkthrough. `outcome` is the outcome of the last form on the
@@ -26,7 +26,7 @@ pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -
                 None if !mem::replace(&mut has_next, true) => FactorCardState::Next,
                 None => FactorCardState::Closed,
             };
-            let just_passed = page == current_page && outcome.is_some_and(Outcome::is_pass);
+            let just_passed = page == current_page && outcome.is_some_and(Outcome::is_verification);
             CardView { label, path: page.path(), state, just_passed }
         })
         .collect()
@@ -42,18 +42,23 @@ fn passed_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
 }
 
 /// Renders the page of a factor: the content beside the rail.
-pub fn beside(state: &VisitState, current_page: Page, outcome: Option<Outcome>, content: AnyView) -> Answer<AnyView> {
-    let (cards, session) = (cards(state, current_page, outcome), session_of(state)?);
-    Ok(view! { <Beside cards=cards session=session here=current_page.path()>{content}</Beside> }.into_any())
+pub fn with_rail(
+    state: &VisitState,
+    current_page: Page,
+    outcome: Option<Outcome>,
+    content: AnyView,
+) -> Result<AnyView> {
+    let (cards, session) = (cards(state, current_page, outcome), session_view(state)?);
+    Ok(view! { <RailLayout cards=cards session=session here=current_page.path()>{content}</RailLayout> }.into_any())
 }
 
 /// Returns the session as the rail and the overview show it.
-pub fn session_of(state: &VisitState) -> Answer<SessionView> {
+pub fn session_view(state: &VisitState) -> Result<SessionView> {
     let address = if state.account().is_some() { Some(state.address()?) } else { None };
     Ok(SessionView {
         level: state.level.number(),
         account: address.map(|address| address.map(|address| address.to_string()).unwrap_or_default()),
-        expires_in_secs: state.now.secs_until(state.session.ends_at),
+        expires_in_secs: state.now.secs_until(state.session.expires_at),
         has_factors: state.enrolled().next().is_some(),
     })
 }

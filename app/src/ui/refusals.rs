@@ -3,8 +3,8 @@
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use super::components::{NoteText, NoteView};
-use crate::i18n::{Message, Pause, time};
-use postern_core::model::{AddressError, FactorId, Hint, KeyFlaw, Refusal, SendLimit, Timestamp};
+use crate::i18n::{CountdownMessage, Message, time};
+use postern_core::model::{AddressError, FactorId, Hint, KeyResponseError, Refusal, SendLimit, Timestamp};
 
 /// The messages that a page or a kind of factor can replace with its own.
 pub trait Wording {
@@ -31,7 +31,7 @@ pub trait Wording {
 
     /// Too many wrong answers. The next attempt is allowed in `secs` seconds.
     fn throttled(&self, secs: u64) -> NoteText {
-        Pause { title: t!("refusal-throttled"), text: countdown!("refusal-try-in"), secs }.into()
+        CountdownMessage { title: t!("refusal-throttled"), text: countdown!("refusal-try-in"), secs }.into()
     }
 
     /// So many wrong answers that the factor is locked.
@@ -86,9 +86,9 @@ pub trait Wording {
 }
 
 /// The default wording.
-pub struct General;
+pub struct DefaultWording;
 
-impl Wording for General {}
+impl Wording for DefaultWording {}
 
 /// Returns the note for a refusal at `now`.
 pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> NoteView {
@@ -109,15 +109,17 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::Blocked => NoteView::refused(wording.locked()),
         Refusal::NotEnrolled => NoteView::wait(wording.gone()),
         Refusal::AlreadyEnrolled => NoteView::refused(wording.exists()),
-        Refusal::NoCodeAsked => NoteView::refused(message!("email-code-expired")),
+        Refusal::NoPendingCode => NoteView::refused(message!("email-code-expired")),
         Refusal::CodeVoid { .. } => NoteView::refused(message!("email-code-invalidated")),
         Refusal::SendTooSoon { until } => NoteView::wait(sent_too_soon(secs(until))),
         Refusal::TooManySends { until, limit } => NoteView::wait(too_many_sends(*limit, secs(until))),
-        Refusal::BadRegistration(error) | Refusal::BadAssertion(error) => NoteView::refused(key_error_message(*error, wording)),
+        Refusal::BadRegistration(error) | Refusal::BadAssertion(error) => {
+            NoteView::refused(key_error_message(*error, wording))
+        }
         Refusal::Cloned { factor } => NoteView::refused(wording.cloned(*factor)),
         Refusal::TooManyKeys => NoteView::refused(message!("refusal-too-many-keys")),
         Refusal::TooManyAppPasswords => NoteView::refused(message!("app-password-too-many")),
-        Refusal::TooManyChallenges { until } => NoteView::wait(Pause {
+        Refusal::TooManyChallenges { until } => NoteView::wait(CountdownMessage {
             title: t!("refusal-too-many-challenges"),
             text: countdown!("refusal-try-in"),
             secs: secs(until),
@@ -138,13 +140,13 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::AddressTaken => NoteView::refused(wording.address_taken()),
         Refusal::SignUpClosed => NoteView::refused(wording.sign_up_closed()),
         Refusal::NoSignIn => NoteView::wait(message!("sign-in-expired")),
-        Refusal::TicketOver => NoteView::refused(message!("report-expired")),
-        Refusal::TicketUsed => NoteView::refused(message!("report-used")),
+        Refusal::LinkExpired => NoteView::refused(message!("report-expired")),
+        Refusal::LinkUsed => NoteView::refused(message!("report-used")),
         Refusal::AddressReplaced { until } => NoteView::wait(Message::new(
             t!("sign-in-address-replaced"),
             t!("sign-in-address-replaced", "text", time = time::day_and_time(*until)),
         )),
-        Refusal::NotPassedLately => NoteView::wait(message!("save-account-factor-stale")),
+        Refusal::NotRecentlyVerified => NoteView::wait(message!("save-account-factor-stale")),
         Refusal::NotConfirmed => NoteView::refused(wording.not_confirmed()),
         Refusal::TooManySessions { until } => NoteView::wait(Message::new(
             t!("refusal-too-many-sessions"),
@@ -154,36 +156,40 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
 }
 
 /// Returns the message for an invalid answer of a security key.
-fn key_error_message(error: KeyFlaw, wording: &dyn Wording) -> Message {
+fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message {
     match error {
-        KeyFlaw::NoCeremony => message!("refusal-key-too-late"),
-        KeyFlaw::OtherOrigin | KeyFlaw::OtherSite | KeyFlaw::Framed => message!("refusal-key-of-other-site"),
-        KeyFlaw::UnknownKey | KeyFlaw::OtherUser | KeyFlaw::NoUser => wording.unknown_key(),
-        KeyFlaw::Unverified => message!("refusal-key-unverified"),
-        KeyFlaw::Algorithm | KeyFlaw::PublicKeyForm => message!("refusal-key-unsupported"),
-        KeyFlaw::BackupWithdrawn => message!("refusal-key-backup-withdrawn"),
-        KeyFlaw::Untouched => message!("refusal-key-untouched"),
-        KeyFlaw::Signature => message!("refusal-key-signature"),
-        KeyFlaw::Malformed
-        | KeyFlaw::OtherType
-        | KeyFlaw::OtherId
-        | KeyFlaw::LongId
-        | KeyFlaw::Statement
-        | KeyFlaw::Trailing
-        | KeyFlaw::ReservedFlags
-        | KeyFlaw::Point
-        | KeyFlaw::Certificate
-        | KeyFlaw::AppIdUnused
-        | KeyFlaw::Backup => message!("refusal-key-malformed"),
+        KeyResponseError::NoCeremony => message!("refusal-key-too-late"),
+        KeyResponseError::OriginMismatch | KeyResponseError::RpIdMismatch | KeyResponseError::CrossOrigin => {
+            message!("refusal-key-of-other-site")
+        }
+        KeyResponseError::UnknownKey | KeyResponseError::UserHandleMismatch | KeyResponseError::NoUser => {
+            wording.unknown_key()
+        }
+        KeyResponseError::UserNotVerified => message!("refusal-key-unverified"),
+        KeyResponseError::Algorithm | KeyResponseError::PublicKeyForm => message!("refusal-key-unsupported"),
+        KeyResponseError::BackupWithdrawn => message!("refusal-key-backup-withdrawn"),
+        KeyResponseError::UserNotPresent => message!("refusal-key-untouched"),
+        KeyResponseError::Signature => message!("refusal-key-signature"),
+        KeyResponseError::Malformed
+        | KeyResponseError::TypeMismatch
+        | KeyResponseError::CredentialIdMismatch
+        | KeyResponseError::CredentialIdTooLong
+        | KeyResponseError::InvalidAttestation
+        | KeyResponseError::TrailingBytes
+        | KeyResponseError::ReservedFlags
+        | KeyResponseError::InvalidCurvePoint
+        | KeyResponseError::Certificate
+        | KeyResponseError::AppIdUnused
+        | KeyResponseError::InvalidBackupFlags => message!("refusal-key-malformed"),
     }
 }
 
-fn sent_too_soon(secs: u64) -> Pause {
-    Pause { title: t!("email-code-sent-too-soon"), text: countdown!("email-code-resend-in"), secs }
+fn sent_too_soon(secs: u64) -> CountdownMessage {
+    CountdownMessage { title: t!("email-code-sent-too-soon"), text: countdown!("email-code-resend-in"), secs }
 }
 
 /// Returns the message for a limit on emails. It names the limit, because another address or another network can help.
-fn too_many_sends(limit: SendLimit, secs: u64) -> Pause {
+fn too_many_sends(limit: SendLimit, secs: u64) -> CountdownMessage {
     let (title, text) = match limit {
         SendLimit::Address => {
             (t!("email-code-too-many-to-address"), countdown!("email-code-try-later-or-other-address"))
@@ -199,7 +205,7 @@ fn too_many_sends(limit: SendLimit, secs: u64) -> Pause {
         }
         SendLimit::Portal => (t!("email-code-too-many-of-portal"), countdown!("email-code-try-later")),
     };
-    Pause { title, text, secs }
+    CountdownMessage { title, text, secs }
 }
 
 /// Returns the message that accounts are by invitation only.

@@ -18,7 +18,7 @@ pub struct RefusedForm {
     /// Whether `echoed_fields` contains all of its fields, so that it can be sent again unchanged.
     pub has_all_fields: bool,
     pub page: Page,
-    pub typed: EchoedFields,
+    pub echoed: EchoedFields,
 }
 
 impl RefusedForm {
@@ -33,18 +33,18 @@ impl RefusedForm {
         }
         let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
         let has_all_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
-        Self { path: path.to_owned(), runs_once, has_all_fields, page, typed: echoed_fields }
+        Self { path: path.to_owned(), runs_once, has_all_fields, page, echoed: echoed_fields }
     }
 
     /// Returns what was typed in a field, if it may be shown again.
-    pub fn typed(&self, field: &str) -> Option<&str> {
-        self.typed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    pub fn echoed(&self, field: &str) -> Option<&str> {
+        self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 }
 
 /// Handles a refusal and returns the page to go to. If a factor has to be verified first, stores the form until that is
 /// done; otherwise tells the form's page why it was refused.
-pub(crate) async fn refused(
+pub(crate) async fn handle_refusal(
     context: &RequestContext,
     form: RefusedForm,
     refusal: FormRefusal,
@@ -52,8 +52,12 @@ pub(crate) async fn refused(
     let page = form.page;
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
-            let form = RefusedForm { typed: truncate_fields(form.typed), ..form };
-            context.app.notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
+            let form = RefusedForm { echoed: truncate_fields(form.echoed), ..form };
+            context
+                .app
+                .notes
+                .put(&context.visit, STEP_UP_NOTE, &PendingStepUp { form, accepted_kinds: with, is_confirmed: false })
+                .await?;
             Ok(Page::StepUp)
         }
         // The session of an account has ended: the next request reports it.
@@ -61,27 +65,27 @@ pub(crate) async fn refused(
         // The person signed out in another tab, which began a visitor's session.
         FormRefusal::Shared(Refusal::NoSession) => {
             let flash = FlashMessage::from(Refusal::NoSession);
-            context.leave_message(Page::SignIn, &flash).await?;
+            context.set_flash(Page::SignIn, &flash).await?;
             Ok(Page::SignIn)
         }
         refusal => {
-            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.typed);
+            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
             flash.form = Some(form.path);
-            context.leave_message(page, &flash).await?;
+            context.set_flash(page, &flash).await?;
             Ok(page)
         }
     }
 }
 
 /// The key of the session note that stores the form interrupted by a step-up.
-pub const INTENT: &str = "/step-up";
+pub const STEP_UP_NOTE: &str = "/step-up";
 
 /// A form submission interrupted by a step-up.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Intent {
+pub struct PendingStepUp {
     pub form: RefusedForm,
     /// The kinds of factor that are strong enough.
-    pub with: Vec<FactorKind>,
+    pub accepted_kinds: Vec<FactorKind>,
     /// Whether the factor was verified.
     pub is_confirmed: bool,
 }

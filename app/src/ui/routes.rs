@@ -30,11 +30,11 @@ use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{action, decode};
 use super::path::Page;
-use super::refused_form::{RefusedForm, refused};
+use super::refused_form::{RefusedForm, handle_refusal};
 use super::reply::{Reply, UiError, UiResult};
 use crate::api::media_type;
 use postern_core::engine::InternalError;
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::Refusal;
 
 /// Which session middleware the server puts in front of a route.
@@ -236,7 +236,8 @@ impl Endpoint<PageHandler> {
                 InertElement::new(html)
             })
         };
-        let mut response = with_isolated_owner(handle_response_inner(|| (), view, request, render_without_hydration)).await;
+        let mut response =
+            with_isolated_owner(handle_response_inner(|| (), view, request, render_without_hydration)).await;
         if response.status().is_redirection() {
             response.headers_mut().remove(header::CONTENT_TYPE);
             *response.body_mut() = axum::body::Body::empty();
@@ -279,7 +280,9 @@ impl Endpoint<FormHandler> {
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
         let form = Arc::new(self);
-        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| with_isolated_owner(form.submit(site, parts, body)))
+        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| {
+            with_isolated_owner(form.submit(site, parts, body))
+        })
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
@@ -301,10 +304,10 @@ impl Endpoint<FormHandler> {
             error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,
             Err(UiError::Refused(refusal)) => {
                 let form = RefusedForm::new(&self.path, page, &body, echoed);
-                Ok(Reply::redirect(refused(&context, form, refusal).await?))
+                Ok(Reply::redirect(handle_refusal(&context, form, refusal).await?))
             }
             Ok(reply) if reply.target == Some(page) && reply.flash.is_none() => {
-                figures::follow_up("message", context.clear_message().await);
+                metrics::best_effort("message", context.clear_flash().await);
                 Ok(reply)
             }
             result => result,
@@ -326,7 +329,7 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
         && let Ok(context) = request()
     {
         // The action is complete, so a failure is only logged.
-        figures::follow_up("message", context.leave_message(page, flash).await);
+        metrics::best_effort("message", context.set_flash(page, flash).await);
     }
     reply
 }

@@ -6,7 +6,7 @@ use http::request::Parts;
 use postern_core::model::Network;
 
 use super::entry::{self, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
-use super::error::{Answer, VaultRefusal};
+use super::error::{Result, VaultRefusal};
 use super::service::Vaults;
 use crate::api::prelude::*;
 
@@ -39,9 +39,9 @@ impl FromRequestParts<Vaults> for VaultRequest {
 
     async fn from_request_parts(parts: &mut Parts, _: &Vaults) -> Result<Self, Problem> {
         let Some(network) = parts.extensions.get::<Network>().copied() else {
-            return Err(Problem::of_status(StatusCode::INTERNAL_SERVER_ERROR));
+            return Err(Problem::from_status(StatusCode::INTERNAL_SERVER_ERROR));
         };
-        let user = UserHash::read(crate::api::header::text(&parts.headers, "x-user-hash"));
+        let user = UserHash::parse(crate::api::header::text(&parts.headers, "x-user-hash"));
         user.map(|user| Self { user, network }).map_err(|text| VaultRefusal::from(text).to_problem())
     }
 }
@@ -262,22 +262,27 @@ impl From<Entry> for StoredEntry {
 }
 
 fn parse_name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
-    name.map(Name::read).transpose()
+    name.map(Name::parse).transpose()
 }
 
 /// Parses entries. Fails if one is invalid, or if there are more than a vault may have.
-fn parse_entries(inputs: Vec<NewEntry>) -> Answer<Vec<Entry>> {
+fn parse_entries(inputs: Vec<NewEntry>) -> Result<Vec<Entry>> {
     if inputs.len() > MAX_ENTRIES {
         return Err(InvalidText::Totps.into());
     }
-    let entry = |input: NewEntry| Ok(Entry { enc_secret: EncSecret::read(input.enc_secret)?, name: parse_name(input.name)? });
+    let entry =
+        |input: NewEntry| Ok(Entry { enc_secret: EncSecret::parse(input.enc_secret)?, name: parse_name(input.name)? });
     inputs.into_iter().map(entry).collect()
 }
 
 impl Replacement {
-    fn parse(self) -> Answer<entry::Replacement> {
-        let replaces = EncSecret::read(self.replaces).map_err(|_| InvalidText::Replaces)?;
-        Ok(entry::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: parse_name(self.name)? })
+    fn parse(self) -> Result<entry::Replacement> {
+        let replaces = EncSecret::parse(self.replaces).map_err(|_| InvalidText::Replaces)?;
+        Ok(entry::Replacement {
+            replaces,
+            enc_secret: EncSecret::parse(self.enc_secret)?,
+            name: parse_name(self.name)?,
+        })
     }
 }
 
@@ -294,13 +299,19 @@ impl ToProblem for VaultRefusal {
                 };
                 Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or out of range: {text}."))
             }
-            Self::NoVault => Problem::about(problem_kind::NO_VAULT, self),
-            Self::EntryGone => Problem::about(problem_kind::ENTRY_GONE, self),
-            Self::TooManyEntries => Problem::about(problem_kind::TOO_MANY_ENTRIES, self),
-            Self::VaultsFull => Problem::about(problem_kind::VAULTS_FULL, self),
-            Self::TooManyNewVaults { until } => Problem::about(problem_kind::TOO_MANY_VAULTS, self).retry_at(*until),
-            Self::TooMuchGrowth { until } => Problem::about(problem_kind::VAULT_GROWTH, self).retry_at(*until),
-            Self::TooManyUnknown { until } => Problem::about(problem_kind::TOO_MANY_UNKNOWN, self).retry_at(*until),
+            Self::NoVault => Problem::from_error(problem_kind::NO_VAULT, self),
+            Self::EntryGone => Problem::from_error(problem_kind::ENTRY_GONE, self),
+            Self::TooManyEntries => Problem::from_error(problem_kind::TOO_MANY_ENTRIES, self),
+            Self::VaultsFull => Problem::from_error(problem_kind::VAULTS_FULL, self),
+            Self::TooManyNewVaults { until } => {
+                Problem::from_error(problem_kind::TOO_MANY_VAULTS, self).retry_at(*until)
+            }
+            Self::GrowthLimitExceeded { until } => {
+                Problem::from_error(problem_kind::VAULT_GROWTH, self).retry_at(*until)
+            }
+            Self::TooManyUnknown { until } => {
+                Problem::from_error(problem_kind::TOO_MANY_UNKNOWN, self).retry_at(*until)
+            }
         }
     }
 }

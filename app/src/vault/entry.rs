@@ -49,7 +49,7 @@ impl UserHash {
     /// # Errors
     ///
     /// The text is not 1 to 128 printable ASCII characters.
-    pub fn read(text: &str) -> Result<Self, InvalidText> {
+    pub fn parse(text: &str) -> Result<Self, InvalidText> {
         if is_printable(text, MAX_HASH_LEN) { Ok(Self(text.to_owned().into())) } else { Err(InvalidText::UserHash) }
     }
 
@@ -67,7 +67,7 @@ impl EncSecret {
     /// # Errors
     ///
     /// The text is not 1 to 4,096 printable ASCII characters.
-    pub fn read(text: String) -> Result<Self, InvalidText> {
+    pub fn parse(text: String) -> Result<Self, InvalidText> {
         if is_printable(&text, MAX_ENTRY_LEN) { Ok(Self(text.into())) } else { Err(InvalidText::EncSecret) }
     }
 
@@ -85,7 +85,7 @@ impl Name {
     /// # Errors
     ///
     /// The text has more than 512 characters, a control character or a bidirectional override.
-    pub fn read(text: String) -> Result<Self, InvalidText> {
+    pub fn parse(text: String) -> Result<Self, InvalidText> {
         // Stored as it was sent, so that a client can compare it.
         let is_forbidden = |c: char| c.is_control() || overrides_direction(c);
         let is_valid = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(is_forbidden);
@@ -133,8 +133,8 @@ mod tests {
     #[test]
     fn length_and_character_limits_are_enforced() {
         for (max_len, is_valid) in [
-            (128, (|text| UserHash::read(&text).is_ok()) as fn(String) -> bool),
-            (4096, |text| EncSecret::read(text).is_ok()),
+            (128, (|text| UserHash::parse(&text).is_ok()) as fn(String) -> bool),
+            (4096, |text| EncSecret::parse(text).is_ok()),
         ] {
             assert!(is_valid("!".to_owned()) && is_valid("~".repeat(max_len)));
             assert!(!is_valid("~".repeat(max_len + 1)), "{max_len}");
@@ -142,17 +142,17 @@ mod tests {
                 assert!(!is_valid(invalid.to_owned()), "{invalid:?}");
             }
         }
-        assert!(Name::read(String::new()).is_ok() && Name::read("ß".repeat(512)).is_ok());
+        assert!(Name::parse(String::new()).is_ok() && Name::parse("ß".repeat(512)).is_ok());
         for invalid in [&"ß".repeat(513), "a\0", "a\r\nb", "\u{85}", "\u{7f}"] {
-            assert_eq!(Name::read(invalid.to_owned()), Err(InvalidText::Name), "{invalid:?}");
+            assert_eq!(Name::parse(invalid.to_owned()), Err(InvalidText::Name), "{invalid:?}");
         }
     }
 
     #[test]
     fn usage_includes_overhead_and_is_rounded_up() {
         let usage = |blob: usize, name: Option<usize>| {
-            let enc_secret = EncSecret::read("b".repeat(blob)).expect("valid entry");
-            Entry { enc_secret, name: name.map(|name| Name::read("ß".repeat(name)).expect("valid name")) }.usage()
+            let enc_secret = EncSecret::parse("b".repeat(blob)).expect("valid entry");
+            Entry { enc_secret, name: name.map(|name| Name::parse("ß".repeat(name)).expect("valid name")) }.usage()
         };
         assert_eq!([usage(1, None), usage(256, None), usage(257, None)], [512, 512, 768]);
         assert_eq!([usage(240, Some(8)), usage(240, Some(9))], [512, 768]);
@@ -162,10 +162,10 @@ mod tests {
     #[test]
     fn debug_output_is_redacted() {
         let entry = Entry {
-            enc_secret: EncSecret::read("blob".to_owned()).expect("valid entry"),
-            name: Some(Name::read("Shop".to_owned()).expect("valid name")),
+            enc_secret: EncSecret::parse("blob".to_owned()).expect("valid entry"),
+            name: Some(Name::parse("Shop".to_owned()).expect("valid name")),
         };
-        let output = format!("{entry:?} {:?}", UserHash::read("hash").expect("valid hash"));
+        let output = format!("{entry:?} {:?}", UserHash::parse("hash").expect("valid hash"));
         assert!(!["blob", "Shop", "hash\""].iter().any(|text| output.contains(text)), "{output}");
     }
 }

@@ -21,14 +21,14 @@ pub enum VaultRefusal {
     #[error("this network has reached its hourly limit of new vaults")]
     TooManyNewVaults { until: Timestamp },
     #[error("this network has reached its daily limit of vault storage")]
-    TooMuchGrowth { until: Timestamp },
+    GrowthLimitExceeded { until: Timestamp },
     #[error("this network has requested too many unknown vaults")]
     TooManyUnknown { until: Timestamp },
 }
 
 pub type UseCaseError = engine::UseCaseError<VaultRefusal>;
 
-pub type Answer<T> = engine::Answer<T, VaultRefusal>;
+pub type Result<T, E = engine::UseCaseError<VaultRefusal>> = std::result::Result<T, E>;
 
 impl From<VaultRefusal> for UseCaseError {
     fn from(refusal: VaultRefusal) -> Self {

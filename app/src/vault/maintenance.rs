@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::error::UseCaseError;
 use super::records::{VAULT, VaultKeys, VaultRecord, expiry_enabled_key, last_count_key};
 use super::service::{Vault, Vaults};
-use postern_core::engine::{InternalError, TRIES, records};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, SideEffects, StoredValue};
 use postern_core::seal::Sealer;
@@ -58,7 +58,7 @@ impl Vaults {
                     continue;
                 }
                 usage += record.usage;
-                if let Some(cutoff) = used_after.filter(|cutoff| record.opened_at <= *cutoff) {
+                if let Some(cutoff) = used_after.filter(|cutoff| record.last_used_at <= *cutoff) {
                     let keys = VaultKeys { slot: value.key.slot().to_owned() };
                     deleted += usize::from(self.delete_unused(&keys, cutoff, now).await?);
                 }
@@ -102,7 +102,7 @@ impl Vaults {
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         let found = update.load::<VaultRecord>().await?;
-        let Some(original) = found.filter(|record| record.opened_at <= used_after) else { return Ok(false) };
+        let Some(original) = found.filter(|record| record.last_used_at <= used_after) else { return Ok(false) };
         match self.save(keys, &update, &Vault::empty(original), now).await {
             Ok(is_deleted) => Ok(is_deleted),
             Err(UseCaseError::InternalError(error)) => Err(error),
@@ -144,7 +144,7 @@ impl Vaults {
         mut record: LoadedRecord,
     ) -> Result<Vec<StoredValue>, InternalError> {
         let (records, now) = (&self.backend.records, self.backend.now());
-        for _ in 0..TRIES {
+        for _ in 0..MAX_WRITE_ATTEMPTS {
             let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
             let pages = vault.map_or_else(Vec::new, |vault: VaultRecord| vault.pages);
             let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number)).collect();

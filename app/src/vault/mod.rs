@@ -22,11 +22,11 @@ use crate::ui::Routes;
 use crate::ui::path::Page;
 
 pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
-pub use error::{Answer, UseCaseError, VaultRefusal};
+pub use error::{Result, UseCaseError, VaultRefusal};
 pub use maintenance::sweep_vaults;
 #[cfg(test)]
 pub(crate) use page::samples;
-pub use service::{Added, Vaults};
+pub use service::{AddOutcome, Vaults};
 
 /// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately, with a
 /// higher body limit.

@@ -38,7 +38,8 @@ fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use
     let linked_assets = page.split('"').filter(|text| text.starts_with("/assets/"));
     let scripts = site.assets.scripts.iter();
     let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|folder| script.name.starts_with(folder)));
-    let files: BTreeSet<&str> = linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
+    let files: BTreeSet<&str> =
+        linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
     let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);
     let precache = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
     let script = format!("self.stored = {precache};\n{script}");

@@ -9,7 +9,7 @@
 use std::sync::{Mutex, PoisonError};
 
 use super::records::quota_key;
-use postern_core::port::{Store, StoreFault, Tally};
+use postern_core::port::{Store, StoreError, Tally};
 
 /// The number of blocks into which the quota is divided. A smaller quota is reserved byte by byte.
 const BLOCKS: u64 = 1_024;
@@ -35,7 +35,7 @@ impl Quota {
     }
 
     /// Reserves storage. Returns whether the limit allows it.
-    pub async fn reserve(&self, store: &dyn Store, bytes: u64) -> Result<bool, StoreFault> {
+    pub async fn reserve(&self, store: &dyn Store, bytes: u64) -> Result<bool, StoreError> {
         let missing = bytes - self.take(bytes);
         if missing == 0 {
             return Ok(true);
@@ -51,7 +51,7 @@ impl Quota {
     }
 
     /// Releases storage that is not needed any more.
-    pub async fn release(&self, store: &dyn Store, bytes: u64) -> Result<(), StoreFault> {
+    pub async fn release(&self, store: &dyn Store, bytes: u64) -> Result<(), StoreError> {
         let unused = self.put_back(bytes);
         if unused > 2 * self.block() {
             let surplus = self.take(unused - self.block());
@@ -61,20 +61,20 @@ impl Quota {
     }
 
     /// Starts a recount: discards the local reservation and returns the total of reserved bytes.
-    pub async fn begin_count(&self, store: &dyn Store) -> Result<u64, StoreFault> {
+    pub async fn begin_count(&self, store: &dyn Store) -> Result<u64, StoreError> {
         self.take(u64::MAX);
         Ok(self.change(store, 0).await?.unwrap_or_default())
     }
 
     /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Concurrent
     /// changes are preserved.
-    pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreFault> {
+    pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreError> {
         let by = counted.cast_signed() - reserved.cast_signed();
-        store.tally(&Tally { key: quota_key(), by, most: u64::MAX }).await.map(drop)
+        store.tally(&Tally { key: quota_key(), delta: by, limit: u64::MAX }).await.map(drop)
     }
 
-    async fn change(&self, store: &dyn Store, by: i64) -> Result<Option<u64>, StoreFault> {
-        store.tally(&Tally { key: quota_key(), by, most: self.max_bytes }).await
+    async fn change(&self, store: &dyn Store, by: i64) -> Result<Option<u64>, StoreError> {
+        store.tally(&Tally { key: quota_key(), delta: by, limit: self.max_bytes }).await
     }
 
     /// Takes up to `bytes` of what this process has reserved.
@@ -102,7 +102,11 @@ mod tests {
     const LIMIT: u64 = MIN_DIVIDED_BYTES;
 
     async fn reserved(store: &MemoryStore) -> u64 {
-        store.tally(&Tally { key: quota_key(), by: 0, most: 0 }).await.expect("store is available").expect("within the limit")
+        store
+            .tally(&Tally { key: quota_key(), delta: 0, limit: 0 })
+            .await
+            .expect("store is available")
+            .expect("within the limit")
     }
 
     #[tokio::test]

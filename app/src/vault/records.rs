@@ -68,7 +68,7 @@ pub(super) type PageNumber = u64;
 #[derive(Serialize, Deserialize)]
 pub(super) struct VaultRecord {
     /// When the vault was last used, with the precision of a day.
-    pub opened_at: Timestamp,
+    pub last_used_at: Timestamp,
     /// The usage of all entries, in bytes.
     pub usage: u64,
     /// All entries, if there are no pages.
@@ -80,7 +80,7 @@ pub(super) struct VaultRecord {
 impl VaultRecord {
     /// The record of a vault that does not exist.
     pub const NONE: Self =
-        Self { opened_at: Timestamp::from_secs(0), usage: 0, entries: Vec::new(), pages: Vec::new() };
+        Self { last_used_at: Timestamp::from_secs(0), usage: 0, entries: Vec::new(), pages: Vec::new() };
 
     /// Whether the vault was emptied. Its record expires at once, but a clock that is behind may still see it.
     pub const fn is_empty(&self) -> bool {
@@ -141,8 +141,9 @@ impl Contents {
     /// Returns page and position of every entry.
     fn positions(&self) -> HashMap<&str, (usize, usize)> {
         let pages = self.0.iter().enumerate();
-        let positions =
-            pages.flat_map(|(page, contents)| contents.entries.iter().zip(0..).map(move |(entry, offset)| (entry, (page, offset))));
+        let positions = pages.flat_map(|(page, contents)| {
+            contents.entries.iter().zip(0..).map(move |(entry, offset)| (entry, (page, offset)))
+        });
         positions.map(|(entry, position)| (entry.enc_secret.expose(), position)).collect()
     }
 
@@ -212,7 +213,7 @@ impl Contents {
     /// Divides the entries into records.
     pub fn paginate(self, old_pages: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
         let usage = self.usage();
-        let record = |entries, pages| VaultRecord { opened_at, usage, entries, pages };
+        let record = |entries, pages| VaultRecord { last_used_at: opened_at, usage, entries, pages };
         if self.0.iter().map(Page::bytes).sum::<usize>() <= PAGE_BYTES {
             let record = record(self.into_entries(), Vec::new());
             return PageChanges { record, new: Vec::new(), obsolete: old_pages.to_vec() };
@@ -275,7 +276,7 @@ mod tests {
     use super::*;
 
     fn entry(number: usize, bytes: usize) -> Entry {
-        let enc_secret = EncSecret::read(format!("{number:04}{}", "x".repeat(bytes - 4))).expect("valid entry");
+        let enc_secret = EncSecret::parse(format!("{number:04}{}", "x".repeat(bytes - 4))).expect("valid entry");
         Entry { enc_secret, name: None }
     }
 
@@ -367,7 +368,7 @@ mod tests {
 
     #[test]
     fn largest_vault_fits_into_its_records() {
-        let name = super::super::entry::Name::read("ß".repeat(512)).expect("valid name");
+        let name = super::super::entry::Name::parse("ß".repeat(512)).expect("valid name");
         let entries: Vec<_> =
             (0..1_000).map(|number| Entry { name: Some(name.clone()), ..entry(number, 4_096) }).collect();
         let stored = TestVault::new(&entries);

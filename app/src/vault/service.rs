@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
-use super::error::{Answer, VaultRefusal};
+use super::error::{Result, VaultRefusal};
 use super::quota::Quota;
 use super::records::{Contents, PageChanges, VAULT, VaultKeys, VaultRecord, random};
 use crate::backend::Backend;
@@ -35,7 +35,7 @@ const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
 
 /// The entries of a vault after some were added.
 #[derive(Debug)]
-pub struct Added {
+pub struct AddOutcome {
     /// Whether the vault was created.
     pub user_created: bool,
     pub entries: Vec<Entry>,
@@ -70,13 +70,13 @@ impl Vaults {
 
     /// Sets the maximum usage of all vaults together, in bytes.
     #[must_use]
-    pub fn within(self, max_bytes: u64) -> Self {
+    pub fn with_max_bytes(self, max_bytes: u64) -> Self {
         Self { quota: Arc::new(Quota::new(max_bytes)), ..self }
     }
 
     /// Sets after which time without use [`sweep`](Self::sweep) deletes a vault; `None` keeps vaults forever.
     #[must_use]
-    pub fn unused_for(self, ttl: Option<Duration>) -> Self {
+    pub fn with_unused_ttl(self, ttl: Option<Duration>) -> Self {
         Self { unused_ttl: ttl, ..self }
     }
 
@@ -85,7 +85,7 @@ impl Vaults {
     /// # Errors
     ///
     /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] after too many of those from the network.
-    pub async fn list(&self, user: &UserHash, network: Network) -> Answer<Vec<Entry>> {
+    pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
@@ -105,7 +105,7 @@ impl Vaults {
     /// # Errors
     ///
     /// Refuses if the vault or the storage quota is full, or the network exceeds a rate limit.
-    pub async fn add(&self, user: &UserHash, network: Network, entries: Vec<Entry>) -> Answer<Added> {
+    pub async fn add(&self, user: &UserHash, network: Network, entries: Vec<Entry>) -> Result<AddOutcome> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let (mut is_counted, mut counted) = (false, 0);
         let key = keys.vault();
@@ -115,7 +115,7 @@ impl Vaults {
             let is_new = found.is_none();
             if is_new && entries.is_empty() {
                 return match self.refuse_unknown(network).await? {
-                    VaultRefusal::NoVault => Ok(Added { user_created: false, entries }),
+                    VaultRefusal::NoVault => Ok(AddOutcome { user_created: false, entries }),
                     refusal => Err(refusal.into()),
                 };
             }
@@ -134,7 +134,7 @@ impl Vaults {
                 if is_new {
                     tracing::info!(target: "postern::auth", result = "made", %network, "vault");
                 }
-                return Ok(Added { user_created: is_new, entries: vault.contents.into_entries() });
+                return Ok(AddOutcome { user_created: is_new, entries: vault.contents.into_entries() });
             }
         }
     }
@@ -145,7 +145,7 @@ impl Vaults {
     /// # Errors
     ///
     /// [`VaultRefusal::EntryGone`]; also refuses growth beyond the storage quota or the limit of the network.
-    pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Answer<Entry> {
+    pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let mut counted = 0;
         let key = keys.vault();
@@ -165,7 +165,7 @@ impl Vaults {
     /// # Errors
     ///
     /// Fails if the store is unavailable or the vault cannot be decrypted.
-    pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Answer<usize> {
+    pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
@@ -180,7 +180,7 @@ impl Vaults {
 
     /// Returns whether the time of last use has to be updated.
     fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
-        let opened_at = vault.original.opened_at;
+        let opened_at = vault.original.last_used_at;
         self.unused_ttl.is_some() && !(opened_at <= now && now < opened_at + TOUCH_INTERVAL)
     }
 
@@ -211,7 +211,7 @@ impl Vaults {
         update: &Update<'_>,
         vault: &Vault,
         now: Timestamp,
-    ) -> Answer<bool> {
+    ) -> Result<bool> {
         let store = &*self.backend.store;
         let (record, pages) = self.seal(keys, vault, now)?;
         let growth = record.usage.saturating_sub(vault.original.usage);
@@ -235,7 +235,8 @@ impl Vaults {
         now: Timestamp,
     ) -> Result<(VaultRecord, SideEffects), InternalError> {
         let entropy = &*self.backend.entropy;
-        let PageChanges { record, new, obsolete } = vault.contents.clone().paginate(&vault.original.pages, now, entropy);
+        let PageChanges { record, new, obsolete } =
+            vault.contents.clone().paginate(&vault.original.pages, now, entropy);
         let mut records = Vec::with_capacity(new.len() + obsolete.len());
         for (number, entries) in new {
             let key = keys.page(number);
@@ -250,7 +251,7 @@ impl Vaults {
         VaultKeys { slot: self.backend.lookup.name(VAULT, user.expose()) }
     }
 
-    async fn count_new_vault(&self, network: Network, now: Timestamp) -> Answer<()> {
+    async fn count_new_vault(&self, network: Network, now: Timestamp) -> Result<()> {
         match self.backend.count_by_network(network, "vaults-new", &NEW_VAULTS, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(VaultRefusal::TooManyNewVaults { until }.into()),
@@ -268,18 +269,20 @@ impl Vaults {
     }
 
     /// Counts by how many bytes a vault grows, minus those that an earlier attempt of the same write has `counted`.
-    async fn count_growth(&self, network: Network, vault: &Vault, counted: &mut u64, now: Timestamp) -> Answer<()> {
+    async fn count_growth(&self, network: Network, vault: &Vault, counted: &mut u64, now: Timestamp) -> Result<()> {
         let bytes = vault.contents.usage().saturating_sub(vault.original.usage).saturating_sub(*counted);
         if bytes == 0 {
             return Ok(());
         }
         *counted += bytes;
-        if let Some(until) = self.backend.network_full_until(network, "vault-growth", &GROWTH_LIMIT, now).await? {
-            return Err(VaultRefusal::TooMuchGrowth { until }.into());
+        if let Some(until) = self.backend.network_limited_until(network, "vault-growth", &GROWTH_LIMIT, now).await? {
+            return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
         }
         for _ in 0..units(bytes, random(&*self.backend.entropy)) {
-            if let Count::Over(until) = self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await? {
-                return Err(VaultRefusal::TooMuchGrowth { until }.into());
+            if let Count::Over(until) =
+                self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await?
+            {
+                return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
             }
         }
         Ok(())
@@ -298,7 +301,9 @@ mod tests {
 
     #[test]
     fn random_rounding_is_unbiased() {
-        for bytes in [1, 512, GROWTH_UNIT_BYTES - 1, GROWTH_UNIT_BYTES, 3 * GROWTH_UNIT_BYTES + 512, 17 * GROWTH_UNIT_BYTES] {
+        for bytes in
+            [1, 512, GROWTH_UNIT_BYTES - 1, GROWTH_UNIT_BYTES, 3 * GROWTH_UNIT_BYTES + 512, 17 * GROWTH_UNIT_BYTES]
+        {
             let counted: u64 = (0..GROWTH_UNIT_BYTES).map(|random| units(bytes, random)).sum();
             assert_eq!(counted, bytes);
         }

@@ -13,7 +13,7 @@ pub fn routes() -> Routes {
 
 async fn load() -> UiResult {
     let (context, demo) = context::<Demo>()?;
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let codes = demo.phone_codes(&context.visit).await?;
     let unscanned = [totp::KIND, hotp::KIND].map(|kind| {
@@ -54,13 +54,13 @@ fn AuthenticatorPage(
     flash: FlashMessage,
     now: Timestamp,
 ) -> impl IntoView {
-    let note = match (flash.done(), flash.refusal()) {
+    let note = match (flash.outcome(), flash.refusal()) {
         (Some(Outcome::Scanned), _) => Some(NoteView::done(message!("demo-authenticator-scanned"))),
         (_, Some(Refusal::NotEnrolled)) => Some(NoteView::refused(message!("demo-authenticator-nothing-to-scan"))),
         _ => None,
     };
     let expiry = |code: &PhoneCode| match code.moving_factor {
-        MovingFactor::Time { step_ends, .. } => Some(step_ends),
+        MovingFactor::Time { expires_at: step_ends, .. } => Some(step_ends),
         MovingFactor::Counter { .. } => None,
     };
     // Only the code that expires first reloads the page.
@@ -89,12 +89,12 @@ fn AuthenticatorPage(
         }
     });
     view! {
-        <Plain class="phone">
+        <SingleColumn class="phone">
             <Heading title=t!("demo-authenticator-title") lede=t!("demo-authenticator-intro") />
             {note.map(|note| view! { <Note note /> })}
             <div class="handset">{entries} {empty} {scan_form(unscanned)}</div>
             <div class="actions">{links}</div>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -105,14 +105,14 @@ fn scan_form(unscanned: [bool; 2]) -> Option<impl IntoView> {
         [false, true] => (t!("demo-authenticator-waiting-hotp"), t!("demo-authenticator-scan-hotp")),
         [true, true] => (t!("demo-authenticator-waiting-both"), t!("demo-authenticator-scan-both")),
     };
-    Some(view! { <div class="scan"><p>{text}</p><OneButton action=Scan::PATH label /></div> })
+    Some(view! { <div class="scan"><p>{text}</p><ButtonForm action=Scan::PATH label /></div> })
 }
 
 fn entry(code: &PhoneCode, issuer: &str, reload_at: Option<Timestamp>, now: Timestamp) -> AnyView {
     let (algorithm, ring, status) = match code.moving_factor {
-        MovingFactor::Time { period, step_ends } => {
+        MovingFactor::Time { period, expires_at: step_ends } => {
             let secs = now.secs_until(step_ends);
-            let at_end = if reload_at == Some(step_ends) { AtEnd::Reload } else { AtEnd::Say };
+            let at_end = if reload_at == Some(step_ends) { OnExpiry::Reload } else { OnExpiry::ShowText };
             let countdown = view! { <Countdown text=countdown!("demo-authenticator-changes") secs at_end /> };
             ("TOTP", Some(view! { <TimeRing left=secs period /> }), countdown.into_any())
         }
@@ -122,7 +122,7 @@ fn entry(code: &PhoneCode, issuer: &str, reload_at: Option<Timestamp>, now: Time
     };
     let account = format!("{} \u{b7} {algorithm}", code.account);
     let button = |action: &'static str, field, kind, label: String, described: String| {
-        view! { <OneButton action label described kind hidden=vec![(field, code.factor.to_string())] /> }
+        view! { <ButtonForm action label described kind hidden=vec![(field, code.factor.to_string())] /> }
     };
     let press = ring.is_none().then(|| {
         let described = t!("demo-authenticator-press-label", issuer = issuer, account = &account);

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
 use crate::holders::{Holders, keys};
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{Unreadable, hotp, totp};
-use postern_core::model::{FactorId, FactorRecord, Letter, Refusal, Secret, Timestamp, Visit};
+use postern_core::model::{Email, FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
 use postern_core::port::{Expect, LogEntry, Write};
 use postern_core::rules::limits;
 
@@ -54,7 +54,7 @@ pub struct PhoneCode {
 /// What changes the code (RFC 4226 §5.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MovingFactor {
-    Time { period: u64, step_ends: Timestamp },
+    Time { period: u64, expires_at: Timestamp },
     Counter { counter: u64 },
 }
 
@@ -62,7 +62,7 @@ impl PhoneCode {
     fn new(Entry { factor, state }: Entry, now: Timestamp) -> Self {
         match state {
             ScannedSecret::Totp(state) => {
-                let moving_factor = MovingFactor::Time { period: state.period, step_ends: state.step_ends(now) };
+                let moving_factor = MovingFactor::Time { period: state.period, step_ends: state.step_ends_at(now) };
                 Self { factor, code: state.code_at(now), moving_factor, account: state.account }
             }
             ScannedSecret::Hotp(state) => {
@@ -90,11 +90,12 @@ impl Demo {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn deliver(&self, email: &Letter) -> Result<(), InternalError> {
-        let Some(handle) = email.asked_by else { return Ok(()) };
+    pub async fn deliver(&self, email: &Email) -> Result<(), InternalError> {
+        let Some(handle) = email.requested_by else { return Ok(()) };
         let (log, now) = (keys::outbox(handle), self.backend.now());
         let value = self.backend.records.seal(&log, email)?;
-        let entry = LogEntry { log, value, most: MAX_EMAILS, ends: Some(now + limits::VISITOR_SESSION_LIFETIME) };
+        let entry =
+            LogEntry { log, value, capacity: MAX_EMAILS, expires_at: Some(now + limits::VISITOR_SESSION_LIFETIME) };
         Ok(self.backend.store.append(entry, now).await?)
     }
 
@@ -103,7 +104,7 @@ impl Demo {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn outbox(&self, visit: &Visit) -> Answer<Vec<Letter>> {
+    pub async fn outbox(&self, visit: &Visit) -> Result<Vec<Email>> {
         let log = keys::outbox(visit.session.handle);
         let sealed = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
         Ok(sealed.iter().map(|sealed| self.backend.records.open(&log, sealed)).collect::<Result<_, _>>()?)
@@ -114,7 +115,7 @@ impl Demo {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn phone_codes(&self, visit: &Visit) -> Answer<Vec<PhoneCode>> {
+    pub async fn phone_codes(&self, visit: &Visit) -> Result<Vec<PhoneCode>> {
         let now = self.backend.now();
         Ok(self.phone_entries(visit, now).await?.into_iter().map(|entry| PhoneCode::new(entry, now)).collect())
     }
@@ -124,7 +125,7 @@ impl Demo {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if there are none.
-    pub async fn phone_scan(&self, visit: &Visit) -> Answer<()> {
+    pub async fn phone_scan(&self, visit: &Visit) -> Result<()> {
         let state = self.holders.load_visit_state(visit).await?;
         let mut entries = self.phone_entries(visit, state.now).await?;
         let mut scanned = false;
@@ -146,7 +147,7 @@ impl Demo {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn phone_press(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
+    pub async fn phone_press(&self, visit: &Visit, factor: FactorId) -> Result<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
         for entry in entries.iter_mut().filter(|entry| entry.factor == factor) {
@@ -158,23 +159,26 @@ impl Demo {
     }
 
     /// Removes an entry from the phone.
-    pub(super) async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
+    pub(super) async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Result<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
         entries.retain(|entry| entry.factor != factor);
         self.save_phone(visit, &entries, now).await
     }
 
-    async fn phone_entries(&self, visit: &Visit, now: Timestamp) -> Answer<Vec<Entry>> {
+    async fn phone_entries(&self, visit: &Visit, now: Timestamp) -> Result<Vec<Entry>> {
         let record = self.backend.records.load(&keys::phone(visit.session.handle), now).await?;
         Ok(record.map(|(entries, _)| entries).unwrap_or_default())
     }
 
     /// Writes without a condition: a session has one phone and one user, so the last write wins.
-    async fn save_phone(&self, visit: &Visit, entries: &[Entry], now: Timestamp) -> Answer<()> {
+    async fn save_phone(&self, visit: &Visit, entries: &[Entry], now: Timestamp) -> Result<()> {
         let key = keys::phone(visit.session.handle);
         let sealed = self.backend.records.seal(&key, &entries)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(visit.session.ends_at)), now).await?;
+        self.backend
+            .store
+            .write(Write::new(key, Expect::Anything, sealed, Some(visit.session.expires_at)), now)
+            .await?;
         Ok(())
     }
 }

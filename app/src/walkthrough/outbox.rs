@@ -3,7 +3,7 @@
 use super::demo::Demo;
 use crate::i18n::SLOT;
 use crate::ui::prelude::*;
-use postern_core::model::Letter;
+use postern_core::model::Email;
 
 pub fn routes() -> Routes {
     Routes::new().page(Page::Outbox, load)
@@ -18,7 +18,7 @@ async fn load() -> UiResult {
 
 /// Only URLs below `base_url` become links.
 #[component]
-fn OutboxPage(emails: Vec<Letter>, base_url: String) -> impl IntoView {
+fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
     let (label, kind) =
         if emails.is_empty() { (t!("demo-outbox-go"), Kind::Filled) } else { (t!("demo-outbox-back"), Kind::Outlined) };
     let empty = emails.is_empty().then(|| {
@@ -34,18 +34,18 @@ fn OutboxPage(emails: Vec<Letter>, base_url: String) -> impl IntoView {
         view! {
             <article class="card letter">
                 <h2>{email.subject.expose().clone()}</h2>
-                <p class="quiet">{embed(&sent, view! { <Moment at=email.written_at /> })}</p>
+                <p class="quiet">{embed(&sent, view! { <TimeOfDay at=email.created_at /> })}</p>
                 <div class="letter-text">{with_links(email.text.expose(), &base_url)}</div>
             </article>
         }
     });
     view! {
-        <Plain class="outbox">
+        <SingleColumn class="outbox">
             <Heading title=t!("demo-outbox-title") lede=t!("demo-outbox-intro") />
             {empty}
             {emails.collect_view()}
             <p><ButtonLink label href=Page::EmailCode.path() kind /></p>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -68,14 +68,14 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
     const TEXT: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\n\
         Type it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: \
         without the code, nobody gets in.\n";
-    let email = |code: &str| Letter {
+    let email = |code: &str| Email {
         to: "ada@example.org".parse().expect("valid address"),
         subject: format!("{code} is your code").into(),
         text: TEXT.to_owned().into(),
         html: String::new().into(),
-        written_at: crate::ui::samples::at(),
-        ends: crate::ui::samples::at(),
-        asked_by: None,
+        created_at: crate::ui::samples::at(),
+        expires_at: crate::ui::samples::at(),
+        requested_by: None,
     };
     for (name, emails) in [("outbox", vec![email("482 913"), email("110 224")]), ("outbox-empty", vec![])] {
         samples.add(name, Page::Outbox, || view! { <OutboxPage emails base_url="http://localhost:3000/".into() /> });

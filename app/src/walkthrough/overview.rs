@@ -3,7 +3,7 @@
 use super::comparison::Comparison;
 use crate::holders::Holders;
 use crate::ui::prelude::*;
-use crate::ui::{cards, session_of};
+use crate::ui::{cards, session_view};
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
 
@@ -16,7 +16,7 @@ pub fn routes() -> Routes {
 
 async fn load_front_page() -> UiResult {
     let context = request()?;
-    if context.app.begins_with_walkthrough {
+    if context.app.walkthrough_is_home {
         return load_walkthrough(t!("home-title")).await;
     }
     let page = view! { <FrontPage portal=context.app.name() is_signed_in=context.visit.is_signed_in() /> };
@@ -27,7 +27,7 @@ async fn load_walkthrough(title: String) -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     let can_save = state.address()?.is_some() && state.account().is_none();
-    let (cards, session) = (cards(&state, Page::Walkthrough, None), session_of(&state)?);
+    let (cards, session) = (cards(&state, Page::Walkthrough, None), session_view(&state)?);
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save /> }))
 }
 
@@ -46,14 +46,14 @@ fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool) -> impl IntoView 
         if is_signed_in { (t!("home-account"), Page::Account) } else { (t!("home-sign-in"), Page::SignIn) };
     let lede = t!("home-intro", portal = &portal);
     view! {
-        <Plain class="front">
+        <SingleColumn class="front">
             <Door state=FactorCardState::Next />
             <Heading title=portal lede=lede />
             <div class="actions">
                 <ButtonLink label=label href=next.path() />
                 <ButtonLink label=t!("home-walkthrough") href=Page::Walkthrough.path() kind=Kind::Quiet />
             </div>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -72,7 +72,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
     let next = next.map(|card| view! { <ButtonLink label=card.label.continue_to href=card.path /> });
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
-        <Plain class="overview">
+        <SingleColumn class="overview">
             <Heading title=heading lede=lede />
             {next.map(|link| view! { <p class="next-step">{link}</p> })}
             {save}
@@ -80,15 +80,15 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
                 {cards}
             </ol>
             {all_passed.then(|| view! { <Comparison /> })}
-            <SessionFoot session=session start_over=all_passed.then_some(StartOver::PATH) />
-        </Plain>
+            <SessionFooter session=session start_over=all_passed.then_some(StartOver::PATH) />
+        </SingleColumn>
     }
 }
 
 fn save_link(kind: Kind) -> AnyView {
     view! {
         <p class="keep-these">
-            <ButtonLink label=t!("walkthrough-keep") href=Page::Keep.path() kind=kind />
+            <ButtonLink label=t!("walkthrough-keep") href=Page::SaveVisit.path() kind=kind />
             <span class="quiet">{t!("walkthrough-keep-text")}</span>
         </p>
     }
@@ -97,13 +97,13 @@ fn save_link(kind: Kind) -> AnyView {
 
 #[cfg(test)]
 pub fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::factors::samples::{session, walk};
+    use crate::factors::samples::{factor_cards, session};
     use FactorCardState::{Closed, Next, Passed};
 
     samples.add("front", "/", || view! { <FrontPage portal="Postern" is_signed_in=false /> });
     samples.add("front-signed-in", "/", || view! { <FrontPage portal="Postern" is_signed_in=true /> });
     for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
-        let mut cards = walk(Closed, Closed, Closed);
+        let mut cards = factor_cards(Closed, Closed, Closed);
         for (index, card) in cards.iter_mut().enumerate().take(passed + 1) {
             card.state = if index < passed { Passed(crate::ui::samples::at()) } else { Next };
         }

@@ -9,7 +9,7 @@ use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
 use postern_core::testing::Authenticator;
 use serde_json::{Value, json};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 use testkit::process::Process;
 use testkit::service::Service;
@@ -47,8 +47,20 @@ enum Scenario {
 }
 
 pub const BENCHMARKS: &[Benchmark] = &[
-    Benchmark { name: "POST /api/v1/totp/verify, wrong", round_trips: 2, signatures: 0, bytes: 20, scenario: Scenario::WrongCode },
-    Benchmark { name: "POST /api/v1/hotp/verify, right", round_trips: 3, signatures: 0, bytes: 30, scenario: Scenario::ValidCode },
+    Benchmark {
+        name: "POST /api/v1/totp/verify, wrong",
+        round_trips: 2,
+        signatures: 0,
+        bytes: 20,
+        scenario: Scenario::WrongCode,
+    },
+    Benchmark {
+        name: "POST /api/v1/hotp/verify, right",
+        round_trips: 3,
+        signatures: 0,
+        bytes: 30,
+        scenario: Scenario::ValidCode,
+    },
     Benchmark {
         name: "POST /api/v1/mfa/totp/{id}/validate, wrong",
         round_trips: 3,
@@ -63,10 +75,34 @@ pub const BENCHMARKS: &[Benchmark] = &[
         bytes: 60,
         scenario: Scenario::SecurityKey,
     },
-    Benchmark { name: "GET /, first visit", round_trips: 3, signatures: 0, bytes: 6_000, scenario: Scenario::FirstVisit },
-    Benchmark { name: "GET / of a visitor", round_trips: 1, signatures: 0, bytes: 6_000, scenario: Scenario::Page("/") },
-    Benchmark { name: "GET /totp of a visitor", round_trips: 3, signatures: 0, bytes: 6_000, scenario: Scenario::Page("/totp") },
-    Benchmark { name: "GET /api/v1/vault/totps, 100 entries", round_trips: 1, signatures: 0, bytes: 18_000, scenario: Scenario::VaultPull },
+    Benchmark {
+        name: "GET /, first visit",
+        round_trips: 3,
+        signatures: 0,
+        bytes: 6_000,
+        scenario: Scenario::FirstVisit,
+    },
+    Benchmark {
+        name: "GET / of a visitor",
+        round_trips: 1,
+        signatures: 0,
+        bytes: 6_000,
+        scenario: Scenario::Page("/"),
+    },
+    Benchmark {
+        name: "GET /totp of a visitor",
+        round_trips: 3,
+        signatures: 0,
+        bytes: 6_000,
+        scenario: Scenario::Page("/totp"),
+    },
+    Benchmark {
+        name: "GET /api/v1/vault/totps, 100 entries",
+        round_trips: 1,
+        signatures: 0,
+        bytes: 18_000,
+        scenario: Scenario::VaultPull,
+    },
     Benchmark { name: "GET /api/v1/forward-auth", round_trips: 1, signatures: 0, bytes: 0, scenario: Scenario::Gate },
 ];
 
@@ -153,8 +189,8 @@ impl Benchmark {
 
 /// Creates users of a new client, each with as many wrong codes as the throttle allows without a wait.
 async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
-    let program = Browser::program(postern.address, &postern.origin());
-    let mut service = Service::of(&program, mail, &format!("team-{round}@example.org")).await;
+    let program = Browser::api_client(postern.address, &postern.origin());
+    let mut service = Service::register(&program, mail, &format!("team-{round}@example.org")).await;
     let mut sequences = Vec::new();
     for _ in 0..400 {
         let user = service.post("/totp", json!({ "label": "Byron" })).await.expect(200);
@@ -179,7 +215,7 @@ async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize
         ("x-forwarded-uri", "/page?a=b".to_owned()),
         ("accept", "text/html".to_owned()),
     ];
-    let proxy = Browser::program(postern.address, "https://wiki.example.org");
+    let proxy = Browser::api_client(postern.address, "https://wiki.example.org");
     let authorize = async |headers: &[(&str, String)]| {
         let request = proxy.request(Method::GET, PATH);
         proxy.clone().send(headers.iter().fold(request, |request, (name, value)| request.header(*name, value))).await
@@ -212,7 +248,7 @@ impl Client {
     fn new(postern: &Process, number: usize) -> Self {
         let network = u32::try_from(number / SESSIONS_PER_NETWORK * 256).expect("fits in u32");
         Self {
-            browser: Browser::program(postern.address, &postern.origin()),
+            browser: Browser::api_client(postern.address, &postern.origin()),
             network: Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + network),
             vault: format!("vault-{number}"),
         }
@@ -229,7 +265,8 @@ impl Client {
     async fn assertion_requests(&mut self, requests: usize) -> RequestSequence {
         const REGISTRATION: &str = "/api/v1/security-keys/registration";
         const AUTHENTICATION: &str = "/api/v1/security-keys/authentication";
-        let mut key = Authenticator { id: self.vault.clone().into_bytes(), counts: false, ..Authenticator::new(1) };
+        let mut key =
+            Authenticator { id: self.vault.clone().into_bytes(), increments_counter: false, ..Authenticator::new(1) };
         let origin = self.browser.origin.clone();
         self.send(Method::GET, "/", &Value::Null).await;
         let options = self.send(Method::POST, REGISTRATION, &json!({})).await.expect(200);
@@ -249,7 +286,7 @@ impl Client {
         [("x-forwarded-for", self.network.to_string()), ("x-user-hash", self.vault.clone())]
     }
 
-    async fn send(&mut self, method: Method, path: &str, body: &Value) -> Answer {
+    async fn send(&mut self, method: Method, path: &str, body: &Value) -> TestResponse {
         let request = self.browser.request(method, path);
         let request = if body.is_null() { request } else { request.json(body) };
         let request = self.headers().into_iter().fold(request, |request, (name, value)| request.header(name, value));

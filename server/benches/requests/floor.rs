@@ -14,8 +14,8 @@ use p256::ecdsa::{Signature, SigningKey, VerifyingKey};
 use testkit::redis::free_port;
 use tokio::net::TcpListener;
 
-use crate::load::{RequestSequence, Server};
 use crate::benchmarks::Benchmark;
+use crate::load::{RequestSequence, Server};
 
 /// The argument that starts this program as the floor server.
 pub const ROLE: &str = "serve-floor";

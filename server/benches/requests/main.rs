@@ -6,13 +6,13 @@
 //! generator share the machine, so throughput depends on all three. CPU time per request counts the server's process
 //! only.
 
+mod benchmarks;
 mod floor;
 mod load;
 mod scale;
-mod benchmarks;
 
-use load::{Measurement, Server};
 use benchmarks::{BENCHMARKS, Benchmark};
+use load::{Measurement, Server};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;

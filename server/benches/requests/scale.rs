@@ -15,8 +15,8 @@ use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
 use crate::CONNECTIONS;
-use crate::load::{Measurement, Server};
 use crate::benchmarks::BENCHMARKS;
+use crate::load::{Measurement, Server};
 
 /// The argument that selects these measurements. The numbers of accounts follow it.
 pub const MODE: &str = "scale";
@@ -32,7 +32,7 @@ pub async fn measure(sizes: &[String]) {
     for mut postern in [Postern::redis(), Postern::embedded().await] {
         postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
         postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
-        let postern = postern.with_ada().await;
+        let postern = postern.with_account().await;
         let (template, mut accounts) = (account_values(&*postern.process.store().await).await, 1);
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
             copy_account(&*postern.process.store().await, &template, size - accounts).await;
@@ -58,7 +58,8 @@ async fn measure_expiry(sessions: usize) {
     postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
     postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
     let (entropy, mail) = (&SystemEntropy as &dyn Entropy, SmtpServer::start().await);
-    let first_visits = BENCHMARKS.iter().find(|benchmark| benchmark.name == "GET /, first visit").expect("it is measured");
+    let first_visits =
+        BENCHMARKS.iter().find(|benchmark| benchmark.name == "GET /, first visit").expect("it is measured");
     for _ in 0..2 {
         let store = postern.process.store().await;
         let expired_at = SystemClock.now() - Duration::from_mins(1);
@@ -101,10 +102,11 @@ async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
         started_at.elapsed().as_secs_f64()
     };
     let backup = run(postern, &["backup", path]);
-    let restore = run(&Postern::nowhere(), &["restore", path]);
+    let restore = run(&Postern::without_store(), &["restore", path]);
     let (started_at, mail, mut rounds) = (Instant::now(), SmtpServer::start().await, Vec::new());
     let mut rotating = postern.process.command(&["rotate-keys"]);
-    let mut rotating = rotating.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
+    let mut rotating =
+        rotating.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
     while rotating.try_wait().expect("the program runs").is_none() {
         let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, rounds.len()).await;
         rounds.push(server.run_load(sequences, CONNECTIONS).await);
@@ -164,8 +166,9 @@ async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let slots = store.slots("holder", now).await.expect("the store responds");
     let (mut scan, mut found) = (store.scan(Scope::Everything, now).await.expect("a scan"), Vec::new());
     while let Some(values) = scan.next().await.expect("values") {
-        found
-            .extend(values.into_iter().filter(|value| value.key.slot() == slots[0] || value.key.name() == "account-of-address"));
+        found.extend(
+            values.into_iter().filter(|value| value.key.slot() == slots[0] || value.key.name() == "account-of-address"),
+        );
     }
     found
 }

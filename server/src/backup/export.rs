@@ -6,7 +6,7 @@ use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
 use postern_app::Services;
 use postern_app::maintenance::{BackupSealer, Restorer};
 use postern_app::vault::Vaults;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::port::{Clock as _, StoredValue};
 
 use super::files::BackupFile;
@@ -15,7 +15,7 @@ use crate::platform::SystemClock;
 
 /// A backup in progress.
 pub(crate) struct Export {
-    pages: BoxStream<'static, Answer<Vec<StoredValue>>>,
+    pages: BoxStream<'static, Result<Vec<StoredValue>>>,
     /// Set if the scan is not a snapshot, so that each vault has to be read together with its pages.
     vaults: Option<Vaults>,
     sealer: BackupSealer,
@@ -32,7 +32,7 @@ pub(crate) struct Contents {
 }
 
 impl Export {
-    pub async fn begin(services: &Services, is_move: bool) -> Answer<Self> {
+    pub async fn begin(services: &Services, is_move: bool) -> Result<Self> {
         let (now, sealer) = (SystemClock.now(), services.maintenance.backup_sealer());
         let (position, pages) = services.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
@@ -51,7 +51,7 @@ impl Export {
     }
 
     /// Returns the next bytes of the file, or `None` once it is complete.
-    pub async fn next_chunk(&mut self) -> Answer<Option<Vec<u8>>> {
+    pub async fn next_chunk(&mut self) -> Result<Option<Vec<u8>>> {
         if self.header.is_some() {
             return Ok(self.header.take());
         }

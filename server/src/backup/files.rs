@@ -117,7 +117,8 @@ fn age(path: &Path) -> Option<Duration> {
 /// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
 pub fn prune(folder: &Path, retention: Retention, created: &Path) -> io::Result<()> {
     let mut newest_first = vec![created.to_owned()];
-    let (mut others, future_dated): (Vec<_>, Vec<_>) = backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
+    let (mut others, future_dated): (Vec<_>, Vec<_>) =
+        backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
     others.retain(|path| path != created);
     newest_first.extend(others.into_iter().rev());
     newest_first.extend(future_dated.into_iter().filter(|path| path != created));
@@ -243,7 +244,8 @@ mod tests {
             .set_modified(now - PARTIAL_FILE_TTL * 2)
             .expect("a time");
         prune(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
-        let remaining = std::fs::read_dir(folder.path()).expect("a folder").map(|item| item.expect("a file").file_name());
+        let remaining =
+            std::fs::read_dir(folder.path()).expect("a folder").map(|item| item.expect("a file").file_name());
         let mut remaining: Vec<_> = remaining.collect();
         remaining.sort();
         assert_eq!(remaining, ["mine.backup", "postern-0.txt", "postern-3-a.backup", "postern-4-a.backup"]);

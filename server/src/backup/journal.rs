@@ -195,7 +195,10 @@ impl JournalReader {
 
     /// Returns the next entry, or `None` at the end or where an entry is truncated. `verify_hash` receives the computed
     /// hash and the sealed hash.
-    pub(super) fn next(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
+    pub(super) fn next(
+        &mut self,
+        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
+    ) -> Result<Option<Entry>, FormatError> {
         if self.input.fill_buf()?.is_empty() {
             return Ok(None);
         }

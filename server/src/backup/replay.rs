@@ -109,7 +109,7 @@ impl Replay {
             Change::Deleted(key) => {
                 self.records.insert(key, None);
             }
-            Change::Appended(LogEntry { log, value, most: capacity, ends: expires_at }) => {
+            Change::Appended(LogEntry { log, value, capacity, expires_at }) => {
                 let log = self.logs.entry(log).or_default();
                 if log.expires_at.is_some_and(|expiry| expiry <= at) {
                     log.newest_first.clear();
@@ -147,7 +147,7 @@ impl Replay {
 
     /// The deletion of a value that was about to expire is not recorded, but deleted accounts have a log of their own.
     fn should_restore(&self, value: &StoredValue) -> bool {
-        value.is_lasting(self.as_of) || is_account_key(&value.key)
+        value.is_long_lived(self.as_of) || is_account_key(&value.key)
     }
 
     /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
@@ -165,7 +165,7 @@ mod tests {
 
     fn entry(value: u8, capacity: usize, days: i64) -> Change {
         let expires_at = Some(Timestamp::from_secs(days * 24 * 3_600));
-        Change::Appended(LogEntry { log: Key::new("ada", "events"), value: vec![value], most: capacity, ends: expires_at })
+        Change::Appended(LogEntry { log: Key::new("ada", "events"), value: vec![value], capacity, expires_at })
     }
 
     /// Replays changes, one a second, over a log of two entries.

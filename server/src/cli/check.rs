@@ -46,7 +46,7 @@ pub async fn store(config: &Config) -> Result<String> {
     }
     let open_store = store::open(config).await?;
     open_store.store().ping().await?;
-    let master_keys = config.known_master_keys()?.unwrap_or_default();
+    let master_keys = config.existing_master_keys()?.unwrap_or_default();
     let now = SystemClock.now();
     let expected = store::read_marker(&config.data_dir)?;
     let state = maintenance::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
@@ -65,7 +65,7 @@ pub async fn store(config: &Config) -> Result<String> {
 /// Lets the running portal check its store, since only one process can open the embedded store. Returns `None` if no
 /// portal is running.
 async fn check_running_portal(config: &Config) -> Result<Option<String>> {
-    let master_keys = config.known_master_keys()?.unwrap_or_default();
+    let master_keys = config.existing_master_keys()?.unwrap_or_default();
     let canary = maintenance::seal_canary(&master_keys, &SystemEntropy);
     let Some(connection) = Connection::open(&config.data_dir).await? else { return Ok(None) };
     connection.send(&Request::CheckConfig { canary }, |_| Ok(())).await.context("the running portal")?;

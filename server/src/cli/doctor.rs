@@ -173,7 +173,7 @@ fn check_version() -> Option<Finding> {
 /// Sends a request to the public origin, and checks how it arrives at the portal.
 async fn check_proxy(config: &Config) -> Result<Finding> {
     let origin = &config.public_origin;
-    let proof = seal_canary(&config.known_master_keys()?.unwrap_or_default(), &SystemEntropy).unwrap_or_default();
+    let proof = seal_canary(&config.existing_master_keys()?.unwrap_or_default(), &SystemEntropy).unwrap_or_default();
     let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
     let response =
         client.get(format!("{origin}{PATH}")).header(PROOF_HEADER, BASE64URL_NOPAD.encode(&proof)).send().await?;
@@ -227,7 +227,8 @@ mod tests {
         assert_eq!(severity(&ProxyReport { is_trusted: false, ..valid.clone() }), Problem);
         assert_eq!(severity(&ProxyReport { forwarded_for: Vec::new(), ..valid.clone() }), Problem);
         let chain = vec!["192.0.2.7, 198.51.100.1".to_owned()];
-        let untrusted_outer_proxy = ProxyReport { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..valid.clone() };
+        let untrusted_outer_proxy =
+            ProxyReport { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..valid.clone() };
         assert_eq!(severity(&untrusted_outer_proxy), Problem);
         let without_proxy = ProxyReport { is_trusted: false, forwarded_for: Vec::new(), ..valid };
         assert_eq!(severity(&without_proxy), Advice, "something must terminate TLS");

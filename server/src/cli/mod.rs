@@ -18,7 +18,7 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
-use postern_core::model::{Language, MailAddress};
+use postern_core::model::{EmailAddress, Language};
 use postern_core::port::Clock as _;
 
 use crate::config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
@@ -67,7 +67,7 @@ enum Command {
     SendTestEmail {
         /// The recipient's email address
         #[arg(value_name = "ADDRESS")]
-        to: MailAddress,
+        to: EmailAddress,
         /// The language of the email, such as en or de
         #[arg(long, default_value = "en")]
         language: Language,

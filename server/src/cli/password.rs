@@ -25,7 +25,7 @@ fn hash_password(password: &Secret<String>) -> Result<String> {
     ensure!(password.expose().chars().count() >= MIN_CHARS, "the password must have at least {MIN_CHARS} characters");
     let mut salt = [0; 16];
     SystemEntropy.fill(&mut salt);
-    Ok(PasswordHash::make(password.expose().as_bytes(), salt)?)
+    Ok(PasswordHash::generate(password.expose().as_bytes(), salt)?)
 }
 
 fn prompt_twice(mut prompt: impl FnMut(&'static str) -> io::Result<String>) -> Result<Secret<String>> {

@@ -61,10 +61,10 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
         println!("Portals open the store here again. Delete the file of the move.");
         return Ok(());
     };
-    let master_keys = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
+    let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let methods = factors::built_in(config.totp_skew.into()).methods();
     let restorer = Restorer::new(&master_keys, platform.entropy, &methods, Vaults::page_keys, now)
-        .ok_or_else(|| config.no_master_keys())?;
+        .ok_or_else(|| config.missing_master_key_error())?;
     let command = Restore { config, args: &args, master_keys, restorer, now };
     let mut snapshot = command.read(path, args.at)?;
     let vaults_as_of = snapshot.as_of;
@@ -187,7 +187,7 @@ impl Restore<'_> {
         let open_store = store::open(self.config).await?;
         let (target, as_of) = (open_store.store(), snapshot.as_of);
         store::check_no_instances(&*target).await?;
-        let exists = !target.is_vacant(&[], self.now).await?;
+        let exists = !target.is_empty_except(&[], self.now).await?;
         if exists && !self.args.replace {
             bail!("the store is not empty: use --replace, which keeps its newer data");
         }

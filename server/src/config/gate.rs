@@ -126,7 +126,7 @@ impl RulesParser<'_> {
             _ => {}
         }
         if !is_public {
-            rule.access = Access::Restricted(Requirement { level: level?, fresh, who });
+            rule.access = Access::Restricted(Requirement { level: level?, max_age: fresh, members: who });
         }
         Some(rule)
     }
@@ -151,24 +151,24 @@ impl RulesParser<'_> {
 }
 
 fn host(text: &str) -> ParseResult<HostPattern> {
-    HostPattern::read(text).map_err(|_| expected("a host such as wiki.example.org or *.example.org", text))
+    HostPattern::parse(text).map_err(|_| expected("a host such as wiki.example.org or *.example.org", text))
 }
 
 fn path(text: &str) -> ParseResult<PathPrefix> {
-    PathPrefix::read(text).map_err(|error| match error {
+    PathPrefix::parse(text).map_err(|error| match error {
         InvalidPrefix::Malformed => expected("a normalised path prefix such as /admin", text),
         InvalidPrefix::Pattern => format!("{text:?} looks like a pattern; use a literal prefix such as /admin"),
     })
 }
 
 fn method(text: &str) -> ParseResult<Method> {
-    Method::read(text).map_err(|_| expected("an HTTP method in upper case", text))
+    Method::parse(text).map_err(|_| expected("an HTTP method in upper case", text))
 }
 
 fn member(text: &str) -> ParseResult<Member> {
     let member = match text.strip_prefix("group:") {
         Some(name) => name.parse().ok().map(Member::Group),
-        None if text.contains('@') => AllowListEntry::read(text).ok().map(Member::Listed),
+        None if text.contains('@') => AllowListEntry::parse(text).ok().map(Member::Listed),
         None => None,
     };
     member.ok_or_else(|| expected("an email address, @domain or group:name", text))

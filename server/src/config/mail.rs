@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use lettre::message::Mailbox;
 use lettre::transport::smtp::client::Certificate;
 use percent_encoding::percent_decode_str;
-use postern_core::model::{MailAddress, Secret};
+use postern_core::model::{EmailAddress, Secret};
 use url::Url;
 
 use super::error::{ParseResult, expected};
@@ -124,7 +124,7 @@ fn is_loopback(host: &str) -> bool {
 
 fn parse_sender(text: &str) -> ParseResult<Mailbox> {
     let sender = text.parse().ok().and_then(|Mailbox { name, email }| {
-        let address: MailAddress = email.to_string().parse().ok()?;
+        let address: EmailAddress = email.to_string().parse().ok()?;
         Some(Mailbox::new(name, address.wire_form().parse().ok()?))
     });
     sender.ok_or_else(|| expected("name@example.org or Name <name@example.org>", text))

@@ -109,9 +109,9 @@ settings! {
         /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
         pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
         /// Retention period of account activity: 1d to 3650d.
-        pub activity_lasts: Duration = setting("activity_days", "90d", days(1..=3650)),
+        pub activity_retention: Duration = setting("activity_days", "90d", days(1..=3650)),
         /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
-        pub unused_lasts: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
+        pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
         /// Additional host names, such as `mfa-api`, that serve only `/api/v1/mfa`, `/api/v1/vault` and
         /// `/api/v1/quorum`.
         pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
@@ -122,7 +122,7 @@ settings! {
         /// Storage quota of all vaults together, in bytes: up to 1 TiB. 0 rejects new entries.
         pub vault_max_bytes: u64 = setting("vault.max_bytes", "536870912", integer(0..=1 << 40)),
         /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
-        pub vault_unused_lasts: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
+        pub unused_vault_ttl: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
         pub gate: GateSettings = gate::section(),
         pub backup: Option<BackupSettings> = backup::section(),
         /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
@@ -277,14 +277,14 @@ impl Config {
     ///
     /// Fails if the key file is malformed or cannot be read or created.
     pub fn master_keys(&self, entropy: &dyn Entropy) -> Result<Vec<MasterBytes>, MasterKeyError> {
-        if self.known_master_keys()?.is_none() {
+        if self.existing_master_keys()?.is_none() {
             let path = self.master_key_path();
             self.make_data_dir()
                 .map_err(io::Error::other)
                 .and_then(|()| master_keys::generate(&self.data_dir, &path, entropy))
                 .map_err(|error| MasterKeyError { path, error })?;
         }
-        self.known_master_keys()?.ok_or_else(|| self.no_master_keys())
+        self.existing_master_keys()?.ok_or_else(|| self.missing_master_key_error())
     }
 
     /// Returns the existing master keys, or `None` if the first start would generate one.
@@ -292,7 +292,7 @@ impl Config {
     /// # Errors
     ///
     /// Fails if the key file is malformed or unreadable.
-    pub fn known_master_keys(&self) -> Result<Option<Vec<MasterBytes>>, MasterKeyError> {
+    pub fn existing_master_keys(&self) -> Result<Option<Vec<MasterBytes>>, MasterKeyError> {
         let path = self.master_key_path();
         match &self.master_keys {
             MasterKeys::Configured(keys) => Ok(Some(keys.clone())),
@@ -301,7 +301,7 @@ impl Config {
     }
 
     /// Returns the error for a sealed store without a master key.
-    pub(crate) fn no_master_keys(&self) -> MasterKeyError {
+    pub(crate) fn missing_master_key_error(&self) -> MasterKeyError {
         let message = "not found; set master_key to the store's key, or data_dir to the directory that contains it";
         MasterKeyError { path: self.master_key_path(), error: io::Error::other(message) }
     }

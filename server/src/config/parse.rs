@@ -146,7 +146,7 @@ pub(super) fn name(max_chars: usize) -> impl Fn(&str) -> ParseResult<String> {
 pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
     let entry = |item: &str| {
         // A single word is more likely a misspelt keyword than a domain.
-        let entry = AllowListEntry::read(item).ok().filter(|_| item.contains('.'));
+        let entry = AllowListEntry::parse(item).ok().filter(|_| item.contains('.'));
         entry.ok_or_else(|| expected("open, closed, or a list of email addresses and domains", item))
     };
     match text {

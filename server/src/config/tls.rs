@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use postern_core::model::MailAddress;
+use postern_core::model::EmailAddress;
 
 use super::parse;
 use super::schema::{Field, Reader, optional, setting, settings};
@@ -16,7 +16,7 @@ settings! {
         /// PEM file with the certificate's private key.
         key: Option<PathBuf> = optional("tls.key_file", parse::from_str("a path")),
         /// Contact email address of the ACME account. Enables automatic certificates.
-        contact: Option<MailAddress> = optional("tls.acme.contact", parse::from_str("an email address")),
+        contact: Option<EmailAddress> = optional("tls.acme.contact", parse::from_str("an email address")),
         /// ACME directory URL.
         directory: String =
             setting("tls.acme.directory", "https://acme-v02.api.letsencrypt.org/directory", parse::line),
@@ -50,7 +50,7 @@ pub struct CertificateFiles {
 #[derive(Clone, Debug)]
 pub struct AcmeSettings {
     pub directory: String,
-    pub contact: MailAddress,
+    pub contact: EmailAddress,
     pub ca_file: Option<PathBuf>,
     /// Whether challenges use TLS-ALPN-01 (RFC 8737) instead of HTTP-01.
     pub uses_tls_alpn: bool,

@@ -178,7 +178,10 @@ mod tests {
             assert_eq!(client("192.0.2.1/32", "192.0.2.1", &[entry]), unreadable("192.0.2.1"), "{entry:?}");
         }
         assert_eq!(client("192.0.2.0/24", "192.0.2.1", &["unknown, 192.0.2.2"]), unreadable("192.0.2.2"));
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &[]), ("192.0.2.1".to_owned(), Some(ForwardedForError::Missing)));
+        assert_eq!(
+            client("192.0.2.1/32", "192.0.2.1", &[]),
+            ("192.0.2.1".to_owned(), Some(ForwardedForError::Missing))
+        );
     }
 
     /// Generates an address in one of the notations that proxies use.
@@ -209,7 +212,10 @@ mod tests {
         for path in FORWARD_AUTH_PATHS {
             assert_eq!(limited_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
             assert!(limited_at(path, "", "203.0.113.9", None).is_some(), "untrusted peers are limited");
-            assert!(limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(), "requests with a body are limited");
+            assert!(
+                limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(),
+                "requests with a body are limited"
+            );
         }
     }
 

@@ -16,8 +16,8 @@ use data_encoding::HEXLOWER;
 use metrics::{Counter, counter};
 use postern_app::email::EmailQueue;
 use postern_core::engine::InternalError;
-use postern_core::model::{Letter, Timestamp};
-use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Store, StoreFault};
+use postern_core::model::{Email, Timestamp};
+use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Store, StoreError};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
@@ -36,10 +36,10 @@ pub trait EmailSource: Send + Sync + 'static {
     /// # Errors
     ///
     /// Fails if the job is corrupt or has to wait.
-    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError>;
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError>;
 
     /// Called after each delivery.
-    async fn sent(&self, job: &LeasedJob);
+    async fn on_sent(&self, job: &LeasedJob);
 }
 
 /// Why a job has no email that can be sent now.
@@ -63,7 +63,7 @@ impl From<InternalError> for OpenEmailError {
 
 #[async_trait]
 impl EmailSource for EmailQueue {
-    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError> {
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
         if job.id.lane == Lane::Bulk
             && let Some(until) = self.next_bulk_email_at().await?
         {
@@ -72,7 +72,7 @@ impl EmailSource for EmailQueue {
         Ok(self.open_job(job).await?)
     }
 
-    async fn sent(&self, job: &LeasedJob) {
+    async fn on_sent(&self, job: &LeasedJob) {
         if job.id.lane == Lane::Bulk
             && let Err(error) = self.count_bulk().await
         {
@@ -134,7 +134,7 @@ impl QueueOptions {
             Lane::Urgent => self.max_backoff,
             Lane::Bulk => self.max_bulk_backoff,
         };
-        let factor = 1_u32.checked_shl(job.lease.saturating_sub(1)).unwrap_or(u32::MAX);
+        let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
         self.initial_backoff.saturating_mul(factor).min(max)
     }
 }
@@ -206,7 +206,7 @@ impl Queue {
     }
 
     /// Starts the delivery of due emails, up to the limits.
-    async fn start_due_deliveries(&self, deliveries: &mut JoinSet<()>) -> Result<(), StoreFault> {
+    async fn start_due_deliveries(&self, deliveries: &mut JoinSet<()>) -> Result<(), StoreError> {
         while deliveries.len() < self.options.concurrency {
             let Some((job, permit)) = self.lease_next().await? else { break };
             let worker = self.clone();
@@ -219,7 +219,7 @@ impl Queue {
     }
 
     /// Leases the next email, with a permit if it is a bulk email.
-    async fn lease_next(&self) -> Result<Option<(LeasedJob, Option<OwnedSemaphorePermit>)>, StoreFault> {
+    async fn lease_next(&self) -> Result<Option<(LeasedJob, Option<OwnedSemaphorePermit>)>, StoreError> {
         if let Some(job) = self.lease(Lane::Urgent).await? {
             return Ok(Some((job, None)));
         }
@@ -227,7 +227,7 @@ impl Queue {
         Ok(self.lease(Lane::Bulk).await?.map(|job| (job, Some(permit))))
     }
 
-    async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreFault> {
+    async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreError> {
         let now = self.clock.now();
         self.store.lease(lane, now + self.options.lease, now).await
     }
@@ -251,7 +251,7 @@ impl Queue {
                 return self.finish(job.id).await;
             }
         };
-        let expires_at = email.ends.min(job.ends);
+        let expires_at = email.expires_at.min(job.expires_at);
         if expires_at <= self.clock.now() {
             tracing::warn!(to = ?email.to, "an email expired before it was sent");
             result_counter("expired").increment(1);
@@ -264,8 +264,8 @@ impl Queue {
             Ok(()) => {
                 self.health.record_success(now);
                 result_counter("delivered").increment(1);
-                self.source.sent(&job).await;
-                tracing::info!(to = ?email.to, attempts = job.lease, "email delivered");
+                self.source.on_sent(&job).await;
+                tracing::info!(to = ?email.to, attempts = job.lease_count, "email delivered");
                 self.finish(job.id).await;
             }
             Err(DeliveryError::Permanent(error)) => {
@@ -273,7 +273,9 @@ impl Queue {
                 tracing::warn!(to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
             }
-            Err(DeliveryError::ReaderDeferred(error)) => self.retry_later(&job, &email, expires_at, &error, now).await,
+            Err(DeliveryError::RecipientDeferred(error)) => {
+                self.retry_later(&job, &email, expires_at, &error, now).await
+            }
             Err(DeliveryError::Transient(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Probe);
                 self.retry_later(&job, &email, expires_at, &error, now).await;
@@ -300,15 +302,15 @@ impl Queue {
         }
     }
 
-    async fn retry_later(&self, job: &LeasedJob, email: &Letter, expires_at: Timestamp, error: &str, now: Timestamp) {
-        tracing::debug!(to = ?email.to, %error, attempts = job.lease, "email deferred");
+    async fn retry_later(&self, job: &LeasedJob, email: &Email, expires_at: Timestamp, error: &str, now: Timestamp) {
+        tracing::debug!(to = ?email.to, %error, attempts = job.lease_count, "email deferred");
         let due = now + self.options.retry_after(job);
         if due < expires_at {
             result_counter("deferred").increment(1);
             self.retry_store_call(|| self.store.postpone(job.id, due)).await;
         } else {
             result_counter("expired").increment(1);
-            tracing::warn!(to = ?email.to, attempts = job.lease, "email dropped: it expires before its next attempt");
+            tracing::warn!(to = ?email.to, attempts = job.lease_count, "email dropped: it expires before its next attempt");
             self.finish(job.id).await;
         }
     }
@@ -319,7 +321,7 @@ impl Queue {
 
     /// Reports the result to the store, and retries for a limited time: without the result, the email would be sent
     /// again.
-    async fn retry_store_call<F: Future<Output = Result<(), StoreFault>>>(&self, call: impl Fn() -> F) {
+    async fn retry_store_call<F: Future<Output = Result<(), StoreError>>>(&self, call: impl Fn() -> F) {
         let retries = async {
             while call().await.is_err() {
                 sleep(self.options.poll_interval).await;
@@ -358,7 +360,14 @@ mod tests {
         let options = QueueOptions::default();
         let backoff_secs = |lane, lease| {
             let id = JobId { lane, number: 1 };
-            options.retry_after(&LeasedJob { id, value: Vec::new(), lease, ends: Timestamp::from_secs(0) }).as_secs()
+            options
+                .retry_after(&LeasedJob {
+                    id,
+                    value: Vec::new(),
+                    lease_count: lease,
+                    expires_at: Timestamp::from_secs(0),
+                })
+                .as_secs()
         };
         assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| backoff_secs(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
         assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);

@@ -37,7 +37,7 @@ pub(super) fn delivery_error((step, error): FailedStep, server: &str) -> Deliver
     match classify(step, &code.to_string(), &reply) {
         Scope::Server => DeliveryError::Transient(message),
         Scope::Sender => DeliveryError::SenderRefused(format!("{message} (check mail.from and the credentials)")),
-        Scope::Recipient => DeliveryError::ReaderDeferred(message),
+        Scope::Recipient => DeliveryError::RecipientDeferred(message),
         Scope::Email => DeliveryError::Permanent(message),
     }
 }

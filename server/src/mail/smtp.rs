@@ -17,7 +17,7 @@ use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use postern_app::email::{self, Sender};
 use postern_app::i18n;
-use postern_core::model::{Language, Letter, MailAddress, Timestamp};
+use postern_core::model::{Email, EmailAddress, Language, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, Mailer};
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout};
@@ -140,7 +140,7 @@ impl Smtp {
 
 #[async_trait]
 impl Mailer for Smtp {
-    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError> {
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
         let message = compose(email, &self.settings.from, id)
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
         self.run(Box::pin(self.send(message))).await
@@ -155,7 +155,7 @@ impl Transport for Smtp {
 }
 
 /// Returns a message with text and HTML. `id` must be unique; the message id is `id` at the sender's domain.
-fn compose(email: &Letter, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
+fn compose(email: &Email, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
     let to = Mailbox::new(None, email.to.wire_form().parse()?);
     // Asks recipients' systems not to send automatic replies (RFC 3834 §5).
     let auto_submitted = HeaderName::new_from_ascii_str("Auto-Submitted");
@@ -163,7 +163,7 @@ fn compose(email: &Letter, from: &Mailbox, id: &str) -> anyhow::Result<Message> 
     let message = Message::builder()
         .from(from.clone())
         .to(to)
-        .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.written_at.unix_secs()))
+        .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.created_at.unix_secs()))
         .message_id(Some(format!("<{id}@{}>", from.email.domain())))
         .raw_header(HeaderValue::new(auto_submitted, "auto-generated".to_owned()))
         .subject(email.subject.expose().as_str())
@@ -187,13 +187,13 @@ pub async fn probe(config: &Config) -> anyhow::Result<()> {
 /// Fails like [`probe`], and if the server rejects the recipient or the content.
 pub async fn send_test_email(
     config: &Config,
-    to: MailAddress,
+    to: EmailAddress,
     language: Language,
     now: Timestamp,
     entropy: &dyn Entropy,
 ) -> anyhow::Result<()> {
     let sender = Sender { portal: &config.portal_name, origin: config.public_origin.as_str() };
-    let email = i18n::write_in(language, || email::test(sender, to, now));
+    let email = i18n::with_language(language, || email::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);
     Ok(Smtp::from_config(config)?.deliver(&email, &HEXLOWER.encode(&id)).await?)

@@ -4,7 +4,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use async_trait::async_trait;
 use postern_app::walkthrough::Demo;
-use postern_core::model::Letter;
+use postern_core::model::Email;
 use postern_core::port::{DeliveryError, Mailer};
 
 /// A [`Mailer`] with a health check.
@@ -27,8 +27,8 @@ impl Transport for Outbox {}
 
 #[async_trait]
 impl Mailer for Outbox {
-    async fn deliver(&self, email: &Letter, _id: &str) -> Result<(), DeliveryError> {
-        if email.asked_by.is_none() {
+    async fn deliver(&self, email: &Email, _id: &str) -> Result<(), DeliveryError> {
+        if email.requested_by.is_none() {
             tracing::info!(to = ?email.to, "the demo dropped an email that no session caused");
             return Ok(());
         }
@@ -56,7 +56,7 @@ impl ReloadableTransport {
 
 #[async_trait]
 impl Mailer for ReloadableTransport {
-    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError> {
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
         self.current().deliver(email, id).await
     }
 }

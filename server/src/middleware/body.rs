@@ -80,7 +80,8 @@ pub struct LargeBodyLimiter {
 
 impl LargeBodyLimiter {
     pub fn new(large: BodyLimit, small: BodyLimit) -> Self {
-        let [requests, responses] = [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
+        let [requests, responses] =
+            [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
         Self { large, small, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
     }
 
@@ -114,7 +115,7 @@ pub async fn large_layer(
 
 fn busy() -> Response {
     let detail = "Other large bodies are being read or sent. Try again in a moment.";
-    Problem::new(problem_kind::BUSY, detail).after(1).into_response()
+    Problem::new(problem_kind::BUSY, detail).retry_after(1).into_response()
 }
 
 /// Holds its quota until the last byte has been written to the socket.
@@ -160,7 +161,8 @@ mod tests {
 
     async fn send(router: &Router, last_octet: u8, body: Body) -> Response {
         let limits = ConnectionLimits { body: Duration::from_millis(10), ..ConnectionLimits::default() };
-        let request = Request::post("/").extension(network(last_octet)).extension(limits).body(body).expect("a request");
+        let request =
+            Request::post("/").extension(network(last_octet)).extension(limits).body(body).expect("a request");
         router.clone().oneshot(request).await.expect("a response")
     }
 
@@ -199,7 +201,11 @@ mod tests {
         assert!(permit.resize(11).is_ok());
         assert_eq!(status(&router, 1, body_of_len(10)).await, StatusCode::TOO_MANY_REQUESTS);
         assert_eq!(status(&router, 1, body_of_len(5)).await, StatusCode::OK, "small bodies use no quota");
-        assert_eq!(status(&router, 1, stalled_body(b"a")).await, StatusCode::REQUEST_TIMEOUT, "only received bytes count");
+        assert_eq!(
+            status(&router, 1, stalled_body(b"a")).await,
+            StatusCode::REQUEST_TIMEOUT,
+            "only received bytes count"
+        );
         assert_eq!(status(&router, 2, body_of_len(10)).await, StatusCode::OK, "quota is per network");
     }
 

@@ -158,7 +158,9 @@ mod tests {
             assert!(!host_matches(host, "https://mfa.example.org"), "{host}");
         }
         assert!(!host_matches("localhost:3000.", "http://localhost:3000"));
-        assert!(!host_matches("localhost", "http://localhost:3000") && !host_matches("localhost:443", "http://localhost"));
+        assert!(
+            !host_matches("localhost", "http://localhost:3000") && !host_matches("localhost:443", "http://localhost")
+        );
     }
 
     fn accepts(site: Option<&'static str>, origin: Option<&'static str>, is_api: bool) -> bool {

@@ -9,7 +9,7 @@ use http::{Method, Uri};
 use postern_app::i18n::{self, Locale};
 use postern_app::session::browser;
 use postern_app::ui::Site;
-use postern_app::ui::path::{QUERIES, is_local};
+use postern_app::ui::path::{QUERY_PARAMETERS, is_local};
 
 pub async fn layer(State(site): State<Site>, request: Request, next: Next) -> Response {
     let language = browser::language(request.headers(), site.is_https());
@@ -21,6 +21,9 @@ pub async fn layer(State(site): State<Site>, request: Request, next: Next) -> Re
 /// Returns path and query, or only the path if no page reads the query.
 fn return_path(uri: &Uri) -> Option<String> {
     let name = uri.query().and_then(|query| query.split_once('=')).map(|(name, _)| name);
-    let with_query = name.filter(|name| QUERIES.contains(name)).and_then(|_| uri.path_and_query()).map(PathAndQuery::as_str);
+    let with_query = name
+        .filter(|name| QUERY_PARAMETERS.contains(name))
+        .and_then(|_| uri.path_and_query())
+        .map(PathAndQuery::as_str);
     with_query.into_iter().chain([uri.path()]).find(|path| is_local(path)).map(str::to_owned)
 }

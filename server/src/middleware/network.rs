@@ -55,7 +55,9 @@ impl Proxies {
             tracing::warn!(%peer, suppressed, "ignored X-Forwarded-For: its sender is not in trusted_proxies");
         }
         // Load balancers request the health routes themselves, without a client.
-        let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri().path())) else { return };
+        let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri().path())) else {
+            return;
+        };
         counter!(UNKNOWN_CLIENTS, "reason" => header_error.name()).increment(1);
         if let Some(suppressed) = self.logs.header_error.permit() {
             let reason = header_error.name();

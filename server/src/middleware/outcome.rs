@@ -8,7 +8,7 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
-use postern_app::api::{FaultKind, Problem, REFERENCE, next_reference, set_retry_after};
+use postern_app::api::{InternalErrorKind, Problem, REFERENCE, next_reference, set_retry_after};
 use postern_app::ui::{ErrorPage, Site, other_host};
 use postern_core::model::Network;
 use tracing::Instrument as _;
@@ -84,9 +84,9 @@ fn render_error(response: Response, site: &Site, path: &str, format: ErrorFormat
 
 fn problem(response: &Response, site: &Site) -> Problem {
     match response.status() {
-        StatusCode::MISDIRECTED_REQUEST => Problem::other_host(&site.origin),
-        status if status.is_client_error() || status == StatusCode::SERVICE_UNAVAILABLE => Problem::of_status(status),
-        status => Problem::fault(status, &reference(response)),
+        StatusCode::MISDIRECTED_REQUEST => Problem::wrong_host(&site.origin),
+        status if status.is_client_error() || status == StatusCode::SERVICE_UNAVAILABLE => Problem::from_status(status),
+        status => Problem::internal_error(status, &reference(response)),
     }
 }
 
@@ -98,9 +98,9 @@ fn error_page(response: &Response) -> ErrorPage {
         StatusCode::UNAUTHORIZED => ErrorPage::SignedOut,
         StatusCode::PAYLOAD_TOO_LARGE => ErrorPage::TooLarge,
         StatusCode::TOO_MANY_REQUESTS => {
-            ErrorPage::RateLimited { wait_secs: retry_after.unwrap_or(FaultKind::RETRY_AFTER) }
+            ErrorPage::RateLimited { wait_secs: retry_after.unwrap_or(InternalErrorKind::RETRY_AFTER) }
         }
-        StatusCode::SERVICE_UNAVAILABLE => ErrorPage::Unavailable { wait_secs: FaultKind::RETRY_AFTER },
+        StatusCode::SERVICE_UNAVAILABLE => ErrorPage::Unavailable { wait_secs: InternalErrorKind::RETRY_AFTER },
         status if status.is_client_error() => ErrorPage::BadRequest,
         _ => ErrorPage::InternalError { reference: reference(response) },
     }

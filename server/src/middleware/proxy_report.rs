@@ -37,7 +37,7 @@ pub(crate) async fn handler(
     headers: HeaderMap,
 ) -> Result<Json<ProxyReport>, StatusCode> {
     let proof = headers.get(PROOF_HEADER).and_then(|proof| BASE64URL_NOPAD.decode(proof.as_bytes()).ok());
-    if !proof.is_some_and(|proof| maintenance.opens_canary(&proof)) {
+    if !proof.is_some_and(|proof| maintenance.verify_canary(&proof)) {
         return Err(StatusCode::NOT_FOUND);
     }
     let lines = headers.get_all(FORWARDED_FOR).iter();

@@ -12,7 +12,7 @@ use postern_app::api::ToProblem as _;
 use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
 use postern_app::ui::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
 use postern_app::ui::{ErrorPage, LoadedState, Site, error_reply};
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Network;
 
 use super::outcome::ErrorFormat;
@@ -48,7 +48,7 @@ pub async fn layer(
         } else {
             session.commit(&method, response.headers_mut()).await?;
         }
-        Answer::Ok(response)
+        Ok::<_, postern_core::engine::UseCaseError>(response)
     };
     response.await.unwrap_or_else(|error| error_response(format, &error, &site, uri.path()))
 }
@@ -62,8 +62,10 @@ pub async fn require(
     next: Next,
 ) -> Response {
     let (may_start, path) = (starts_session(request.method()), request.uri().path());
-    let replaces_expired = format == ErrorFormat::Page && (may_start && !needs_account(path) || LINK_FORMS.contains(&path));
-    let should_start = replaces_expired || may_start && !cookies::contains(request.headers(), cookies::session_name(site.is_https()));
+    let replaces_expired =
+        format == ErrorFormat::Page && (may_start && !needs_account(path) || LINK_FORMS.contains(&path));
+    let should_start =
+        replaces_expired || may_start && !cookies::contains(request.headers(), cookies::session_name(site.is_https()));
     let resumed = match session.resume().await {
         Ok(SessionStatus::Active(visit, state)) => Ok((visit, state)),
         Ok(_) if should_start => session.begin().await.map(|visit| (visit, None)),

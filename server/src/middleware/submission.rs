@@ -18,7 +18,7 @@ use postern_app::session::{
     Lease, MAX_OUTCOME_BYTES, Sessions, Submission, SubmissionState, SubmissionToken, Submitter,
 };
 use postern_app::ui::{ErrorPage, Site, error_reply};
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 
 /// The body limit rejects larger forms before they reach this layer.
@@ -47,7 +47,7 @@ pub async fn layer(State(submissions): State<Submissions>, request: Request, nex
 }
 
 impl Submissions {
-    async fn run_once(&self, request: Request, next: Next, path: &str) -> Answer<Response> {
+    async fn run_once(&self, request: Request, next: Next, path: &str) -> Result<Response> {
         let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, &self.site, path).into_response();
         let (parts, body) = request.into_parts();
         let Ok(body) = to_bytes(body, MAX_FORM_BYTES).await else { return Ok(StatusCode::BAD_REQUEST.into_response()) };

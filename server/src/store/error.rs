@@ -2,19 +2,19 @@
 
 use std::fmt::Display;
 
-use postern_core::port::{Key, StoreFault};
+use postern_core::port::{Key, StoreError};
 
 use crate::telemetry::metrics::CORRUPT_VALUES;
 
-pub(super) type Result<T, E = StoreFault> = std::result::Result<T, E>;
+pub(super) type Result<T, E = StoreError> = std::result::Result<T, E>;
 
 /// Error returned when a store cannot be opened. Never contains a password.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct OpenError(pub String);
 
-pub(super) fn store_error(error: impl Display) -> StoreFault {
-    StoreFault(error.to_string())
+pub(super) fn store_error(error: impl Display) -> StoreError {
+    StoreError(error.to_string())
 }
 
 pub(super) fn report_quarantined_job(job: impl Display) {

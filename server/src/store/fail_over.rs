@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, LoadedRecord, Revision, Store, StoreDecorator, StoreFault, Write, WriteOutcome};
+use postern_core::port::{Expect, Key, LoadedRecord, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome};
 use postern_core::rules::throttle::{Attempt, Policy};
 
 use super::error::Result;
@@ -140,7 +140,7 @@ impl FailOverStore {
             record = self.inner.load(key, now).await?;
         }
         if self.is_stale(key, record.as_ref(), sequence) {
-            return Err(StoreFault("the store lost an acknowledged write that cannot be repeated".to_owned()));
+            return Err(StoreError("the store lost an acknowledged write that cannot be repeated".to_owned()));
         }
         Ok(record)
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
-use postern_core::port::{Clock as _, Entropy as _, Expect, Key, Store, StoreFault, Write};
+use postern_core::port::{Clock as _, Entropy as _, Expect, Key, Store, StoreError, Write};
 
 use crate::platform::{SystemClock, SystemEntropy};
 
@@ -53,10 +53,10 @@ impl InstanceLease {
 }
 
 /// Fails if a portal holds a lease on the store.
-pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreFault> {
+pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreError> {
     if store.slots(RECORD_NAME, SystemClock.now()).await?.is_empty() {
         return Ok(());
     }
     let seconds = LEASE_TTL.as_secs();
-    Err(StoreFault(format!("it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds")))
+    Err(StoreError(format!("it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds")))
 }

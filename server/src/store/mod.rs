@@ -16,5 +16,5 @@ pub use self::error::OpenError;
 pub use self::fail_over::FailOverStore;
 pub(crate) use self::instances::{InstanceLease, check_no_instances};
 pub(crate) use self::marker::{marker_path, read_marker, write_marker};
-pub(crate) use self::open_store::{OpenStore, open_with_retry, chown_files, exists, is_shared, open};
+pub(crate) use self::open_store::{OpenStore, chown_files, exists, is_shared, open, open_with_retry};
 pub use self::redis::RedisStore;

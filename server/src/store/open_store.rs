@@ -9,7 +9,7 @@ use postern_app::admin::api::StoreStatus;
 use postern_app::backend::Backend;
 use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Store, StoreFault};
+use postern_core::port::{Clock, Store, StoreError};
 
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
@@ -72,7 +72,7 @@ pub fn is_shared(config: &Config) -> bool {
 
 /// Whether the store exists, so that opening it does not create it.
 pub fn exists(config: &Config) -> bool {
-    is_shared(config) || EmbeddedStore::is_in(&config.data_dir)
+    is_shared(config) || EmbeddedStore::exists_in(&config.data_dir)
 }
 
 /// Changes the owner of the store's files to that of the data folder, after a command ran as root. Does not follow
@@ -112,7 +112,7 @@ impl OpenStore {
     }
 
     /// Returns configuration advice for `postern doctor`. There is none for the embedded store.
-    pub async fn advice(&self, now: Timestamp) -> Result<Vec<String>, StoreFault> {
+    pub async fn advice(&self, now: Timestamp) -> Result<Vec<String>, StoreError> {
         match &self.adapter {
             Adapter::Embedded(_) => Ok(Vec::new()),
             Adapter::Redis(redis) => redis.advice(now).await,
@@ -142,12 +142,12 @@ impl OpenStore {
 
     /// Waits until the store is lost and only a restart helps, and returns the reason. Never returns for Redis, which
     /// reconnects.
-    pub async fn lost(self) -> String {
+    pub async fn wait_for_fatal_error(self) -> String {
         let Adapter::Embedded(store) = self.adapter else { return std::future::pending().await };
         let mut ticks = tokio::time::interval(FILE_CHECK_INTERVAL);
         loop {
             ticks.tick().await;
-            if let Some(reason) = store.loss() {
+            if let Some(reason) = store.fatal_error() {
                 return reason;
             }
         }

@@ -10,7 +10,7 @@ use axum::routing::get;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS};
 use metrics::{Counter, Histogram, counter, describe_counter, describe_gauge, describe_histogram, gauge, histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
-use postern_core::figures::{ATTEMPTS, FOLLOW_UP_FAULTS, SESSIONS_BEGUN, SESSIONS_ENDED};
+use postern_core::metrics::{ATTEMPTS, POST_COMMIT_ERRORS, SESSIONS_CREATED, SESSIONS_ENDED};
 use postern_core::model::Timestamp;
 
 use crate::process;
@@ -76,9 +76,9 @@ pub fn install(started_at: Timestamp) {
     });
     describe();
     describe_counter!(ATTEMPTS, "Verification attempts, by factor and result");
-    describe_counter!(SESSIONS_BEGUN, "Sessions created, by kind");
+    describe_counter!(SESSIONS_CREATED, "Sessions created, by kind");
     describe_counter!(SESSIONS_ENDED, "Sessions ended before they expired, by kind");
-    describe_counter!(FOLLOW_UP_FAULTS, "Steps that failed after a committed change");
+    describe_counter!(POST_COMMIT_ERRORS, "Steps that failed after a committed change");
     gauge!(BUILD_INFO, "version" => env!("CARGO_PKG_VERSION")).set(1);
     set(START_TIME, started_at.unix_secs());
 }

@@ -155,9 +155,8 @@ impl<T> RoundRobin<T> {
             self.0.len() - 1
         });
         let subjects = &mut self.0[index].subjects;
-        let has_same_subject = |queue: &VecDeque<Entry<T>>| {
-            queue.front().is_some_and(|first| first.order.subject == entry.order.subject)
-        };
+        let has_same_subject =
+            |queue: &VecDeque<Entry<T>>| queue.front().is_some_and(|first| first.order.subject == entry.order.subject);
         match subjects.iter().position(has_same_subject) {
             Some(index) => subjects[index].push_back(entry),
             None => subjects.push_back(VecDeque::from([entry])),

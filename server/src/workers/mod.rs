@@ -15,7 +15,7 @@ use tokio::sync::oneshot;
 
 use crate::telemetry::metrics::JOBS_REJECTED;
 
-use fair_queue::{QueueLimits, FairQueue, Ticket};
+use fair_queue::{FairQueue, QueueLimits, Ticket};
 
 /// Returns the limits of the queue for a number of workers. A core verifies about 20 secrets a second, or creates two
 /// sets of recovery codes, so the last work in a full queue waits about 16 seconds. A single network can never use all
@@ -210,8 +210,8 @@ mod tests {
     async fn jobs_run_off_the_calling_thread_one_per_worker() {
         let workers = one_worker();
         let (release, release_receiver) = mpsc::channel();
-        let mut first = std::pin::pin!(workers.answer(order(1), move || release_receiver.recv().is_ok()));
-        let mut second = std::pin::pin!(workers.answer(order(2), || 2));
+        let mut first = std::pin::pin!(workers.execute(order(1), move || release_receiver.recv().is_ok()));
+        let mut second = std::pin::pin!(workers.execute(order(2), || 2));
         // The first work waits for a message that this thread sends later, so it must run on another thread.
         assert!(poll!(&mut first).is_pending());
         assert!(poll!(&mut second).is_pending());
@@ -224,17 +224,17 @@ mod tests {
     async fn jobs_over_limit_are_rejected_until_slots_are_released() {
         let workers = one_worker();
         let (release, release_receiver) = mpsc::channel();
-        let mut running = std::pin::pin!(workers.answer(order(1), move || release_receiver.recv().is_ok()));
+        let mut running = std::pin::pin!(workers.execute(order(1), move || release_receiver.recv().is_ok()));
         assert!(poll!(&mut running).is_pending());
-        let mut waiting = std::pin::pin!(workers.answer(order(1), || ()));
+        let mut waiting = std::pin::pin!(workers.execute(order(1), || ()));
         assert!(poll!(&mut waiting).is_pending());
-        assert_eq!(workers.answer(order(1), || ()).await, Err(WorkError::ShareExceeded));
+        assert_eq!(workers.execute(order(1), || ()).await, Err(WorkError::ShareExceeded));
         let reserved = workers.reserve(order(2)).expect("the last slot");
-        assert_eq!(workers.answer(order(3), || ()).await, Err(WorkError::QueueFull));
+        assert_eq!(workers.execute(order(3), || ()).await, Err(WorkError::QueueFull));
         drop(reserved);
         release.send(()).expect("job is waiting");
         assert_eq!((running.await, waiting.await), (Ok(true), Ok(())));
-        assert_eq!(workers.answer(order(1), || 1).await, Ok(1));
+        assert_eq!(workers.execute(order(1), || 1).await, Ok(1));
     }
 
     #[tokio::test]
@@ -245,13 +245,13 @@ mod tests {
         let (log_sender, log) = mpsc::channel();
         {
             let (first, second) = (log_sender.clone(), log_sender.clone());
-            let mut running = std::pin::pin!(workers.answer(order(1), move || {
+            let mut running = std::pin::pin!(workers.execute(order(1), move || {
                 start_sender.send(()).expect("receiver is open");
                 let _ = release_receiver.recv();
                 first.send("running").expect("receiver is open");
             }));
             assert!(poll!(&mut running).is_pending());
-            let mut waiting = std::pin::pin!(workers.answer(order(1), move || second.send("waiting")));
+            let mut waiting = std::pin::pin!(workers.execute(order(1), move || second.send("waiting")));
             assert!(poll!(&mut waiting).is_pending());
             start_receiver.recv().expect("job starts");
         }
@@ -260,7 +260,11 @@ mod tests {
         let _slot = workers.reserve(order(1)).expect("one slot is free");
         assert_eq!(workers.reserve(order(1)).err(), Some(WorkError::ShareExceeded));
         drop(release);
-        workers.answer(order(2), move || log_sender.send("last")).await.expect("job completes").expect("receiver is open");
+        workers
+            .execute(order(2), move || log_sender.send("last"))
+            .await
+            .expect("job completes")
+            .expect("receiver is open");
         assert_eq!(log.iter().collect::<Vec<_>>(), ["running", "last"]);
     }
 
@@ -268,10 +272,10 @@ mod tests {
     async fn panicking_job_is_cancelled_and_releases_its_slot() {
         let workers = one_worker();
         for _ in 0..3 {
-            let result: Result<(), _> = workers.answer(order(1), || panic!("on purpose")).await;
+            let result: Result<(), _> = workers.execute(order(1), || panic!("on purpose")).await;
             assert_eq!(result, Err(WorkError::Cancelled));
         }
-        assert_eq!(workers.answer(order(1), || 7).await, Ok(7));
+        assert_eq!(workers.execute(order(1), || 7).await, Ok(7));
     }
 
     #[tokio::test]
@@ -279,6 +283,6 @@ mod tests {
         let workers = one_worker();
         let slot = workers.reserve(order(1)).expect("a slot");
         drop(workers);
-        assert_eq!(slot.answer(|| 1).await, Err(WorkError::Cancelled));
+        assert_eq!(slot.execute(|| 1).await, Err(WorkError::Cancelled));
     }
 }

@@ -10,7 +10,7 @@ use postern::config::ConnectionLimits;
 use postern::config::{Config, ConfigSources};
 use postern_app::factors::FactorModule;
 use postern_core::port::Clock as _;
-use postern_core::testing::StoppedClock;
+use postern_core::testing::ManualClock;
 use tempfile::TempDir;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
@@ -76,13 +76,13 @@ pub struct TestApp {
     pub origin: String,
     /// The address of the metrics of the process that was started last.
     pub metrics: Option<SocketAddr>,
-    clock: Arc<StoppedClock>,
+    clock: Arc<ManualClock>,
     pub mail: SmtpServer,
     pub backend: Backend,
     settings: Vec<(String, String)>,
     /// Overrides the configured connection limits.
     limits: Option<ConnectionLimits>,
-    more_factors: Vec<Arc<dyn FactorModule>>,
+    extra_factors: Vec<Arc<dyn FactorModule>>,
     data: TempDir,
     running: Vec<Running>,
     processes: Vec<Process>,
@@ -131,7 +131,7 @@ impl TestApp {
         backend: Backend,
         settings: &[(&str, &str)],
         limits: Option<ConnectionLimits>,
-        more_factors: Vec<Arc<dyn FactorModule>>,
+        extra_factors: Vec<Arc<dyn FactorModule>>,
     ) -> Self {
         // Only the first call in a process has an effect; later ones return an error.
         let _ = any_spawner::Executor::init_tokio();
@@ -153,12 +153,12 @@ impl TestApp {
             address: SocketAddr::from(([127, 0, 0, 1], 0)),
             origin: String::new(),
             metrics: None,
-            clock: Arc::new(StoppedClock::default()),
+            clock: Arc::new(ManualClock::default()),
             mail,
             backend,
             settings: variables,
             limits,
-            more_factors,
+            extra_factors,
             data,
             running: Vec::new(),
             processes: Vec::new(),
@@ -193,7 +193,7 @@ impl TestApp {
         let config = self.config();
         config.public_origin.as_str().clone_into(&mut self.origin);
         let platform =
-            Platform { clock: self.clock.clone(), more_factors: self.more_factors.clone(), ..Platform::default() };
+            Platform { clock: self.clock.clone(), extra_factors: self.extra_factors.clone(), ..Platform::default() };
         let app = App::open(&config, platform).await.expect("the portal opens");
         self.metrics = app.metrics_address;
         let listener = TcpListener::bind(config.address).await.expect("a free port");
@@ -216,7 +216,7 @@ impl TestApp {
 
     /// Restarts as a version that supports only the built-in kinds of factor.
     pub async fn restart_without_more_factors(&mut self) {
-        self.more_factors.clear();
+        self.extra_factors.clear();
         self.restart().await;
     }
 
@@ -231,8 +231,8 @@ impl TestApp {
     }
 
     /// Returns a client that is not a browser: it keeps cookies, but sends no `Origin`, `Sec-Fetch-Site` or `Referer`.
-    pub fn program(&self) -> Browser {
-        Browser::program(self.address, &self.origin).in_process(&self.running[0].router)
+    pub fn api_client(&self) -> Browser {
+        Browser::api_client(self.address, &self.origin).in_process(&self.running[0].router)
     }
 
     pub fn advance(&self, secs: u64) {
@@ -254,7 +254,7 @@ impl TestApp {
     }
 
     /// Returns everything in the store as raw bytes, as an attacker with a copy of it would see it.
-    pub fn stored(&self) -> Vec<u8> {
+    pub fn dump_store(&self) -> Vec<u8> {
         let Backend::Redis(server) = &self.backend else {
             let files = std::fs::read_dir(self.data.path()).expect("a folder").map(|file| file.expect("a file").path());
             return files.filter_map(|file| std::fs::read(file).ok()).flatten().collect();

@@ -15,7 +15,7 @@ use serde_json::Value;
 use tower::ServiceExt as _;
 
 use crate::openapi::OpenApi;
-pub use crate::response::Answer;
+pub use crate::response::TestResponse;
 
 #[derive(Clone)]
 pub struct Browser {
@@ -53,7 +53,7 @@ impl Browser {
         Self { router: Arc::downgrade(router), ..self }
     }
 
-    pub fn program(address: SocketAddr, origin: &str) -> Self {
+    pub fn api_client(address: SocketAddr, origin: &str) -> Self {
         Self { sends_browser_headers: false, ..Self::new(address, origin) }
     }
 
@@ -98,23 +98,23 @@ impl Browser {
     }
 
     /// Sends a request and keeps the cookies of the response.
-    pub async fn send(&mut self, request: RequestBuilder) -> Answer {
+    pub async fn send(&mut self, request: RequestBuilder) -> TestResponse {
         self.execute(request.build().expect("a request")).await
     }
 
-    pub async fn execute(&mut self, request: reqwest::Request) -> Answer {
+    pub async fn execute(&mut self, request: reqwest::Request) -> TestResponse {
         self.try_execute(request).await.expect("a response")
     }
 
     /// Sends a request to a server that may stop before the response is complete.
-    pub async fn try_execute(&mut self, request: reqwest::Request) -> reqwest::Result<Answer> {
+    pub async fn try_execute(&mut self, request: reqwest::Request) -> reqwest::Result<TestResponse> {
         let path = request.url().path().to_owned();
         let raw_response = match self.router.upgrade() {
             Some(router) => call_router(&router, request).await?,
             None => self.client.execute(request).await?,
         };
         let (status, headers) = (raw_response.status().as_u16(), raw_response.headers().clone());
-        let response = Answer { status, headers, body: raw_response.text().await?, path };
+        let response = TestResponse { status, headers, body: raw_response.text().await?, path };
         for cookie in response.cookies() {
             let (pair, attributes) = cookie.split_once(';').unwrap_or((&cookie, ""));
             let (name, value) = pair.split_once('=').expect("a cookie");
@@ -128,7 +128,7 @@ impl Browser {
     }
 
     /// Loads a page without following redirects.
-    pub async fn get(&mut self, path: &str) -> Answer {
+    pub async fn get(&mut self, path: &str) -> TestResponse {
         self.send(self.request(Method::GET, path)).await
     }
 
@@ -138,12 +138,12 @@ impl Browser {
     }
 
     /// Loads a page and follows redirects.
-    pub async fn open(&mut self, path: &str) -> Answer {
+    pub async fn open(&mut self, path: &str) -> TestResponse {
         let response = self.get(path).await;
         self.follow(response).await
     }
 
-    pub async fn follow(&mut self, mut response: Answer) -> Answer {
+    pub async fn follow(&mut self, mut response: TestResponse) -> TestResponse {
         for _ in 0..5 {
             let Some(next) = response.location() else { return response };
             response = self.get(&next).await;
@@ -152,7 +152,7 @@ impl Browser {
     }
 
     /// Fills in the form of a page that posts to `action`, sends it, and follows the redirect.
-    pub async fn submit(&mut self, page: &Answer, action: &str, inputs: &[(&str, &str)]) -> Answer {
+    pub async fn submit(&mut self, page: &TestResponse, action: &str, inputs: &[(&str, &str)]) -> TestResponse {
         let response = self.post(page, action, inputs).await;
         assert_eq!(response.status, 303, "{action}: {}", response.text());
         self.follow(response).await
@@ -160,7 +160,7 @@ impl Browser {
 
     /// Fills in the form of a page that posts to `action` and sends it. Fields that are not in `inputs` keep their
     /// values.
-    pub async fn post(&mut self, page: &Answer, action: &str, inputs: &[(&str, &str)]) -> Answer {
+    pub async fn post(&mut self, page: &TestResponse, action: &str, inputs: &[(&str, &str)]) -> TestResponse {
         let mut fields = page.form(action);
         for (name, value) in inputs {
             let field = fields.iter_mut().find(|(known, _)| known == name);
@@ -168,16 +168,16 @@ impl Browser {
             (*value).clone_into(field_value);
         }
         let request = self.request(Method::POST, action).form(&fields);
-        self.send(self.sent_from(request, &page.path)).await
+        self.send(self.with_browser_headers(request, &page.path)).await
     }
 
     /// Posts exactly these fields, with the headers of a form on the portal's own page.
-    pub async fn post_form(&mut self, path: &str, fields: &[(&str, &str)]) -> Answer {
+    pub async fn post_form(&mut self, path: &str, fields: &[(&str, &str)]) -> TestResponse {
         let request = self.request(Method::POST, path).form(fields);
-        self.send(self.sent_from(request, "/")).await
+        self.send(self.with_browser_headers(request, "/")).await
     }
 
-    pub fn sent_from(&self, request: RequestBuilder, page: &str) -> RequestBuilder {
+    pub fn with_browser_headers(&self, request: RequestBuilder, page: &str) -> RequestBuilder {
         if !self.sends_browser_headers {
             return request;
         }
@@ -186,11 +186,11 @@ impl Browser {
     }
 
     /// Calls an API route and checks the response against the OpenAPI description. A `null` body sends none.
-    pub async fn api(&mut self, method: Method, path: &str, body: Value) -> Answer {
+    pub async fn api(&mut self, method: Method, path: &str, body: Value) -> TestResponse {
         let path = format!("/api/v1{path}");
         let request = self.request(method.clone(), &path);
         let request = if body.is_null() { request } else { request.json(&body) };
-        let response = self.send(self.sent_from(request, "/")).await;
+        let response = self.send(self.with_browser_headers(request, "/")).await;
         // A request for another host name gets a response that no route describes.
         if response.status != 421 {
             self.description().await.check(&method, &path, &response);
@@ -207,15 +207,15 @@ impl Browser {
         Arc::clone(self.openapi.get().expect("it was set"))
     }
 
-    pub async fn api_get(&mut self, path: &str) -> Answer {
+    pub async fn api_get(&mut self, path: &str) -> TestResponse {
         self.api(Method::GET, path, Value::Null).await
     }
 
-    pub async fn api_post(&mut self, path: &str, body: Value) -> Answer {
+    pub async fn api_post(&mut self, path: &str, body: Value) -> TestResponse {
         self.api(Method::POST, path, body).await
     }
 
-    pub async fn api_delete(&mut self, path: &str) -> Answer {
+    pub async fn api_delete(&mut self, path: &str) -> TestResponse {
         self.api(Method::DELETE, path, Value::Null).await
     }
 }

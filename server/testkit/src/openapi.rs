@@ -8,7 +8,7 @@ use jsonschema::Validator;
 use reqwest::Method;
 use serde_json::Value;
 
-use crate::response::Answer;
+use crate::response::TestResponse;
 
 #[derive(Clone)]
 pub struct OpenApi(pub Value);
@@ -18,7 +18,8 @@ impl OpenApi {
     pub fn operations(&self) -> impl Iterator<Item = (Method, &str, &Value)> {
         self.paths().flat_map(|(path, item)| {
             let methods = item.as_object().expect("an object").iter();
-            methods.map(move |(name, operation)| (name.to_ascii_uppercase().parse().expect("a method"), path, operation))
+            methods
+                .map(move |(name, operation)| (name.to_ascii_uppercase().parse().expect("a method"), path, operation))
         })
     }
 
@@ -28,15 +29,18 @@ impl OpenApi {
 
     /// Returns the description of a route, found by the path of a request.
     fn operation(&self, method: &Method, path: &str) -> Option<&Value> {
-        let item =
-            self.0["paths"].get(path).or_else(|| self.paths().find(|(pattern, _)| matches_template(pattern, path)).map(|entry| entry.1));
+        let item = self.0["paths"]
+            .get(path)
+            .or_else(|| self.paths().find(|(pattern, _)| matches_template(pattern, path)).map(|entry| entry.1));
         item?.get(method.as_str().to_ascii_lowercase())
     }
 
     /// Follows references until it finds the schema.
     pub fn schema<'d>(&'d self, schema: &'d Value) -> &'d Value {
         match schema["$ref"].as_str() {
-            Some(reference) => self.schema(self.0.pointer(&reference[1..]).unwrap_or_else(|| panic!("{reference} cannot be resolved"))),
+            Some(reference) => {
+                self.schema(self.0.pointer(&reference[1..]).unwrap_or_else(|| panic!("{reference} cannot be resolved")))
+            }
             None => schema,
         }
     }
@@ -44,14 +48,15 @@ impl OpenApi {
     /// Returns the members of an object, including those in parts of its schema (`allOf`, `oneOf`).
     pub fn members<'d>(&'d self, schema: &'d Value) -> BTreeMap<&'d str, &'d Value> {
         let schema = self.schema(schema);
-        let properties = schema["properties"].as_object().into_iter().flatten().map(|(name, member)| (name.as_str(), member));
+        let properties =
+            schema["properties"].as_object().into_iter().flatten().map(|(name, member)| (name.as_str(), member));
         let parts = ["allOf", "oneOf"].into_iter().filter_map(|parts| schema[parts].as_array()).flatten();
         properties.chain(parts.flat_map(|part| self.members(part))).collect()
     }
 
     /// Checks that a response is one of those that the route's description lists.
     #[track_caller]
-    pub fn check(&self, method: &Method, path: &str, response: &Answer) {
+    pub fn check(&self, method: &Method, path: &str, response: &TestResponse) {
         // Unknown paths and methods, and internal errors, get the same response everywhere and are not described.
         if matches!(response.status, 404 | 405) && self.operation(method, path).is_none() || response.status == 500 {
             return;
@@ -65,12 +70,14 @@ impl OpenApi {
             return;
         };
         let content_type = response.header("content-type").expect("a type");
-        let schema = &content.get(content_type).unwrap_or_else(|| panic!("{content_type} is not described: {context}"))["schema"];
+        let schema = &content.get(content_type).unwrap_or_else(|| panic!("{content_type} is not described: {context}"))
+            ["schema"];
         let is_text = content_type.starts_with("text/plain");
         let body = if is_text { Value::String(response.body.clone()) } else { response.json() };
         let violation = self.schema_violation(schema, &body);
         assert!(violation.is_none(), "{}: {context}", violation.unwrap_or_default());
-        let is_documented = response.header("retry-after").is_none() || documented["headers"]["Retry-After"].is_object();
+        let is_documented =
+            response.header("retry-after").is_none() || documented["headers"]["Retry-After"].is_object();
         assert!(is_documented, "the OpenAPI operation has no Retry-After: {context}");
     }
 

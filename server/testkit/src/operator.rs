@@ -32,19 +32,19 @@ pub struct Postern {
 impl Postern {
     /// Creates an embedded store without accounts.
     pub async fn embedded() -> Self {
-        let postern = Self::nowhere();
+        let postern = Self::without_store();
         postern.services().await;
         postern
     }
 
     pub fn redis() -> Self {
-        let (mut postern, redis) = (Self::nowhere(), RedisServer::start());
+        let (mut postern, redis) = (Self::without_store(), RedisServer::start());
         postern.process.set("POSTERN_REDIS_URL", &redis.url());
         Self { redis: Some(redis), ..postern }
     }
 
     /// Creates an empty data folder.
-    pub fn nowhere() -> Self {
+    pub fn without_store() -> Self {
         Self { process: Process::new(&[("POSTERN_MASTER_KEY", &BASE64.encode(&MASTER))]), redis: None }
     }
 
@@ -63,7 +63,7 @@ impl Postern {
             store: Arc::clone(&store),
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let services =
@@ -74,7 +74,7 @@ impl Postern {
     }
 
     /// Creates an account with a session and a TOTP factor that is throttled after wrong codes.
-    pub async fn with_ada(self) -> Self {
+    pub async fn with_account(self) -> Self {
         let (services, store) = self.services().await;
         let now = SystemClock.now();
         let session = services.holders.begin_visit(Network::LOCAL).await.expect("a session");
@@ -89,7 +89,9 @@ impl Postern {
         store.finish(job.id).await.expect("a store");
         let email = services.emails.open_job(&job).await.expect("an email").expect("a rendered email");
         let code = email.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
-        let SignInOutcome::In(signed_in) = services.sign_in.verify_email_code(&visit, &code).await.expect("sign-in succeeds") else {
+        let SignInOutcome::SignedIn(signed_in) =
+            services.sign_in.verify_email_code(&visit, &code).await.expect("sign-in succeeds")
+        else {
             panic!("unexpected second-factor step")
         };
         visit.session = signed_in.session;
@@ -104,7 +106,8 @@ impl Postern {
             app.code_at(at).expose().clone()
         });
         let nearby_codes: Vec<_> = nearby_codes.collect();
-        let wrong_code = (0..20).map(|n| format!("{n:06}")).find(|code| !nearby_codes.contains(code)).expect("a wrong code");
+        let wrong_code =
+            (0..20).map(|n| format!("{n:06}")).find(|code| !nearby_codes.contains(code)).expect("a wrong code");
         for _ in 0..5 {
             services.totp.verify(&visit, &code(&wrong_code)).await.expect_err("wrong");
         }
@@ -126,7 +129,7 @@ impl Postern {
     }
 
     /// Returns whether a key and secret authenticate. The portal must not have the embedded store open.
-    pub async fn knows(&self, key: &str, secret: &str) -> bool {
+    pub async fn accepts_credentials(&self, key: &str, secret: &str) -> bool {
         let (services, _store) = self.services().await;
         services.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
     }

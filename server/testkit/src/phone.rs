@@ -29,7 +29,15 @@ impl Phone {
     pub fn code_at(&self, unix_secs: u64) -> String {
         let (algorithm, digits) = (self.field("algorithm", "SHA1"), self.field("digits", "6"));
         let period = format!("{}s", self.field("period", "30"));
-        self.run_oathtool(&[&format!("--totp={algorithm}"), "-d", digits, "-s", &period, "--now", &format!("@{unix_secs}")])
+        self.run_oathtool(&[
+            &format!("--totp={algorithm}"),
+            "-d",
+            digits,
+            "-s",
+            &period,
+            "--now",
+            &format!("@{unix_secs}"),
+        ])
     }
 
     /// Returns the initial counter in the link.
@@ -38,7 +46,7 @@ impl Phone {
     }
 
     /// Returns the code for a counter. oathtool supports only SHA1 for HOTP.
-    pub fn code_of(&self, counter: u64) -> String {
+    pub fn hotp_code(&self, counter: u64) -> String {
         self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", &counter.to_string()])
     }
 

@@ -70,7 +70,8 @@ impl Process {
         let data = tempfile::tempdir().expect("a folder");
         let clock = tempfile::tempdir().expect("a folder");
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, free_port()));
-        let defaults = [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
+        let defaults =
+            [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
         let settings = defaults.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
         Self { address, settings: settings.collect(), running: None, data, clock }
     }
@@ -102,7 +103,7 @@ impl Process {
         let (sender, lines) = channel();
         std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
         self.running = Some(Running { child, lines, seen: Vec::new() });
-        self.line_with(text);
+        self.wait_for_line(text);
     }
 
     /// Returns a command that runs the binary in the same folder, with the same settings and no other environment.
@@ -150,7 +151,11 @@ impl Process {
 
     /// Returns the address of the metrics, which the process must have been configured to serve.
     pub fn metrics(&self) -> SocketAddr {
-        let line = self.seen().iter().find(|line| line.contains("serving metrics")).expect("the metrics address is logged");
+        let line = self
+            .output_lines()
+            .iter()
+            .find(|line| line.contains("serving metrics"))
+            .expect("the metrics address is logged");
         let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
         line["address"].as_str().expect("an address").parse().expect("an address")
     }
@@ -163,20 +168,20 @@ impl Process {
         self.running().child.id()
     }
 
-    /// Returns the lines that were printed up to the last [`line_with`](Self::line_with).
-    pub fn seen(&self) -> &[String] {
+    /// Returns the lines that were printed up to the last [`wait_for_line`](Self::wait_for_line).
+    pub fn output_lines(&self) -> &[String] {
         &self.running().seen
     }
 
     /// Returns the resident memory in KiB, as Linux reports it.
-    pub fn resident(&self) -> u64 {
+    pub fn resident_kib(&self) -> u64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid())).expect("the program runs");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
         line.trim().trim_end_matches(" kB").parse().expect("a number")
     }
 
     /// Waits for the next line that contains `text`.
-    pub fn line_with(&mut self, text: &str) -> String {
+    pub fn wait_for_line(&mut self, text: &str) -> String {
         let Running { lines, seen, .. } = self.running.as_mut().expect("the program runs");
         loop {
             let line = lines.recv().unwrap_or_else(|_| panic!("the process exited before printing {text}: {seen:#?}"));
@@ -193,7 +198,7 @@ impl Process {
     }
 
     /// Waits until the process ends by itself. Returns its exit code.
-    pub fn ended(&mut self) -> Option<i32> {
+    pub fn wait_for_exit(&mut self) -> Option<i32> {
         self.running.take().expect("the program runs").child.wait().expect("an exit status").code()
     }
 

@@ -20,7 +20,7 @@ pub struct Scrape {
 }
 
 impl Scrape {
-    pub async fn of(address: SocketAddr) -> Self {
+    pub async fn fetch(address: SocketAddr) -> Self {
         postern::platform::prepare_tls();
         let response = reqwest::get(format!("http://{address}/metrics")).await.expect("a response");
         assert_eq!(response.status(), 200);
@@ -47,7 +47,10 @@ impl Scrape {
             } else {
                 let sample = sample(line);
                 let suffixes = ["", "_bucket", "_sum", "_count"];
-                assert!(suffixes.iter().any(|suffix| sample.0 == format!("{family}{suffix}")), "{line} does not belong to {family}");
+                assert!(
+                    suffixes.iter().any(|suffix| sample.0 == format!("{family}{suffix}")),
+                    "{line} does not belong to {family}"
+                );
                 scrape.samples.push(sample);
             }
         }
@@ -84,8 +87,9 @@ impl Scrape {
 
     /// Returns the sum of all series of this name that have these labels. Their values must be whole numbers.
     pub fn sum(&self, name: &str, labels: &[(&str, &str)]) -> u64 {
-        let has_labels =
-            |actual: &Labels| labels.iter().all(|(label, value)| actual.get(*label).is_some_and(|found| found == value));
+        let has_labels = |actual: &Labels| {
+            labels.iter().all(|(label, value)| actual.get(*label).is_some_and(|found| found == value))
+        };
         let matching = self.samples.iter().filter(|(sample, actual, _)| sample == name && has_labels(actual));
         matching.map(|(.., value)| parse_integer(value)).sum()
     }
@@ -93,7 +97,8 @@ impl Scrape {
     /// Returns how often each operation of the store was called, except by the mail queue's worker.
     pub fn store_calls(&self) -> BTreeMap<String, u64> {
         let count = |operation: &str| self.sum("postern_store_duration_seconds_count", &[("operation", operation)]);
-        let by_requests = self.values("operation").into_iter().filter(|operation| !WORKER_OPERATIONS.contains(operation));
+        let by_requests =
+            self.values("operation").into_iter().filter(|operation| !WORKER_OPERATIONS.contains(operation));
         by_requests.map(|operation| (operation.to_owned(), count(operation))).collect()
     }
 

@@ -6,7 +6,7 @@ use scraper::{ElementRef, Html, Selector};
 use serde_json::Value;
 
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct TestResponse {
     pub status: u16,
     pub headers: reqwest::header::HeaderMap,
     pub body: String,
@@ -14,7 +14,7 @@ pub struct Answer {
     pub path: String,
 }
 
-impl Answer {
+impl TestResponse {
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name).map(|value| value.to_str().expect("ASCII"))
     }
@@ -96,7 +96,7 @@ impl Answer {
     }
 
     /// Returns the message about the previous request, if the page has one.
-    pub fn note(&self) -> Option<String> {
+    pub fn flash_message(&self) -> Option<String> {
         self.texts(".note").into_iter().next()
     }
 

@@ -38,7 +38,9 @@ impl Replication {
         let replication = Self { servers, sentinels, _files: files };
         for sentinel in &replication.sentinels {
             let expected = [("num-slaves", replicas), ("num-other-sentinels", replication.sentinels.len() - 1)];
-            block_until(|| expected.iter().all(|(name, number)| primary_field(sentinel, name) == Some(number.to_string())));
+            block_until(|| {
+                expected.iter().all(|(name, number)| primary_field(sentinel, name) == Some(number.to_string()))
+            });
         }
         block_until(|| {
             replication.servers[1..]
@@ -61,7 +63,9 @@ impl Replication {
     /// Waits until every sentinel reports a primary other than the first server.
     pub fn await_another_primary(&self) {
         let first = self.servers[0].port().to_string();
-        block_until(|| self.sentinels.iter().all(|sentinel| primary_field(sentinel, "port").is_some_and(|port| port != first)));
+        block_until(|| {
+            self.sentinels.iter().all(|sentinel| primary_field(sentinel, "port").is_some_and(|port| port != first))
+        });
     }
 
     /// Returns the server that the first sentinel reports as primary.

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 
-use crate::browser::{Answer, Browser};
+use crate::browser::{Browser, TestResponse};
 use crate::smtp::SmtpServer;
 
 pub const ADA: &str = "ada@example.org";
@@ -15,7 +15,7 @@ pub const BANK: &str = "https://login.bank.example";
 /// A client with its key and secret.
 #[derive(Clone)]
 pub struct Service {
-    pub program: Browser,
+    pub http: Browser,
     pub key: String,
     pub secret: String,
     /// The client's address as the proxy reports it. `None`: the address of the connection is used.
@@ -43,7 +43,7 @@ pub fn headers(origin: &str, user: Option<&str>) -> Vec<(&'static str, String)> 
 
 impl Service {
     /// Requests a key, reads it from the email, and activates it.
-    pub async fn of(program: &Browser, mail: &SmtpServer, address: &str) -> Self {
+    pub async fn register(program: &Browser, mail: &SmtpServer, address: &str) -> Self {
         let mut service = Self::without_key(program);
         service.key = service.mailed_key(mail, address).await;
         let activated = service.activate(address).await.expect(200);
@@ -53,17 +53,17 @@ impl Service {
 
     /// Returns a client that has no key yet.
     pub fn without_key(program: &Browser) -> Self {
-        Self { program: program.clone(), key: String::new(), secret: String::new(), network: None }
+        Self { http: program.clone(), key: String::new(), secret: String::new(), network: None }
     }
 
     /// Returns the same client, calling another process.
     pub fn at(&self, address: SocketAddr) -> Self {
-        Self { program: self.program.at(address), ..self.clone() }
+        Self { http: self.http.at(address), ..self.clone() }
     }
 
     /// Returns the same client with new connections.
     pub fn with_new_connections(&self) -> Self {
-        Self { program: self.program.with_new_connections(), ..self.clone() }
+        Self { http: self.http.with_new_connections(), ..self.clone() }
     }
 
     /// Returns a client with the same key and a wrong secret.
@@ -74,26 +74,26 @@ impl Service {
     /// Requests a key and reads it from the next email, which must go to this address.
     pub async fn mailed_key(&mut self, mail: &SmtpServer, address: &str) -> String {
         let before = mail.received().len();
-        assert_eq!(self.bare(Method::POST, "/api-key", json!({ "email": address })).await.status, 204);
+        assert_eq!(self.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await.status, 204);
         let email = mail.wait_for(before + 1).await.pop().expect("an email");
         assert_eq!(email.to, [address]);
         let is_key = |line: &&str| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit());
         email.text.lines().find(is_key).expect("a key on a line of its own").to_owned()
     }
 
-    pub async fn activate(&mut self, address: &str) -> Answer {
+    pub async fn activate(&mut self, address: &str) -> TestResponse {
         let body = json!({ "email": address, "apiKey": self.key });
-        self.bare(Method::POST, "/api-key/activate", body).await
+        self.call_unauthenticated(Method::POST, "/api-key/activate", body).await
     }
 
-    pub async fn rotate_to(&mut self, new: &Self) -> Answer {
-        self.bare(Method::POST, "/api-key/rotate", self.rotation(new)).await
+    pub async fn rotate_to(&mut self, new: &Self) -> TestResponse {
+        self.call_unauthenticated(Method::POST, "/api-key/rotate", self.rotation(new)).await
     }
 
     /// Like `rotate_to`, for a server that may stop before the response is complete.
-    pub async fn try_rotate_to(&mut self, new: &Self) -> Option<Answer> {
-        let request = self.program.request(Method::POST, &path("/api-key/rotate")).json(&self.rotation(new));
-        self.program.try_execute(request.build().expect("a request")).await.ok()
+    pub async fn try_rotate_to(&mut self, new: &Self) -> Option<TestResponse> {
+        let request = self.http.request(Method::POST, &path("/api-key/rotate")).json(&self.rotation(new));
+        self.http.try_execute(request.build().expect("a request")).await.ok()
     }
 
     fn rotation(&self, new: &Self) -> Value {
@@ -104,34 +104,34 @@ impl Service {
     }
 
     /// Sends a request without key and secret.
-    pub async fn bare(&mut self, method: Method, route: &str, body: Value) -> Answer {
+    pub async fn call_unauthenticated(&mut self, method: Method, route: &str, body: Value) -> TestResponse {
         self.send(method, route, body, |request| request).await
     }
 
-    pub async fn ask(&mut self, method: Method, route: &str, body: Value) -> Answer {
-        self.ask_with(method, route, body, &[]).await
+    pub async fn call(&mut self, method: Method, route: &str, body: Value) -> TestResponse {
+        self.call_with_headers(method, route, body, &[]).await
     }
 
-    pub async fn post(&mut self, route: &str, body: Value) -> Answer {
-        self.ask(Method::POST, route, body).await
+    pub async fn post(&mut self, route: &str, body: Value) -> TestResponse {
+        self.call(Method::POST, route, body).await
     }
 
-    pub async fn put(&mut self, route: &str, body: Value) -> Answer {
-        self.ask(Method::PUT, route, body).await
+    pub async fn put(&mut self, route: &str, body: Value) -> TestResponse {
+        self.call(Method::PUT, route, body).await
     }
 
-    pub async fn delete(&mut self, route: &str) -> Answer {
-        self.ask(Method::DELETE, route, Value::Null).await
+    pub async fn delete(&mut self, route: &str) -> TestResponse {
+        self.call(Method::DELETE, route, Value::Null).await
     }
 
     /// Sends a request with additional headers. A `null` body sends none.
-    pub async fn ask_with(
+    pub async fn call_with_headers(
         &mut self,
         method: Method,
         route: &str,
         body: Value,
         headers: &[(&'static str, String)],
-    ) -> Answer {
+    ) -> TestResponse {
         let (key, secret) = (self.key.clone(), self.secret.clone());
         self.send(method, route, body, |request| {
             let request = request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret);
@@ -146,14 +146,14 @@ impl Service {
         route: &str,
         body: Value,
         customize: impl FnOnce(RequestBuilder) -> RequestBuilder,
-    ) -> Answer {
+    ) -> TestResponse {
         let path = path(route);
-        let request = customize(self.program.request(method.clone(), &path));
+        let request = customize(self.http.request(method.clone(), &path));
         let request = if body.is_null() { request } else { request.json(&body) };
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
-        let response = self.program.send(request).await;
+        let response = self.http.send(request).await;
         assert_eq!(response.cookies().len(), 0, "programs get no cookies: {response:?}");
-        self.program.description().await.check(&method, &path, &response);
+        self.http.description().await.check(&method, &path, &response);
         response
     }
 

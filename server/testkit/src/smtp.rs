@@ -32,9 +32,9 @@ pub enum SmtpEncryption {
 /// How the server treats the next emails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpBehavior {
-    Takes,
+    Accepts,
     /// Refuses each recipient with this code.
-    Answers(u16),
+    RefusesRecipient(u16),
     /// Refuses the sender, at `MAIL FROM`.
     RefusesSender(u16, &'static str),
     /// Refuses the content, after `DATA`.
@@ -45,7 +45,7 @@ pub enum SmtpBehavior {
 
 /// An email as it was received.
 #[derive(Clone, Debug)]
-pub struct Received {
+pub struct ReceivedEmail {
     pub from: String,
     pub to: Vec<String>,
     pub raw: String,
@@ -63,7 +63,7 @@ pub struct SmtpServer {
     login: bool,
     acceptor: TlsAcceptor,
     ca_pem: String,
-    received: Arc<watch::Sender<Vec<Received>>>,
+    received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
     connection_count: Arc<watch::Sender<usize>>,
     behavior: Arc<Mutex<SmtpBehavior>>,
     running: Option<JoinHandle<()>>,
@@ -85,7 +85,7 @@ impl SmtpServer {
             ca_pem,
             received: Arc::new(watch::Sender::default()),
             connection_count: Arc::new(watch::Sender::default()),
-            behavior: Arc::new(Mutex::new(SmtpBehavior::Takes)),
+            behavior: Arc::new(Mutex::new(SmtpBehavior::Accepts)),
             running: None,
         };
         server.start_again().await;
@@ -143,26 +143,26 @@ impl SmtpServer {
     }
 
     /// Returns all emails so far, oldest first.
-    pub fn received(&self) -> Vec<Received> {
+    pub fn received(&self) -> Vec<ReceivedEmail> {
         self.received.borrow().clone()
     }
 
     /// Waits until `count` emails in total have arrived, and returns them.
-    pub async fn wait_for(&self, count: usize) -> Vec<Received> {
+    pub async fn wait_for(&self, count: usize) -> Vec<ReceivedEmail> {
         let mut watch = self.received.subscribe();
         let reached = watch.wait_for(|emails| emails.len() >= count);
         tokio::time::timeout(TIMEOUT, reached).await.expect("no timeout").expect("the program runs").clone()
     }
 
     /// Waits until `count` connections in total have been made.
-    pub async fn wait_for_visits(&self, count: usize) {
+    pub async fn wait_for_connections(&self, count: usize) {
         let mut watch = self.connection_count.subscribe();
         let reached = watch.wait_for(|total| *total >= count);
         tokio::time::timeout(TIMEOUT, reached).await.expect("no timeout").expect("the program runs");
     }
 
     /// Returns the number of connections so far.
-    pub fn visits(&self) -> usize {
+    pub fn connection_count(&self) -> usize {
         *self.connection_count.borrow()
     }
 }
@@ -181,7 +181,7 @@ struct Shared {
     encryption: SmtpEncryption,
     login: bool,
     acceptor: TlsAcceptor,
-    received: Arc<watch::Sender<Vec<Received>>>,
+    received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
     connection_count: Arc<watch::Sender<usize>>,
     behavior: Arc<Mutex<SmtpBehavior>>,
 }
@@ -280,7 +280,7 @@ impl Handler for SmtpHandler {
 
     fn rcpt(&mut self, to: &str) -> Response {
         match self.shared.behavior() {
-            SmtpBehavior::Answers(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
+            SmtpBehavior::RefusesRecipient(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
             _ => response::OK,
         }
     }
@@ -301,7 +301,7 @@ impl Handler for SmtpHandler {
         }
         let Some(mail) = MessageParser::default().parse(&self.raw) else { return response::TRANSACTION_FAILED };
         let part = |text: Option<std::borrow::Cow<'_, str>>| text.map(std::borrow::Cow::into_owned).unwrap_or_default();
-        let received = Received {
+        let received = ReceivedEmail {
             from: self.from.clone(),
             to: self.to.clone(),
             raw: String::from_utf8_lossy(&self.raw).into_owned(),

@@ -9,7 +9,7 @@ use testkit::redis::RedisServer;
 use testkit::wait::block_until;
 use tokio::sync::{Mutex, MutexGuard};
 
-use crate::sentinel::{await_write, run_under_load, connect_store};
+use crate::sentinel::{await_write, connect_store, run_under_load};
 
 /// A cluster has one database only, so tests go one after the other.
 static CLUSTER: LazyLock<Mutex<RedisServer>> = LazyLock::new(|| Mutex::new(RedisServer::start_cluster()));

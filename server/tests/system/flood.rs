@@ -32,7 +32,13 @@ struct StatusCounts {
 }
 
 /// Sends requests until `total` is reached, alternating between an existing key and unknown keys.
-async fn send_wrong_secrets(browser: Browser, key: String, next_number: Arc<AtomicUsize>, total: usize, counts: Arc<StatusCounts>) {
+async fn send_wrong_secrets(
+    browser: Browser,
+    key: String,
+    next_number: Arc<AtomicUsize>,
+    total: usize,
+    counts: Arc<StatusCounts>,
+) {
     let secret = data_encoding::BASE64.encode(&[9; 32]);
     loop {
         let number = next_number.fetch_add(1, Ordering::Relaxed);
@@ -60,7 +66,13 @@ async fn flood(service: &Service, total: usize, counts: &Arc<StatusCounts>) {
     let next_number = Arc::new(AtomicUsize::new(0));
     let mut workers = JoinSet::new();
     for _ in 0..CONCURRENCY {
-        workers.spawn(send_wrong_secrets(service.program.clone(), service.key.clone(), Arc::clone(&next_number), total, Arc::clone(counts)));
+        workers.spawn(send_wrong_secrets(
+            service.program.clone(),
+            service.key.clone(),
+            Arc::clone(&next_number),
+            total,
+            Arc::clone(counts),
+        ));
     }
     workers.join_all().await;
 }
@@ -107,7 +119,10 @@ async fn flood_of_wrong_secrets_is_rate_limited_in_bounded_memory() {
     // The limits per ten minutes are 20 for the existing key and 200 for unknown keys.
     assert_eq!(counts.refused.load(Ordering::Relaxed), 220);
     assert_eq!(counts.throttled.load(Ordering::Relaxed), WARM_UP_REQUESTS + FLOOD_REQUESTS - 220);
-    assert!(resident.windows(2).any(|round| round[1] < round[0] + MAX_GROWTH_KIB), "after each round, in KiB: {resident:?}");
+    assert!(
+        resident.windows(2).any(|round| round[1] < round[0] + MAX_GROWTH_KIB),
+        "after each round, in KiB: {resident:?}"
+    );
     for network in ["192.0.2.7", "192.0.2.8", "192.0.2.9"] {
         service.network = Some(network.to_owned());
         assert!(service.is_authorized().await, "valid credentials are not throttled");

@@ -7,12 +7,13 @@ use std::time::Duration;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::outcome::UseCaseError;
 use super::{
-    Answer, CountedAttempt, InternalError, Records, VerificationContext, count, refuse_not_enrolled,
-    take_back_if_unjudged,
+    CountedAttempt, InternalError, Records, Result, VerificationContext, count_attempt, refund_if_unverified,
+    refuse_not_enrolled,
 };
-use crate::factor::security_key::{KIND, State, keys_of};
-use crate::model::{KeyFlaw, Refusal, Timestamp};
+use crate::factor::security_key::{KIND, State, usable_credentials};
+use crate::model::{KeyResponseError, Refusal, Timestamp};
 use crate::port::{Count, Expect, Key, Window, Write};
 use crate::rules::limits;
 
@@ -57,16 +58,13 @@ pub async fn store<T: Serialize>(
     challenge_hash: &str,
     ceremony: &T,
     now: Timestamp,
-) -> Answer<()> {
+) -> Result<()> {
     if let Count::Over(until) = records.store.count(&Key::new(slot, "challenges"), &CHALLENGE_RATE_LIMIT, now).await? {
         return Err(Refusal::TooManyChallenges { until }.into());
     }
     let key = kind.key(slot, challenge_hash);
     let sealed = records.seal(&key, ceremony)?;
-    records
-        .store
-        .write(Write::new(key, Expect::Anything, sealed, Some(now + limits::CEREMONY_LIFETIME)), now)
-        .await?;
+    records.store.write(Write::new(key, Expect::Anything, sealed, Some(now + limits::CEREMONY_LIFETIME)), now).await?;
     Ok(())
 }
 
@@ -85,8 +83,8 @@ pub async fn take<T: DeserializeOwned>(
 
 /// An attempt at a security key that was counted but not verified yet.
 pub struct KeyAttempt<C> {
-    /// The counted attempt, to be passed to [`judge`](super::judge).
-    pub counted: CountedAttempt,
+    /// The counted attempt, to be passed to [`verify`](super::verify).
+    pub attempt: CountedAttempt,
     /// The keys that may answer. There is at least one.
     pub keys: Vec<State>,
     /// The ceremony with the challenge that was sent.
@@ -104,20 +102,20 @@ pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     challenge_hash: &str,
     is_eligible: fn(&State) -> bool,
     now: Timestamp,
-) -> Answer<KeyAttempt<C>, D::Refusal> {
-    let counted = count(context, &KIND, now).await?;
+) -> Result<KeyAttempt<C>, UseCaseError<D::Refusal>> {
+    let counted = count_attempt(context, &KIND, now).await?;
     let loaded = async {
         let holder = counted.holder(context)?.unwrap_or_default();
-        let keys: Vec<State> = keys_of(&holder)?.into_iter().filter(is_eligible).collect();
+        let keys: Vec<State> = usable_credentials(&holder)?.into_iter().filter(is_eligible).collect();
         if keys.is_empty() {
             return Ok((keys, None));
         }
         Ok((keys, take(context.records(), (slot, kind), challenge_hash, now).await?))
     };
-    let (keys, ceremony) = take_back_if_unjudged(context, &KIND, &counted, loaded.await, now).await?;
+    let (keys, ceremony) = refund_if_unverified(context, &KIND, &counted, loaded.await, now).await?;
     if keys.is_empty() {
         return refuse_not_enrolled(context, &KIND).await;
     }
-    let ceremony = ceremony.ok_or(Refusal::BadAssertion(KeyFlaw::NoCeremony))?;
-    Ok(KeyAttempt { counted, keys, ceremony })
+    let ceremony = ceremony.ok_or(Refusal::BadAssertion(KeyResponseError::NoCeremony))?;
+    Ok(KeyAttempt { attempt: counted, keys, ceremony })
 }

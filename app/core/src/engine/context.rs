@@ -2,7 +2,8 @@
 
 use async_trait::async_trait;
 
-use super::{Answer, InternalError, Records};
+use super::outcome::UseCaseError;
+use super::{InternalError, Records, Result};
 use crate::factor::{Factors, Notice};
 use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestamp};
 use crate::port::{Key, LogEntry};
@@ -12,9 +13,9 @@ use crate::rules::throttle::Policy;
 #[async_trait]
 pub trait VerificationContext: Sync {
     /// What [`accept`](Self::accept) needs from the holder's state before the answer was verified.
-    type Before: Send;
+    type PriorState: Send;
     /// The result of a successful verification.
-    type Passed: Send;
+    type Output: Send;
     /// The caller's error type for rejected requests.
     type Refusal: From<Refusal> + Send;
 
@@ -25,16 +26,16 @@ pub trait VerificationContext: Sync {
     fn factors(&self) -> &Factors;
 
     /// Returns the key of the holder. Attempts are counted in the same slot.
-    fn place(&self) -> &Key;
+    fn holder_key(&self) -> &Key;
 
     /// Returns the rate limit for wrong answers.
     fn policy(&self, now: Timestamp) -> Policy;
 
     /// Returns when the holder expires. `None`: never.
-    fn ends(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp>;
+    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp>;
 
     /// Unlocks a locked factor if its owner has met the condition for that. Returns whether to try again.
-    async fn reopen(&self, _kind: &FactorKind, _now: Timestamp) -> Answer<bool, Self::Refusal> {
+    async fn try_unlock(&self, _kind: &FactorKind, _now: Timestamp) -> Result<bool, UseCaseError<Self::Refusal>> {
         Ok(false)
     }
 
@@ -42,31 +43,31 @@ pub trait VerificationContext: Sync {
     ///
     /// # Errors
     /// Returns why the caller may not answer.
-    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Self::Refusal>;
+    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Self::Refusal>;
 
     /// Returns whether this factor may be used in this context.
-    fn may_answer(&self, _record: &FactorRecord) -> bool {
+    fn is_eligible(&self, _record: &FactorRecord) -> bool {
         true
     }
 
     /// Returns whether an unconfirmed enrolment has expired.
-    fn has_lapsed(&self, record: &FactorRecord, now: Timestamp) -> bool {
-        record.has_lapsed(now)
+    fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
+        record.has_expired(now)
     }
 
     /// Called when an answer was right but the key's signature counter did not increase. Warns the owner.
-    async fn cloned(
+    async fn on_cloned_key(
         &self,
         _holder: &Holder,
         _kind: &FactorKind,
         _name: &str,
         _now: Timestamp,
-    ) -> Answer<(), Self::Refusal> {
+    ) -> Result<(), UseCaseError<Self::Refusal>> {
         Ok(())
     }
 
     /// Called after an answer was accepted if there is something to report to the owner.
-    async fn noticed(
+    async fn on_notice(
         &self,
         _holder: &Holder,
         verified: &Verified,
@@ -84,10 +85,10 @@ pub trait VerificationContext: Sync {
     fn accept(
         &self,
         holder: &mut Holder,
-        before: Self::Before,
+        before: Self::PriorState,
         verified: &Verified,
         now: Timestamp,
-    ) -> Answer<Committed<Self::Passed>, Self::Refusal>;
+    ) -> Result<Committed<Self::Output>, UseCaseError<Self::Refusal>>;
 }
 
 /// A successfully verified factor.
@@ -106,7 +107,7 @@ pub struct Verified {
 /// The result and log entry of a successful verification.
 pub struct Committed<P> {
     /// The result for the caller.
-    pub passed: P,
+    pub output: P,
     /// An entry for the log in the holder's slot.
     pub event: Option<LogEntry>,
 }

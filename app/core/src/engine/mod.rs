@@ -9,11 +9,11 @@ pub mod records;
 mod verify;
 
 pub use context::{Committed, VerificationContext, Verified};
-pub use outcome::{Answer, InternalError, ProductRefusal, UseCaseError};
-pub use records::{Records, TRIES, Update};
+pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
+pub use records::{MAX_WRITE_ATTEMPTS, Records, Update};
 pub use verify::{
-    CountedAttempt, answer, count, judge, load_uncounted, refuse_not_enrolled, take_back_if_unjudged,
-    take_back_on_fault, tries, write_holder,
+    CountedAttempt, attempts_key, count_and_verify, count_attempt, load_uncounted, refund_if_unverified,
+    refund_on_error, refuse_not_enrolled, verify, write_holder,
 };
 
 #[cfg(test)]

@@ -1,10 +1,10 @@
 //! The results of use cases: a success, a refusal or an internal error.
 
 use crate::factor::Unreadable;
-use crate::factor::security_key::{AnswerError, LibraryError};
-use crate::model::{KeyFlaw, Refusal};
-use crate::port::{StoreFault, WorkError};
-use crate::seal::StretchError;
+use crate::factor::security_key::{KeyVerificationError, LibraryError};
+use crate::model::{KeyResponseError, Refusal};
+use crate::port::{StoreError, WorkError};
+use crate::seal::Argon2Error;
 
 /// Error returned by a use case.
 #[derive(Debug)]
@@ -35,20 +35,20 @@ pub trait ProductRefusal: From<Refusal> {}
 pub enum InternalError {
     /// The store failed.
     #[error(transparent)]
-    Store(#[from] StoreFault),
+    Store(#[from] StoreError),
     /// A stored record cannot be decrypted or decoded.
-    #[error("a record at {place} cannot be read: {why}")]
+    #[error("a record at {name} cannot be read: {reason}")]
     Unreadable {
         /// The name part of its key.
-        place: String,
+        name: String,
         /// The reason, without the record's contents.
-        why: String,
+        reason: String,
     },
     /// A record would exceed the maximum size of its kind.
-    #[error("a record at {place} would have {bytes} bytes, above its size limit")]
+    #[error("a record at {name} would have {bytes} bytes, above its size limit")]
     TooLarge {
         /// The name part of its key.
-        place: String,
+        name: String,
         /// The size of the record, in bytes.
         bytes: usize,
     },
@@ -60,7 +60,7 @@ pub enum InternalError {
     SecurityKeyLibrary(#[from] LibraryError),
     /// A secret could not be hashed.
     #[error(transparent)]
-    Stretching(#[from] StretchError),
+    Hashing(#[from] Argon2Error),
     /// The blocking pool rejected or cancelled a task.
     #[error(transparent)]
     Work(#[from] WorkError),
@@ -76,11 +76,11 @@ impl InternalError {
     /// Returns whether the request can be retried: the store is unavailable or returned an unreadable record, too
     /// many callers write the same record, or expensive work was refused or cancelled.
     pub const fn is_outage(&self) -> bool {
-        matches!(self, Self::Store(_) | Self::Contended | Self::Work(_)) || self.is_damage()
+        matches!(self, Self::Store(_) | Self::Contended | Self::Work(_)) || self.is_corruption()
     }
 
     /// Returns whether a stored record cannot be read.
-    pub const fn is_damage(&self) -> bool {
+    pub const fn is_corruption(&self) -> bool {
         matches!(self, Self::Unreadable { .. } | Self::Factor(_))
     }
 
@@ -90,8 +90,8 @@ impl InternalError {
     /// Passes on every other error.
     pub fn skip_unreadable<T>(result: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
         match result {
-            Err(fault) if fault.is_damage() => {
-                tracing::error!(%fault, "an unreadable record is left out of a list");
+            Err(error) if error.is_corruption() => {
+                tracing::error!(%error, "an unreadable record is left out of a list");
                 Ok(None)
             }
             result => result,
@@ -102,10 +102,10 @@ impl InternalError {
 impl<R: From<Refusal>> UseCaseError<R> {
     /// Converts an error in the response of a security key. An invalid response becomes the refusal that `refuse`
     /// returns for it; anything else is an internal error.
-    pub fn of_key_answer(error: AnswerError, refuse: impl FnOnce(KeyFlaw) -> Refusal) -> Self {
+    pub fn from_key_error(error: KeyVerificationError, refuse: impl FnOnce(KeyResponseError) -> Refusal) -> Self {
         match error {
-            AnswerError::Flawed(flaw) => refuse(flaw).into(),
-            AnswerError::Library(error) => Self::InternalError(error.into()),
+            KeyVerificationError::Invalid(key_error) => refuse(key_error).into(),
+            KeyVerificationError::Library(error) => Self::InternalError(error.into()),
         }
     }
 }
@@ -133,10 +133,10 @@ impl<R> UseCaseError<R> {
 }
 
 impl<R, F: Into<InternalError>> From<F> for UseCaseError<R> {
-    fn from(fault: F) -> Self {
-        Self::InternalError(fault.into())
+    fn from(error: F) -> Self {
+        Self::InternalError(error.into())
     }
 }
 
 /// The result of a use case.
-pub type Answer<T, R = Refusal> = Result<T, UseCaseError<R>>;
+pub type Result<T, E = UseCaseError> = std::result::Result<T, E>;

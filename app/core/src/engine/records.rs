@@ -15,7 +15,7 @@ use crate::rules::record_sizes;
 use crate::seal::Sealer;
 
 /// The maximum number of compare-and-set attempts, far above normal contention.
-pub const TRIES: u32 = 100;
+pub const MAX_WRITE_ATTEMPTS: u32 = 100;
 
 /// Typed, encrypted access to the store.
 pub struct Records {
@@ -106,8 +106,8 @@ impl Records {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn seal_again(&self, key: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
-        let unreadable = |error: String| InternalError::Unreadable { place: key.name().to_owned(), why: error };
+    pub fn reseal(&self, key: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
+        let unreadable = |error: String| InternalError::Unreadable { name: key.name().to_owned(), reason: error };
         let plaintext = self.sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
         Ok(self.sealer.seal(key, &plaintext, &*self.entropy))
     }
@@ -142,7 +142,7 @@ impl Records {
 /// # Errors
 /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
 pub fn open<T: DeserializeOwned>(sealer: &Sealer, key: &Key, sealed: &[u8]) -> Result<T, InternalError> {
-    let unreadable = |error: String| InternalError::Unreadable { place: key.name().to_owned(), why: error };
+    let unreadable = |error: String| InternalError::Unreadable { name: key.name().to_owned(), reason: error };
     let plaintext = sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
     // The decoder's message is left out, because it quotes the data and internal errors are logged.
     rmp_serde::from_slice(&plaintext).map_err(|_| unreadable("unsupported record format".to_owned()))
@@ -159,12 +159,12 @@ pub fn seal<T: Serialize>(
     entropy: &dyn Entropy,
 ) -> Result<Vec<u8>, InternalError> {
     let plaintext = rmp_serde::to_vec_named(value).map(Zeroizing::new);
-    let plaintext =
-        plaintext.map_err(|error| InternalError::Unreadable { place: key.name().to_owned(), why: error.to_string() })?;
+    let plaintext = plaintext
+        .map_err(|error| InternalError::Unreadable { name: key.name().to_owned(), reason: error.to_string() })?;
     let max_bytes = record_sizes::max_bytes(key.name());
     debug_assert!(max_bytes.is_some(), "{} has no size in rules/record_sizes.rs", key.name());
     if max_bytes.is_some_and(|max_bytes| plaintext.len() > max_bytes) {
-        return Err(InternalError::TooLarge { place: key.name().to_owned(), bytes: plaintext.len() });
+        return Err(InternalError::TooLarge { name: key.name().to_owned(), bytes: plaintext.len() });
     }
     Ok(sealer.seal(key, &plaintext, entropy))
 }
@@ -175,7 +175,7 @@ pub fn seal<T: Serialize>(
 /// ```text
 /// let mut update = records.update(&key, now);
 /// loop {
-///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::NoClient)?;
+///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
 ///     client.disabled_at.get_or_insert(now);
 ///     if update.write(&client, None, SideEffects::default()).await?.is_some() {
 ///         return Ok(());
@@ -199,9 +199,9 @@ impl Update<'_> {
     /// Loads the record, or returns `None` if there is none.
     ///
     /// # Errors
-    /// Fails with [`InternalError::Contended`] after [`TRIES`] loads.
+    /// Fails with [`InternalError::Contended`] after [`MAX_WRITE_ATTEMPTS`] loads.
     pub async fn load<T: DeserializeOwned>(&mut self) -> Result<Option<T>, InternalError> {
-        if self.loads == TRIES {
+        if self.loads == MAX_WRITE_ATTEMPTS {
             return Err(InternalError::Contended);
         }
         self.loads += 1;
@@ -275,7 +275,7 @@ mod tests {
         let records = records();
         assert_eq!(add_one(&records, 0).await.expect("a sum"), 1);
         assert_eq!(add_one(&records, 3).await.expect("a sum"), 5);
-        assert!(matches!(add_one(&records, TRIES).await, Err(InternalError::Contended)));
+        assert!(matches!(add_one(&records, MAX_WRITE_ATTEMPTS).await, Err(InternalError::Contended)));
     }
 
     #[tokio::test]
@@ -315,7 +315,7 @@ mod tests {
         let old = records().seal(&key, &7).expect("a record");
         let masters = [Secret::new([2; 32]), Secret::new([1; 32])];
         let rotated = Records { sealer: Arc::new(Sealer::new(&masters).expect("keys")), ..records() };
-        let new = rotated.seal_again(&key, &old).expect("a record");
+        let new = rotated.reseal(&key, &old).expect("a record");
         assert_eq!(open::<u32>(&Sealer::with_key(&masters[0]), &key, &new).expect("a record"), 7);
     }
 

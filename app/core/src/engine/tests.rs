@@ -9,14 +9,14 @@ use std::time::Duration;
 use super::*;
 use crate::factor::Submission;
 use crate::factor::security_key::KIND as KEY;
-use crate::model::{NextTry, Refusal};
+use crate::model::{NextAttempt, Refusal};
 use crate::port::Store;
 use crate::rules::limits::ENROLMENT_LIFETIME;
 use fixture::*;
 
 const MILLISECOND: Duration = Duration::from_millis(1);
 
-fn wrong(next: NextTry) -> Refusal {
+fn wrong(next: NextAttempt) -> Refusal {
     Refusal::Wrong { next, hint: None }
 }
 
@@ -37,18 +37,21 @@ async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
 async fn used_code_is_rejected_as_replayed_among_other_factors() {
     let context = Context::new(&[code(1), code(2), code(3)]).await;
     submit(&context, 2, NOW).await.expect("a success");
-    assert_eq!(refusal(submit(&context, 2, NOW).await), Refusal::Replayed { fresh_at: None, next: NextTry::Left(2) });
+    assert_eq!(
+        refusal(submit(&context, 2, NOW).await),
+        Refusal::Replayed { fresh_at: None, next: NextAttempt::Left(2) }
+    );
     assert_eq!(context.failures(&CODE).await, 1);
 }
 
 #[tokio::test]
 async fn wrong_codes_cause_a_wait_and_then_a_lockout_of_their_kind() {
     let (context, until) = (Context::new(&[code(1)]).await, NOW + WAIT);
-    for next in [NextTry::Left(2), NextTry::Left(1), NextTry::At(until)] {
+    for next in [NextAttempt::Left(2), NextAttempt::Left(1), NextAttempt::At(until)] {
         assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(next));
     }
     assert_eq!(refusal(submit(&context, 1, until - MILLISECOND).await), Refusal::Throttled { until });
-    assert_eq!(refusal(submit(&context, 0, until).await), wrong(NextTry::Never));
+    assert_eq!(refusal(submit(&context, 0, until).await), wrong(NextAttempt::Never));
     assert_eq!(refusal(submit(&context, 1, until + WAIT * 10).await), Refusal::Blocked);
     assert_eq!((context.failures(&CODE).await, context.failures(&KEY).await), (4, 0));
 }
@@ -56,17 +59,20 @@ async fn wrong_codes_cause_a_wait_and_then_a_lockout_of_their_kind() {
 #[tokio::test]
 async fn code_is_accepted_if_the_context_lifts_the_lockout() {
     let context = HookedContext::new(&[code(1)]).await;
-    assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(NextTry::Never));
+    assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(NextAttempt::Never));
     submit(&context, 1, NOW).await.expect("a success");
 }
 
 #[tokio::test]
 async fn enrolment_gives_hints_until_a_correct_code_confirms_it() {
     let context = Context::new(&[code(1), unconfirmed(code(2))]).await;
-    assert_eq!(refusal(submit(&context, 0, NOW).await), Refusal::Wrong { next: NextTry::Left(2), hint: Some(HINT) });
+    assert_eq!(
+        refusal(submit(&context, 0, NOW).await),
+        Refusal::Wrong { next: NextAttempt::Left(2), hint: Some(HINT) }
+    );
     let last = NOW + ENROLMENT_LIFETIME - MILLISECOND;
     assert!(submit(&context, 2, last).await.expect("a success").confirmed_now);
-    assert_eq!(refusal(submit(&context, 0, last).await), wrong(NextTry::Left(2)));
+    assert_eq!(refusal(submit(&context, 0, last).await), wrong(NextAttempt::Left(2)));
 }
 
 #[tokio::test]
@@ -91,28 +97,28 @@ async fn code_of_a_caller_who_is_not_admitted_is_rejected_and_not_consumed() {
 #[tokio::test]
 async fn correct_code_is_rejected_if_the_context_excludes_its_factor() {
     let context = HookedContext::new(&[code(2), code(9)]).await;
-    assert_eq!(refusal(submit(&context, 9, NOW).await), wrong(NextTry::Never));
+    assert_eq!(refusal(submit(&context, 9, NOW).await), wrong(NextAttempt::Never));
     submit(&context, 2, NOW).await.expect("a success");
 }
 
 #[tokio::test]
 async fn concurrent_attempts_with_one_code_succeed_once() {
     let context = Context::new(&[code(1)]).await;
-    let first = count(&context, &CODE, NOW).await.expect("an attempt");
-    let second = count(&context, &CODE, NOW).await.expect("an attempt");
+    let first = count_attempt(&context, &CODE, NOW).await.expect("an attempt");
+    let second = count_attempt(&context, &CODE, NOW).await.expect("an attempt");
     assert_eq!((first.attempt(), second.attempt()), (1, 2));
     let submission = Submission::Code(&"000001".parse().expect("a code"));
-    judge(&context, &CODE, &submission, first, NOW).await.expect("a success");
-    assert!(matches!(refusal(judge(&context, &CODE, &submission, second, NOW).await), Refusal::Replayed { .. }));
+    verify(&context, &CODE, &submission, first, NOW).await.expect("a success");
+    assert!(matches!(refusal(verify(&context, &CODE, &submission, second, NOW).await), Refusal::Replayed { .. }));
 }
 
 #[tokio::test]
 async fn conflicting_write_is_retried_up_to_the_limit() {
     let context = Context::new(&[code(1)]).await;
-    context.store.inject("conflict", TRIES);
+    context.store.inject("conflict", MAX_WRITE_ATTEMPTS);
     assert!(matches!(internal_error(submit(&context, 1, NOW).await), InternalError::Contended));
     assert_eq!(context.failures(&CODE).await, 0);
-    context.store.inject("conflict", TRIES - 1);
+    context.store.inject("conflict", MAX_WRITE_ATTEMPTS - 1);
     submit(&context, 1, NOW).await.expect("a success");
 }
 
@@ -135,7 +141,7 @@ async fn failed_attempt_refund_is_retried_twice() {
     for (faults, failures) in [(2, 0), (3, 1)] {
         let context = Context::new(&[code(1)]).await;
         context.store.inject("write", 1);
-        context.store.inject(stringify!(take_back), faults);
+        context.store.inject(stringify!(refund_attempt), faults);
         assert_eq!(internal_error(submit(&context, 1, NOW).await).to_string(), "store: write");
         assert_eq!(context.failures(&CODE).await, failures);
     }
@@ -172,7 +178,7 @@ async fn notice_is_logged_by_default() {
 #[test]
 fn only_unreadable_records_are_skipped_and_only_outages_are_retryable() {
     for (error, is_outage, is_skipped) in [
-        (InternalError::Unreadable { place: String::new(), why: String::new() }, true, true),
+        (InternalError::Unreadable { name: String::new(), reason: String::new() }, true, true),
         (InternalError::Contended, true, false),
         (InternalError::MissingSession, false, false),
     ] {

@@ -1,11 +1,11 @@
 //! The steps of a verification.
 
 use super::context::{Committed, VerificationContext, Verified};
-use super::outcome::{Answer, InternalError, UseCaseError};
-use super::records::TRIES;
+use super::outcome::{InternalError, Result, UseCaseError};
+use super::records::MAX_WRITE_ATTEMPTS;
 use crate::factor::{Factor, Submission, Unreadable, Verdict};
-use crate::figures;
-use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, NextTry, Refusal, Timestamp};
+use crate::metrics;
+use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, NextAttempt, Refusal, Timestamp};
 use crate::port::{Expect, Key, LoadedRecord, Revision, SideEffects, Store};
 use crate::rules::throttle::{Attempt, Policy};
 
@@ -14,7 +14,7 @@ const REFUND_RETRIES: u32 = 2;
 
 /// Returns the key of the attempt count for a kind of factor of the holder at `holder`. Attempts are counted by kind,
 /// so that enrolling again does not reset the count.
-pub fn tries(holder: &Key, kind: &FactorKind) -> Key {
+pub fn attempts_key(holder: &Key, kind: &FactorKind) -> Key {
     Key::new(holder.slot(), format_args!("tries/{kind}"))
 }
 
@@ -22,7 +22,7 @@ pub fn tries(holder: &Key, kind: &FactorKind) -> Key {
 /// last success; `next` is when another attempt is allowed if this one is wrong.
 pub struct CountedAttempt {
     attempt: u32,
-    next: NextTry,
+    next: NextAttempt,
     stored: Option<LoadedRecord>,
 }
 
@@ -38,41 +38,41 @@ impl CountedAttempt {
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn holder(&self, context: &impl VerificationContext) -> Result<Option<Holder>, InternalError> {
         let Some(stored) = &self.stored else { return Ok(None) };
-        Ok(Some(context.records().open_stored(context.place(), stored)?.0))
+        Ok(Some(context.records().open_stored(context.holder_key(), stored)?.0))
     }
 }
 
 /// Counts an attempt and verifies the answer.
 ///
 /// # Errors
-/// Those of [`count`] and [`judge`].
-pub async fn answer<D: VerificationContext>(
+/// Those of [`count_attempt`] and [`verify`].
+pub async fn count_and_verify<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
     submission: &Submission<'_>,
     now: Timestamp,
-) -> Answer<D::Passed, D::Refusal> {
-    let counted = count(context, kind, now).await?;
-    judge(context, kind, submission, counted, now).await
+) -> Result<D::Output, UseCaseError<D::Refusal>> {
+    let counted = count_attempt(context, kind, now).await?;
+    verify(context, kind, submission, counted, now).await
 }
 
 /// Counts an attempt before anything is verified, and loads the holder in the same step.
 ///
 /// # Errors
 /// Refuses while the factor is throttled or locked.
-pub async fn count<D: VerificationContext>(
+pub async fn count_attempt<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
     now: Timestamp,
-) -> Answer<CountedAttempt, D::Refusal> {
-    let (count, policy) = (tries(context.place(), kind), context.policy(now));
-    for _ in 0..TRIES {
-        match context.records().store.attempt(&count, &policy, context.place(), now).await? {
-            (Attempt::Go(attempt), stored) => {
+) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
+    let (count, policy) = (attempts_key(context.holder_key(), kind), context.policy(now));
+    for _ in 0..MAX_WRITE_ATTEMPTS {
+        match context.records().store.attempt(&count, &policy, context.holder_key(), now).await? {
+            (Attempt::Allowed(attempt), stored) => {
                 return Ok(CountedAttempt { attempt, next: next_attempt(&policy, attempt, now), stored });
             }
             (Attempt::Wait(until), _) => return Err(Refusal::Throttled { until }.into()),
-            (Attempt::Blocked, _) if context.reopen(kind, now).await? => {}
+            (Attempt::Blocked, _) if context.try_unlock(kind, now).await? => {}
             (Attempt::Blocked, _) => return Err(Refusal::Blocked.into()),
         }
     }
@@ -88,7 +88,7 @@ pub async fn load_uncounted(
     context: &impl VerificationContext,
     now: Timestamp,
 ) -> Result<CountedAttempt, InternalError> {
-    let stored = context.records().store.load(context.place(), now).await?;
+    let stored = context.records().store.load(context.holder_key(), now).await?;
     Ok(CountedAttempt { attempt: 0, next: next_attempt(&context.policy(now), 0, now), stored })
 }
 
@@ -99,35 +99,35 @@ pub async fn load_uncounted(
 ///
 /// # Errors
 /// Refuses a wrong or replayed answer, a missing factor and a caller that the context does not admit.
-pub async fn judge<D: VerificationContext>(
+pub async fn verify<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
     submission: &Submission<'_>,
     counted: CountedAttempt,
     now: Timestamp,
-) -> Answer<D::Passed, D::Refusal> {
-    let factor = context.factors().of(kind).ok_or(Refusal::NotEnrolled)?;
+) -> Result<D::Output, UseCaseError<D::Refusal>> {
+    let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
-    let count = tries(context.place(), kind);
+    let count = attempts_key(context.holder_key(), kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
     while let Some(loaded) = stored {
         let outcome = verify_and_consume(context, factor, &loaded, submission, next, now).await;
-        match take_back_on_fault(store, &count, attempt, outcome, now).await? {
+        match refund_on_error(store, &count, attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
             Outcome::Cloned(name, id, holder) => {
-                context.cloned(&holder, kind, &name, now).await?;
+                context.on_cloned_key(&holder, kind, &name, now).await?;
                 return Err(Refusal::Cloned { factor: id }.into());
             }
             Outcome::Conflict => {
                 conflicts += 1;
-                let loaded: Answer<_, D::Refusal> = if conflicts < TRIES {
-                    store.load(context.place(), now).await.map_err(UseCaseError::from)
+                let loaded: Result<_, UseCaseError<D::Refusal>> = if conflicts < MAX_WRITE_ATTEMPTS {
+                    store.load(context.holder_key(), now).await.map_err(UseCaseError::from)
                 } else {
                     Err(InternalError::Contended.into())
                 };
-                stored = take_back_on_fault(store, &count, attempt, loaded, now).await?;
+                stored = refund_on_error(store, &count, attempt, loaded, now).await?;
             }
         }
     }
@@ -138,14 +138,15 @@ pub async fn judge<D: VerificationContext>(
 ///
 /// # Errors
 /// Returns the error of `outcome`.
-pub async fn take_back_if_unjudged<T, D: VerificationContext>(
+pub async fn refund_if_unverified<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
     counted: &CountedAttempt,
-    outcome: Answer<T, D::Refusal>,
+    outcome: Result<T, UseCaseError<D::Refusal>>,
     now: Timestamp,
-) -> Answer<T, D::Refusal> {
-    take_back_on_fault(&*context.records().store, &tries(context.place(), kind), counted.attempt, outcome, now).await
+) -> Result<T, UseCaseError<D::Refusal>> {
+    refund_on_error(&*context.records().store, &attempts_key(context.holder_key(), kind), counted.attempt, outcome, now)
+        .await
 }
 
 /// Refunds attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
@@ -153,24 +154,24 @@ pub async fn take_back_if_unjudged<T, D: VerificationContext>(
 ///
 /// # Errors
 /// Returns the error of `outcome`.
-pub async fn take_back_on_fault<T, R>(
+pub async fn refund_on_error<T, R>(
     store: &dyn Store,
     count: &Key,
     attempt: u32,
-    outcome: Answer<T, R>,
+    outcome: Result<T, UseCaseError<R>>,
     now: Timestamp,
-) -> Answer<T, R> {
+) -> Result<T, UseCaseError<R>> {
     if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
-        let mut refund = store.take_back(count, attempt, now).await;
+        let mut refund = store.refund_attempt(count, attempt, now).await;
         // After a failed write, the embedded store reopens its file only at the next one, so a retry can succeed.
         for _ in 0..REFUND_RETRIES {
             if refund.is_ok() {
                 break;
             }
-            refund = store.take_back(count, attempt, now).await;
+            refund = store.refund_attempt(count, attempt, now).await;
         }
-        if let Err(fault) = refund {
-            tracing::warn!(%fault, "an attempt could not be taken back after an internal error");
+        if let Err(error) = refund {
+            tracing::warn!(%error, "an attempt could not be taken back after an internal error");
         }
     }
     outcome
@@ -180,8 +181,11 @@ pub async fn take_back_on_fault<T, R>(
 ///
 /// # Errors
 /// [`Refusal::NotEnrolled`], unless the store fails.
-pub async fn refuse_not_enrolled<T, D: VerificationContext>(context: &D, kind: &FactorKind) -> Answer<T, D::Refusal> {
-    context.records().store.reset_attempts(&tries(context.place(), kind)).await?;
+pub async fn refuse_not_enrolled<T, D: VerificationContext>(
+    context: &D,
+    kind: &FactorKind,
+) -> Result<T, UseCaseError<D::Refusal>> {
+    context.records().store.reset_attempts(&attempts_key(context.holder_key(), kind)).await?;
     Err(Refusal::NotEnrolled.into())
 }
 
@@ -198,15 +202,15 @@ async fn verify_and_consume<D: VerificationContext>(
     factor: &dyn Factor,
     stored: &LoadedRecord,
     submission: &Submission<'_>,
-    next: NextTry,
+    next: NextAttempt,
     now: Timestamp,
-) -> Answer<Outcome<D::Passed>, D::Refusal> {
-    let (mut holder, revision) = context.records().open_stored::<Holder>(context.place(), stored)?;
+) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
+    let (mut holder, revision) = context.records().open_stored::<Holder>(context.holder_key(), stored)?;
     let before = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
     let Some((record, verdict)) = verify_candidates(&mut holder, factor, context, submission, now)? else {
         // The count of a factor that exists but may not answer here must not be reset, or guessing would be unlimited.
         let is_hidden = |record: &FactorRecord| {
-            record.kind == factor.kind() && record.confirmed_at.is_some() && !context.may_answer(record)
+            record.kind == factor.kind() && record.confirmed_at.is_some() && !context.is_eligible(record)
         };
         return if holder.factors.iter().any(is_hidden) {
             Err(Refusal::NotEnrolled.into())
@@ -217,7 +221,7 @@ async fn verify_and_consume<D: VerificationContext>(
     let (id, name) = (record.id, record.name.clone());
     let notice = factor.notice(&record.state, submission)?;
     let state = match verdict {
-        Verdict::Right { state } => state,
+        Verdict::Correct { state } => state,
         Verdict::Replayed { fresh_at } => return Err(Refusal::Replayed { fresh_at, next }.into()),
         Verdict::Cloned => return Ok(Outcome::Cloned(name, id, Box::new(holder))),
         Verdict::Wrong => {
@@ -228,14 +232,15 @@ async fn verify_and_consume<D: VerificationContext>(
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let Committed { passed, event } = context.accept(&mut holder, before, &verified, now)?;
-    let effects = SideEffects { reset: Some(tries(context.place(), &factor.kind())), ..SideEffects::event(event) };
+    let Committed { output: passed, event } = context.accept(&mut holder, before, &verified, now)?;
+    let effects =
+        SideEffects { reset: Some(attempts_key(context.holder_key(), &factor.kind())), ..SideEffects::event(event) };
     if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
         return Ok(Outcome::Conflict);
     }
     // The answer is already consumed and accepted, so a failure to record the notice does not fail the request.
     if let Some(notice) = notice {
-        figures::follow_up("notice", context.noticed(&holder, &verified, notice, now).await);
+        metrics::best_effort("notice", context.on_notice(&holder, &verified, notice, now).await);
     }
     Ok(Outcome::Passed(passed))
 }
@@ -251,7 +256,7 @@ pub async fn write_holder(
     effects: SideEffects,
     now: Timestamp,
 ) -> Result<Option<Revision>, InternalError> {
-    context.records().write(context.place(), expect, holder, context.ends(holder, now), effects, now).await
+    context.records().write(context.holder_key(), expect, holder, context.expires_at(holder, now), effects, now).await
 }
 
 /// Verifies an answer by each factor that it may be meant for. Returns the factor that accepts it or, if none does, the
@@ -265,12 +270,12 @@ fn verify_candidates<'h>(
 ) -> Result<Option<(&'h mut FactorRecord, Verdict)>, Unreadable> {
     let mut rejection = None;
     let candidates = holder.factors.iter_mut().filter(|record| record.kind == factor.kind());
-    for record in candidates.filter(|record| !context.has_lapsed(record, now) && context.may_answer(record)) {
+    for record in candidates.filter(|record| !context.has_expired(record, now) && context.is_eligible(record)) {
         if !factor.is_for(&record.state, submission)? {
             continue;
         }
-        match factor.judge(&record.state, submission, now)? {
-            verdict @ Verdict::Right { .. } => return Ok(Some((record, verdict))),
+        match factor.verify(&record.state, submission, now)? {
+            verdict @ Verdict::Correct { .. } => return Ok(Some((record, verdict))),
             _ if matches!(rejection, Some((_, Verdict::Replayed { .. }))) => {}
             verdict => rejection = Some((record, verdict)),
         }
@@ -286,12 +291,12 @@ fn consume(record: &mut FactorRecord, state: FactorState, now: Timestamp) {
 }
 
 /// Returns when the next attempt is allowed after failure number `failures`.
-fn next_attempt(policy: &Policy, failures: u32, now: Timestamp) -> NextTry {
+fn next_attempt(policy: &Policy, failures: u32, now: Timestamp) -> NextAttempt {
     if failures >= policy.blocked_at {
-        return NextTry::Never;
+        return NextAttempt::Never;
     }
     match policy.wait_after(failures) {
-        std::time::Duration::ZERO => NextTry::Left(policy.free_attempts - failures),
-        wait => NextTry::At(now + wait),
+        std::time::Duration::ZERO => NextAttempt::Left(policy.free_attempts - failures),
+        wait => NextAttempt::At(now + wait),
     }
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{FactorKind, FactorState, Grade, MailAddress, Secret, Timestamp};
+use crate::model::{EmailAddress, FactorKind, FactorState, Grade, Secret, Timestamp};
 
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("email");
@@ -14,9 +14,9 @@ pub const KIND: FactorKind = FactorKind::new("email");
 pub const GRADE: Grade = Grade::Mail;
 
 /// The email factor.
-pub struct Email;
+pub struct EmailFactor;
 
-impl Factor for Email {
+impl Factor for EmailFactor {
     fn kind(&self) -> FactorKind {
         KIND
     }
@@ -25,12 +25,12 @@ impl Factor for Email {
         GRADE
     }
 
-    fn has_own_name(&self) -> bool {
+    fn is_renamable(&self) -> bool {
         false
     }
 
     /// Accepts nothing, because the state has only the address. See [`PendingEmailCode::matches`].
-    fn judge(&self, _: &FactorState, _: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, _: &FactorState, _: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
         Ok(Verdict::Wrong)
     }
 }
@@ -64,7 +64,7 @@ impl Purpose {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingEmailCode {
     /// The address that it was sent to.
-    pub address: MailAddress,
+    pub address: EmailAddress,
     /// A keyed hash of session, purpose and code. The code itself is only in the email.
     #[serde(with = "crate::model::secret::bytes")]
     pub hash: Secret<Vec<u8>>,
@@ -73,7 +73,7 @@ pub struct PendingEmailCode {
     /// When it was requested.
     pub sent_at: Timestamp,
     /// When it expires.
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
 }
 
 impl PendingEmailCode {
@@ -84,7 +84,7 @@ impl PendingEmailCode {
 }
 
 /// Generates a code with this number of digits, uniformly distributed. `random` returns a random number.
-pub fn draw(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
+pub fn generate(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
     let modulus = 10_u32.pow(u32::from(digits));
     // Numbers in the last, incomplete part of the range would make some codes more likely, so they are drawn again.
     let unbiased_limit = u32::MAX - u32::MAX % modulus;
@@ -101,7 +101,7 @@ pub fn draw(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The address.
-    pub address: MailAddress,
+    pub address: EmailAddress,
 }
 
 impl State {
@@ -125,9 +125,9 @@ mod tests {
 
     #[test]
     fn codes_are_zero_padded_and_free_of_modulo_bias() {
-        assert_eq!(draw(6, || 42).expose(), "000042");
-        assert_eq!(draw(8, || 4_200_000_007 % 100_000_000).expose(), "00000007");
+        assert_eq!(generate(6, || 42).expose(), "000042");
+        assert_eq!(generate(8, || 4_200_000_007 % 100_000_000).expose(), "00000007");
         let mut draws = [u32::MAX, 4_294_000_000, 1_234_567].into_iter();
-        assert_eq!(draw(6, || draws.next().expect("a draw")).expose(), "234567");
+        assert_eq!(generate(6, || draws.next().expect("a draw")).expose(), "234567");
     }
 }

@@ -51,7 +51,7 @@ impl Setting {
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
-    pub fn choose(
+    pub fn validate(
         algorithm: Option<&str>,
         digits: Option<u8>,
         initial_count: Option<u64>,
@@ -59,7 +59,7 @@ impl Setting {
     ) -> Result<Self, Refusal> {
         let default = Self::default();
         let setting = Self {
-            algorithm: Algorithm::chosen(algorithm)?,
+            algorithm: Algorithm::parse_or_default(algorithm)?,
             digits: checked_digits(digits)?,
             initial_count: initial_count.unwrap_or(default.initial_count),
             resync_threshold: resync_threshold.unwrap_or(default.resync_threshold),
@@ -82,7 +82,7 @@ pub struct State {
     /// The next expected counter. Lower ones are never accepted again.
     pub counter: u64,
     /// The look-ahead: how many codes may be skipped.
-    pub threshold: u64,
+    pub look_ahead: u64,
     /// The account as the authenticator app shows it.
     pub account: String,
 }
@@ -91,7 +91,7 @@ impl State {
     /// Returns the state of a new enrolment.
     pub fn new(setting: Setting, secret: Secret<Vec<u8>>, account: String) -> Self {
         let key = OathKey { secret, algorithm: setting.algorithm, digits: setting.digits };
-        Self { key, counter: setting.initial_count, threshold: setting.resync_threshold, account }
+        Self { key, counter: setting.initial_count, look_ahead: setting.resync_threshold, account }
     }
 
     /// Decodes the stored form.
@@ -113,7 +113,7 @@ impl State {
             algorithm: self.key.algorithm,
             digits: self.key.digits,
             initial_count: self.counter,
-            resync_threshold: self.threshold,
+            resync_threshold: self.look_ahead,
         }
     }
 
@@ -125,7 +125,7 @@ impl State {
     /// Returns the state after the code of counter `matched` was accepted: neither that counter nor a lower one is
     /// accepted again.
     #[must_use]
-    pub fn after(self, matched: u64) -> Self {
+    pub fn advance_past(self, matched: u64) -> Self {
         Self { counter: matched.saturating_add(1), ..self }
     }
 
@@ -152,8 +152,8 @@ impl State {
         if self.key.matching(self.used_counters(), digits).next().is_some() {
             return Verdict::Replayed { fresh_at: None };
         }
-        let matched = self.find(digits, 0, self.threshold);
-        matched.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter).write() })
+        let matched = self.find(digits, 0, self.look_ahead);
+        matched.map_or(Verdict::Wrong, |counter| Verdict::Correct { state: self.advance_past(counter).write() })
     }
 
     fn verify_pair(self, first: &str, second: &str) -> Verdict {
@@ -162,7 +162,7 @@ impl State {
         }
         let end = self.counter.saturating_add(RESYNC_WINDOW - 1).min(u64::MAX - 1);
         let matched = self.pairs(self.counter..end, first, second).next();
-        matched.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter + 1).write() })
+        matched.map_or(Verdict::Wrong, |counter| Verdict::Correct { state: self.advance_past(counter + 1).write() })
     }
 }
 
@@ -182,7 +182,7 @@ impl Factor for Hotp {
         Ok(Some(State::read(state)?.key.digits))
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
         let state = State::read(state)?;
         Ok(match submission {
             Submission::Code(code) => state.verify_code(code.digits()),
@@ -195,8 +195,8 @@ impl Factor for Hotp {
     /// backup, the others could be accepted once more.
     fn after_restore(&self, state: &FactorState, _now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
-        let last = state.counter.saturating_add(state.threshold);
-        Ok(state.after(last).write())
+        let last = state.counter.saturating_add(state.look_ahead);
+        Ok(state.advance_past(last).write())
     }
 
     fn diagnose(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Option<Hint> {
@@ -209,8 +209,8 @@ impl Factor for Hotp {
 /// Detects whether the app's counter is far ahead, or started at 0 despite another setting, as it does in several
 /// apps.
 fn counter_hint(state: &State, code: &Code) -> Option<Hint> {
-    let ahead = || state.find(code.digits(), state.threshold + 1, RESYNC_WINDOW - 1);
-    let from_zero = || state.key.matching(0..=state.threshold.min(state.counter), code.digits()).next();
+    let ahead = || state.find(code.digits(), state.look_ahead + 1, RESYNC_WINDOW - 1);
+    let from_zero = || state.key.matching(0..=state.look_ahead.min(state.counter), code.digits()).next();
     let app_at = ahead().or_else(from_zero)?;
     Some(Hint::Counter { app_at, expected: state.counter })
 }
@@ -221,7 +221,7 @@ fn setting_hint(state: &State, code: &Code) -> Option<Hint> {
     let with_algorithm = |algorithm| State { key: OathKey { algorithm, digits, ..state.key.clone() }, ..state.clone() };
     let is_match = |algorithm: &Algorithm| {
         (*algorithm, digits) != (state.key.algorithm, state.key.digits)
-            && with_algorithm(*algorithm).find(code.digits(), 0, state.threshold).is_some()
+            && with_algorithm(*algorithm).find(code.digits(), 0, state.look_ahead).is_some()
     };
     let algorithm = Algorithm::ALL.into_iter().find(is_match)?;
     Some(Hint::Setting { algorithm: algorithm.name().to_owned(), digits, period: None })

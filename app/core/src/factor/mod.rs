@@ -15,19 +15,19 @@ use crate::model::{FactorRecord, Holder, Timestamp};
 pub use verifier::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 
 /// Returns whether a holder has a second factor. Recovery codes do not count, because they only replace one.
-pub fn has_second(holder: &Holder) -> bool {
-    holder.factors.iter().any(is_second)
+pub fn has_second_factor(holder: &Holder) -> bool {
+    holder.factors.iter().any(is_second_factor)
 }
 
 /// Returns whether a factor counts as a second factor: it is confirmed, and neither an email address nor recovery
 /// codes.
-pub fn is_second(factor: &FactorRecord) -> bool {
+pub fn is_second_factor(factor: &FactorRecord) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.kind != recovery_codes::KIND
 }
 
 impl FactorRecord {
     /// Returns whether an unconfirmed enrolment has expired.
-    pub fn has_lapsed(&self, now: Timestamp) -> bool {
+    pub fn has_expired(&self, now: Timestamp) -> bool {
         self.confirmed_at.is_none() && now >= self.added_at + crate::rules::limits::ENROLMENT_LIFETIME
     }
 }

@@ -47,7 +47,7 @@ impl Algorithm {
     }
 
     /// Returns the algorithm with exactly this name.
-    pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|algorithm| algorithm.name() == name)
     }
 
@@ -55,9 +55,9 @@ impl Algorithm {
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] for an unknown name.
-    pub fn chosen(name: Option<&str>) -> Result<Self, Refusal> {
+    pub fn parse_or_default(name: Option<&str>) -> Result<Self, Refusal> {
         let unknown = || Refusal::BadSetting("algorithm".to_owned());
-        name.map_or(Ok(Self::default()), |name| Self::named(name).ok_or_else(unknown))
+        name.map_or(Ok(Self::default()), |name| Self::from_name(name).ok_or_else(unknown))
     }
 
     const fn to_totp_rs(self) -> totp_rs::Algorithm {

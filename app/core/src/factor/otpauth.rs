@@ -26,12 +26,12 @@ const SCALE: usize = 6;
 
 impl Provisioning {
     /// Returns the provisioning of a TOTP factor. `issuer` is the name of the site as the app shows it.
-    pub fn of_totp(state: &totp::State, issuer: &str) -> Self {
+    pub fn for_totp(state: &totp::State, issuer: &str) -> Self {
         Self::build(&state.key, "totp", (issuer, &state.account), ("period", state.period))
     }
 
     /// Returns the provisioning of a HOTP factor. The URI contains the next counter, which the format requires.
-    pub fn of_hotp(state: &hotp::State, issuer: &str) -> Self {
+    pub fn for_hotp(state: &hotp::State, issuer: &str) -> Self {
         Self::build(&state.key, "hotp", (issuer, &state.account), ("counter", state.counter))
     }
 
@@ -90,7 +90,7 @@ fn label_part(text: &str) -> String {
 /// Returns a QR code as an SVG element, black on white regardless of the page's colours.
 fn qr_svg(uri: &Secret<String>) -> Secret<String> {
     // A URI has some 250 bytes; a QR code of this level can hold 2,331.
-    let Some(Drawing { path, side }) = draw(uri.expose()) else { return Secret::new(String::new()) };
+    let Some(QrPath { path, side }) = draw(uri.expose()) else { return Secret::new(String::new()) };
     Secret::new(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" width=\"240\" height=\"240\" \
          shape-rendering=\"crispEdges\"><rect width=\"{side}\" height=\"{side}\" fill=\"#ffffff\"/>\
@@ -129,7 +129,7 @@ fn qr_png(text: &str) -> Option<Vec<u8>> {
 const QUIET_ZONE: usize = 4;
 
 /// The dark modules of a QR code.
-pub struct Drawing {
+pub struct QrPath {
     /// An SVG path with one subpath for each horizontal run of modules.
     pub path: String,
     /// The side length in modules, including the quiet zone.
@@ -141,7 +141,7 @@ const MAX_LEVEL_M_BYTES: usize = 300;
 
 /// Draws a text as a QR code of error correction level M, or L if it is long. Returns `None` if it is too long for
 /// both.
-pub fn draw(text: &str) -> Option<Drawing> {
+pub fn draw(text: &str) -> Option<QrPath> {
     let level = if text.len() > MAX_LEVEL_M_BYTES { EcLevel::L } else { EcLevel::M };
     let code = QrCode::with_error_correction_level(text, level).ok()?;
     let width = code.width();
@@ -155,7 +155,7 @@ pub fn draw(text: &str) -> Option<Drawing> {
             x += run.len();
         }
     }
-    Some(Drawing { path, side: width + 2 * QUIET_ZONE })
+    Some(QrPath { path, side: width + 2 * QUIET_ZONE })
 }
 
 #[cfg(test)]
@@ -166,7 +166,7 @@ mod tests {
     fn provisioning(issuer: &str, account: &str) -> Provisioning {
         let setting = Setting { algorithm: Algorithm::SHA256, digits: 8, period: 60 };
         let state = State::new(setting, Secret::new(vec![0xff; 32]), account.to_owned());
-        Provisioning::of_totp(&state, issuer)
+        Provisioning::for_totp(&state, issuer)
     }
 
     #[test]
@@ -187,7 +187,7 @@ mod tests {
         for (initial_count, tail) in [(0, "&digits=6&counter=0"), (1 << 53, "&digits=6&counter=9007199254740992")] {
             let setting = hotp::Setting { initial_count, ..hotp::Setting::default() };
             let state = hotp::State::new(setting, Secret::new(vec![0xff; 20]), "ada".to_owned());
-            let result = Provisioning::of_hotp(&state, "Postern");
+            let result = Provisioning::for_hotp(&state, "Postern");
             let uri = result.uri.expose();
             assert!(uri.starts_with("otpauth://hotp/Postern:ada?secret=") && uri.ends_with(tail), "{uri}");
         }
@@ -222,7 +222,7 @@ mod tests {
 
     #[test]
     fn drawing_includes_its_quiet_zone() {
-        let Drawing { path, side } = draw("A").expect("a short text");
+        let QrPath { path, side } = draw("A").expect("a short text");
         assert_eq!(side, 21 + 2 * QUIET_ZONE);
         assert!(path.starts_with("M4 4h7v1h-7z"), "the first finder pattern begins inside the zone: {path}");
     }

@@ -12,13 +12,13 @@ use zeroize::Zeroizing;
 pub use super::verifier::HashedCode;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::typed_text::code_chars;
-use crate::model::{FactorId, FactorKind, FactorState, Grade, Secret, SessionHandle, StretchCost, Timestamp, secret};
+use crate::model::{Argon2Params, FactorId, FactorKind, FactorState, Grade, Secret, SessionHandle, Timestamp, secret};
 
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("recovery");
 
 /// The number of codes in a set.
-pub const SET: usize = 10;
+pub const CODES_PER_SET: usize = 10;
 
 /// Crockford's base32 in lower case. It omits i, l, o and u, which are easily confused with other characters.
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
@@ -47,7 +47,7 @@ impl RecoveryCode {
     }
 
     /// Returns the four characters that identify the code within its set. They are stored unencrypted in the record.
-    pub fn lead(&self) -> &str {
+    pub fn prefix(&self) -> &str {
         &self.0.expose()[..GROUP_LEN]
     }
 
@@ -102,7 +102,7 @@ fn canonical(input: char) -> Option<char> {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Entry {
     /// The public part of the code, unique within the set.
-    pub lead: String,
+    pub prefix: String,
     /// The salt of the hash.
     #[serde(with = "serde_bytes")]
     pub salt: [u8; 16],
@@ -117,11 +117,11 @@ pub struct Entry {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The cost of all hashes of the set.
-    pub cost: StretchCost,
+    pub cost: Argon2Params,
     /// The codes.
     pub entries: Vec<Entry>,
     /// When the set was created.
-    pub made_at: Timestamp,
+    pub created_at: Timestamp,
     /// A newer set, which replaces this one when its owner confirms that it is saved.
     pub next: Option<Box<NextSet>>,
 }
@@ -158,21 +158,23 @@ impl State {
 
     /// Returns what must be hashed to verify a code. An unknown code takes as much work as a known one, so that the
     /// response time reveals nothing.
-    pub fn unstretched(&self, code: &RecoveryCode) -> UnhashedCode {
-        let entry = self.entries.iter().find(|entry| entry.lead == code.lead());
+    pub fn hash_input(&self, code: &RecoveryCode) -> UnhashedCode {
+        let entry = self.entries.iter().find(|entry| entry.prefix == code.prefix());
         let salt = entry.map_or([0; 16], |entry| entry.salt);
         UnhashedCode { code: code.clone(), salt, cost: self.cost }
     }
 
-    fn judge(mut self, submitted: &HashedCode, now: Timestamp) -> Verdict {
-        let hash_matches = |entry: &Entry| entry.hash.expose().as_slice().ct_eq(submitted.hash.expose().as_slice()).into();
-        let found = self.entries.iter_mut().find(|entry| entry.lead == submitted.lead).filter(|entry| hash_matches(entry));
+    fn verify(mut self, submitted: &HashedCode, now: Timestamp) -> Verdict {
+        let hash_matches =
+            |entry: &Entry| entry.hash.expose().as_slice().ct_eq(submitted.hash.expose().as_slice()).into();
+        let found =
+            self.entries.iter_mut().find(|entry| entry.prefix == submitted.prefix).filter(|entry| hash_matches(entry));
         let Some(entry) = found else { return Verdict::Wrong };
         if entry.used_at.is_some() {
             return Verdict::Replayed { fresh_at: None };
         }
         entry.used_at = Some(now);
-        Verdict::Right { state: self.write() }
+        Verdict::Correct { state: self.write() }
     }
 }
 
@@ -181,7 +183,7 @@ impl State {
 pub struct UnhashedCode {
     code: RecoveryCode,
     salt: [u8; 16],
-    cost: StretchCost,
+    cost: Argon2Params,
 }
 
 impl UnhashedCode {
@@ -189,12 +191,12 @@ impl UnhashedCode {
     ///
     /// # Errors
     /// Returns the error of the hash function.
-    pub fn stretched<E>(
+    pub fn hash_with<E>(
         &self,
-        hasher: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
+        hasher: impl Fn(&[u8], &[u8], Argon2Params) -> Result<Secret<[u8; 32]>, E>,
     ) -> Result<HashedCode, E> {
         let hash = hasher(self.code.secret(), &self.salt, self.cost)?;
-        Ok(HashedCode { lead: self.code.lead().to_owned(), hash })
+        Ok(HashedCode { prefix: self.code.prefix().to_owned(), hash })
     }
 }
 
@@ -205,13 +207,13 @@ pub struct NewCodeSet(Vec<UnhashedCode>);
 /// Generates a set. All codes are equally likely, but no two of a set have the same prefix. `random` fills a buffer
 /// with random bytes.
 pub fn draw(mut random: impl FnMut(&mut [u8])) -> NewCodeSet {
-    let mut unhashed: Vec<UnhashedCode> = Vec::with_capacity(SET);
-    while unhashed.len() < SET {
+    let mut unhashed: Vec<UnhashedCode> = Vec::with_capacity(CODES_PER_SET);
+    while unhashed.len() < CODES_PER_SET {
         let code = RecoveryCode::draw(&mut random);
-        if unhashed.iter().all(|earlier| earlier.code.lead() != code.lead()) {
+        if unhashed.iter().all(|earlier| earlier.code.prefix() != code.prefix()) {
             let mut salt = [0; 16];
             random(&mut salt);
-            unhashed.push(UnhashedCode { code, salt, cost: StretchCost::PRESENT });
+            unhashed.push(UnhashedCode { code, salt, cost: Argon2Params::CURRENT });
         }
     }
     NewCodeSet(unhashed)
@@ -229,15 +231,15 @@ impl NewCodeSet {
     /// Returns the first error of the hash function.
     pub fn state<E>(
         &self,
-        hasher: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
+        hasher: impl Fn(&[u8], &[u8], Argon2Params) -> Result<Secret<[u8; 32]>, E>,
         now: Timestamp,
     ) -> Result<State, E> {
         let entry = |unhashed: &UnhashedCode| {
-            let HashedCode { lead, hash } = unhashed.stretched(&hasher)?;
-            Ok(Entry { lead, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
+            let HashedCode { prefix: lead, hash } = unhashed.hash_with(&hasher)?;
+            Ok(Entry { prefix: lead, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
         };
         let entries = self.0.iter().map(entry).collect::<Result<_, E>>()?;
-        Ok(State { cost: StretchCost::PRESENT, entries, made_at: now, next: None })
+        Ok(State { cost: Argon2Params::CURRENT, entries, created_at: now, next: None })
     }
 }
 
@@ -249,7 +251,7 @@ impl Factor for RecoveryCodes {
         KIND
     }
 
-    fn has_own_name(&self) -> bool {
+    fn is_renamable(&self) -> bool {
         false
     }
 
@@ -270,9 +272,9 @@ impl Factor for RecoveryCodes {
         Ok(State { next: None, ..state }.write())
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let Submission::Recovery(submitted) = submission else { return Ok(Verdict::Wrong) };
-        Ok(State::read(state)?.judge(submitted, now))
+        Ok(State::read(state)?.verify(submitted, now))
     }
 }
 

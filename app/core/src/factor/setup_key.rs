@@ -12,7 +12,7 @@ use zeroize::Zeroizing;
 
 use super::oath::{Algorithm, OathKey};
 use crate::model::Secret;
-use crate::model::typed_text::{foreign_name, is_filler, is_invisible, trim_invisible};
+use crate::model::typed_text::{imported_name, is_filler, is_invisible, trim_invisible};
 
 /// The maximum length of a text that is parsed, in bytes.
 const MAX_INPUT_BYTES: usize = 8 * 1024;
@@ -99,7 +99,7 @@ impl SetupKey {
     ///
     /// # Errors
     /// Names the first part that is invalid.
-    pub fn read(text: &str) -> Result<Self, SetupError> {
+    pub fn parse(text: &str) -> Result<Self, SetupError> {
         if text.len() > MAX_INPUT_BYTES {
             return Err(SetupError::Scheme);
         }
@@ -152,8 +152,8 @@ impl SetupKey {
             let counter = parse_number(params.get("counter"), 0, (0, MAX_COUNTER)).ok_or(SetupError::Counter)?;
             MovingFactor::Count { counter }
         };
-        let issuer = foreign_name(&issuer, MAX_NAME_CHARS).ok_or(SetupError::Issuer)?;
-        let account = foreign_name(&account, MAX_NAME_CHARS).ok_or(SetupError::Account)?;
+        let issuer = imported_name(&issuer, MAX_NAME_CHARS).ok_or(SetupError::Issuer)?;
+        let account = imported_name(&account, MAX_NAME_CHARS).ok_or(SetupError::Account)?;
         Ok(Self { key, moving_factor, issuer, account })
     }
 }
@@ -184,7 +184,7 @@ fn read_algorithm(text: &str) -> Result<Algorithm, SetupError> {
     }
     let upper = text.to_ascii_uppercase();
     let name = upper.strip_prefix("HMAC").map_or(upper.as_str(), |rest| rest.strip_prefix('-').unwrap_or(rest));
-    Algorithm::named(&name.replacen('-', "", 1)).ok_or(SetupError::Algorithm)
+    Algorithm::from_name(&name.replacen('-', "", 1)).ok_or(SetupError::Algorithm)
 }
 
 /// Parses a whole number within bounds. Returns `default` for an empty text, and `None` for any other text.
@@ -255,7 +255,7 @@ mod tests {
 
     #[test]
     fn debug_output_does_not_show_the_key() {
-        let read = SetupKey::read(&format!("otpauth://totp/ada?secret={KEY}")).expect("a key");
+        let read = SetupKey::parse(&format!("otpauth://totp/ada?secret={KEY}")).expect("a key");
         assert!(!format!("{read:?}").contains("72, 101"), "{read:?}");
     }
 }

@@ -39,20 +39,20 @@ impl Setting {
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
-    pub fn choose(algorithm: Option<&str>, digits: Option<u8>, interval: Option<u64>) -> Result<Self, Refusal> {
-        Self::choose_with(algorithm, digits, ("interval", interval))
+    pub fn validate(algorithm: Option<&str>, digits: Option<u8>, interval: Option<u64>) -> Result<Self, Refusal> {
+        Self::validate_with(algorithm, digits, ("interval", interval))
     }
 
-    /// Like [`choose`](Self::choose), with the name of the field that holds the period, which the refusal quotes.
+    /// Like [`validate`](Self::validate), with the name of the field that holds the period, which the refusal quotes.
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
-    pub fn choose_with(
+    pub fn validate_with(
         algorithm: Option<&str>,
         digits: Option<u8>,
         (field, period): (&str, Option<u64>),
     ) -> Result<Self, Refusal> {
-        let (algorithm, digits) = (Algorithm::chosen(algorithm)?, checked_digits(digits)?);
+        let (algorithm, digits) = (Algorithm::parse_or_default(algorithm)?, checked_digits(digits)?);
         let period = period.unwrap_or(Self::default().period);
         if !(30..=60).contains(&period) {
             return Err(Refusal::BadSetting(field.to_owned()));
@@ -106,7 +106,7 @@ impl State {
     }
 
     /// Returns when the code of a point in time is replaced by the next one.
-    pub fn step_ends(&self, at: Timestamp) -> Timestamp {
+    pub fn step_ends_at(&self, at: Timestamp) -> Timestamp {
         self.step_start(self.step(at).saturating_add(1))
     }
 
@@ -147,7 +147,7 @@ impl Factor for Totp {
         Ok(Some(State::read(state)?.key.digits))
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let state = State::read(state)?;
         let Submission::Code(answer) = submission else { return Ok(Verdict::Wrong) };
         let Some(step) = state.find(answer.digits(), now, self.skew) else { return Ok(Verdict::Wrong) };
@@ -156,7 +156,7 @@ impl Factor for Totp {
             Some(last) if step <= last => {
                 Verdict::Replayed { fresh_at: Some(state.step_start(last.saturating_add(1))) }
             }
-            _ => Verdict::Right { state: State { last_step: Some(step), ..state }.write() },
+            _ => Verdict::Correct { state: State { last_step: Some(step), ..state }.write() },
         })
     }
 
@@ -177,8 +177,9 @@ impl Factor for Totp {
 
 fn clock_hint(state: &State, answer: &Code, now: Timestamp, max_steps: u64) -> Option<Hint> {
     let current_step = state.step(now);
-    let nearest_first =
-        (1..=max_steps).flat_map(|distance| [current_step.checked_add(distance), current_step.checked_sub(distance)]).flatten();
+    let nearest_first = (1..=max_steps)
+        .flat_map(|distance| [current_step.checked_add(distance), current_step.checked_sub(distance)])
+        .flatten();
     let matched_step = state.key.matching(nearest_first, answer.digits()).next()?;
     let ahead_steps = i64::try_from(matched_step).ok()? - i64::try_from(current_step).ok()?;
     Some(Hint::Clock { ahead_secs: ahead_steps * i64::try_from(state.period).ok()? })
@@ -219,28 +220,28 @@ mod tests {
         let now = at(1_000_000);
         let state = state(Algorithm::SHA1, 6, 30);
         let restored = VERIFIER.after_restore(&state.write(), now).expect("a state");
-        let judge = |at: Timestamp, code: Timestamp| {
+        let verify = |at: Timestamp, code: Timestamp| {
             let code = state.code_at(code).expose().parse().expect("a code");
-            VERIFIER.judge(&restored, &Submission::Code(&code), at).expect("a verdict")
+            VERIFIER.verify(&restored, &Submission::Code(&code), at).expect("a verdict")
         };
         for secs in [-30, 0, 30] {
-            assert!(matches!(judge(now, at(1_000_000 + secs)), Verdict::Replayed { .. }), "{secs}");
+            assert!(matches!(verify(now, at(1_000_000 + secs)), Verdict::Replayed { .. }), "{secs}");
         }
         let later = at(1_000_060);
-        assert!(matches!(judge(later, later), Verdict::Right { .. }));
+        assert!(matches!(verify(later, later), Verdict::Correct { .. }));
     }
 
     fn at(secs: i64) -> Timestamp {
         Timestamp::from_secs(secs)
     }
 
-    fn judge(state: &State, answer: &str, now: i64) -> Verdict {
-        VERIFIER.judge(&state.write(), &Submission::Code(&code(answer)), at(now)).expect("a readable state")
+    fn verify(state: &State, answer: &str, now: i64) -> Verdict {
+        VERIFIER.verify(&state.write(), &Submission::Code(&code(answer)), at(now)).expect("a readable state")
     }
 
     fn accepted(verdict: Verdict) -> State {
         match verdict {
-            Verdict::Right { state } => State::read(&state).expect("a readable state"),
+            Verdict::Correct { state } => State::read(&state).expect("a readable state"),
             other => panic!("not accepted: {other:?}"),
         }
     }
@@ -260,7 +261,7 @@ mod tests {
             for (algorithm, expected) in Algorithm::ALL.into_iter().zip(codes) {
                 let state = state(algorithm, 8, 30);
                 assert_eq!(state.code_at(at(time)).expose(), expected, "{algorithm:?} at {time}");
-                assert!(matches!(judge(&state, expected, time), Verdict::Right { .. }), "{algorithm:?} at {time}");
+                assert!(matches!(verify(&state, expected, time), Verdict::Correct { .. }), "{algorithm:?} at {time}");
             }
         }
     }
@@ -268,11 +269,11 @@ mod tests {
     #[test]
     fn leading_zeros_are_significant() {
         let state = state(Algorithm::SHA1, 8, 30);
-        assert!(matches!(judge(&state, "07081804", 1_111_111_109), Verdict::Right { .. }));
+        assert!(matches!(verify(&state, "07081804", 1_111_111_109), Verdict::Correct { .. }));
         let six = State { key: OathKey { digits: 6, ..state.key.clone() }, ..state };
         assert_eq!(six.code_at(at(1_111_111_109)).expose(), "081804");
-        assert!(matches!(judge(&six, "081804", 1_111_111_109), Verdict::Right { .. }));
-        assert!(matches!(judge(&six, "07081804", 1_111_111_109), Verdict::Wrong));
+        assert!(matches!(verify(&six, "081804", 1_111_111_109), Verdict::Correct { .. }));
+        assert!(matches!(verify(&six, "07081804", 1_111_111_109), Verdict::Wrong));
     }
 
     #[test]
@@ -281,10 +282,10 @@ mod tests {
         let now = 1_234_567_890;
         for (steps, is_accepted) in [(-2, false), (-1, true), (0, true), (1, true), (2, false)] {
             let answer = state.code_at(at(now + steps * 30));
-            let verdict = judge(&state, answer.expose(), now);
-            assert_eq!(matches!(verdict, Verdict::Right { .. }), is_accepted, "{steps}");
+            let verdict = verify(&state, answer.expose(), now);
+            assert_eq!(matches!(verdict, Verdict::Correct { .. }), is_accepted, "{steps}");
         }
-        let strict = Totp { skew: 0 }.judge(
+        let strict = Totp { skew: 0 }.verify(
             &state.write(),
             &Submission::Code(&code(state.code_at(at(now - 30)).expose())),
             at(now),
@@ -296,12 +297,12 @@ mod tests {
     fn accepted_code_invalidates_itself_and_all_earlier_ones() {
         let now = 1_234_567_890;
         let fresh = state(Algorithm::SHA1, 6, 30);
-        let used = accepted(judge(&fresh, fresh.code_at(at(now)).expose(), now));
+        let used = accepted(verify(&fresh, fresh.code_at(at(now)).expose(), now));
         for earlier in [0, -30] {
-            let verdict = judge(&used, fresh.code_at(at(now + earlier)).expose(), now);
+            let verdict = verify(&used, fresh.code_at(at(now + earlier)).expose(), now);
             assert!(matches!(verdict, Verdict::Replayed { fresh_at } if fresh_at == Some(at(now + 30))), "{verdict:?}");
         }
-        accepted(judge(&used, fresh.code_at(at(now + 30)).expose(), now));
+        accepted(verify(&used, fresh.code_at(at(now + 30)).expose(), now));
     }
 
     #[test]
@@ -311,7 +312,7 @@ mod tests {
         let step = 910_737;
         assert_eq!(state.key.code(step).expose(), state.key.code(step + 1).expose());
         let now = i64::try_from(step * 30).expect("a time");
-        let used = accepted(judge(&state, state.code_at(at(now)).expose(), now));
+        let used = accepted(verify(&state, state.code_at(at(now)).expose(), now));
         assert_eq!(used.last_step, Some(step + 1));
     }
 
@@ -338,8 +339,8 @@ mod tests {
 
     #[test]
     fn out_of_range_setting_is_rejected_with_its_field_name() {
-        assert_eq!(Setting::choose(None, None, None), Ok(Setting::default()));
-        assert_eq!(Setting::choose(Some("SHA512"), Some(8), Some(60)).map(|s| s.period), Ok(60));
+        assert_eq!(Setting::validate(None, None, None), Ok(Setting::default()));
+        assert_eq!(Setting::validate(Some("SHA512"), Some(8), Some(60)).map(|s| s.period), Ok(60));
         for (algorithm, digits, period, field) in [
             (Some("MD5"), None, None, "algorithm"),
             (Some("sha1"), None, None, "algorithm"),
@@ -347,7 +348,7 @@ mod tests {
             (None, None, Some(29), "interval"),
             (None, None, Some(61), "interval"),
         ] {
-            assert_eq!(Setting::choose(algorithm, digits, period), Err(Refusal::BadSetting(field.to_owned())));
+            assert_eq!(Setting::validate(algorithm, digits, period), Err(Refusal::BadSetting(field.to_owned())));
         }
     }
 }

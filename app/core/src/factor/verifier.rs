@@ -38,7 +38,7 @@ pub trait Factor: Send + Sync + 'static {
     ///
     /// # Errors
     /// Fails if `state` is corrupt.
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable>;
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable>;
 
     /// Returns what to report to the owner about a correct answer. `state` is the state before the answer.
     ///
@@ -58,7 +58,7 @@ pub trait Factor: Send + Sync + 'static {
     }
 
     /// Returns whether the owner chooses the factor's name.
-    fn has_own_name(&self) -> bool {
+    fn is_renamable(&self) -> bool {
         true
     }
 
@@ -100,7 +100,7 @@ pub struct Assertion {
 /// The hash of a submitted recovery code.
 #[derive(Debug)]
 pub struct HashedCode {
-    pub(super) lead: String,
+    pub(super) prefix: String,
     pub(super) hash: Secret<[u8; 32]>,
 }
 
@@ -108,7 +108,7 @@ pub struct HashedCode {
 #[derive(Debug)]
 pub enum Verdict {
     /// The answer is correct.
-    Right {
+    Correct {
         /// The state to store. It consumes this answer and all earlier ones.
         state: FactorState,
     },
@@ -130,7 +130,7 @@ pub enum Notice {
     /// 6.1.3).
     BecameSynced,
     /// The signature counter of a synced key did not increase (WebAuthn Level 3, 7.2.22).
-    CountNotRisen,
+    CounterNotIncreased,
 }
 
 impl Notice {
@@ -138,7 +138,7 @@ impl Notice {
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::BecameSynced => "became synced",
-            Self::CountNotRisen => "signature count not risen",
+            Self::CounterNotIncreased => "signature count not risen",
         }
     }
 }
@@ -168,7 +168,7 @@ impl Factors {
     }
 
     /// Returns the kind with this name.
-    pub fn of(&self, kind: &FactorKind) -> Option<&dyn Factor> {
+    pub fn get(&self, kind: &FactorKind) -> Option<&dyn Factor> {
         self.all.iter().find(|factor| factor.kind() == *kind).map(AsRef::as_ref)
     }
 

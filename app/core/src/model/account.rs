@@ -103,14 +103,14 @@ impl Account {
     }
 
     /// Returns whether the account remembers this browser.
-    pub fn knows(&self, device: DeviceId) -> bool {
+    pub fn is_known_device(&self, device: DeviceId) -> bool {
         self.devices.contains(&device)
     }
 
     /// Remembers a browser under the new id `new_id`, which replaces the ids in the browser's cookies (`cookie_ids`).
     /// Returns whether the browser was unknown.
     pub fn renew_device(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId) -> bool {
-        let known = cookie_ids.iter().any(|device| self.knows(*device));
+        let known = cookie_ids.iter().any(|device| self.is_known_device(*device));
         self.devices.retain(|device| !cookie_ids.contains(device) && *device != new_id);
         self.devices.push(new_id);
         let surplus = self.devices.len().saturating_sub(MAX_DEVICES);
@@ -201,17 +201,21 @@ mod tests {
     fn account_remembers_the_browsers_seen_last() {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         assert!(account.renew_device(&[], device(1)) && !account.renew_device(&[device(1)], device(2)));
-        assert!(account.knows(device(2)) && !account.knows(device(1)), "the value is renewed");
+        assert!(account.is_known_device(device(2)) && !account.is_known_device(device(1)), "the value is renewed");
         for number in 3..=21 {
             assert!(account.renew_device(&[device(99)], device(number)));
         }
         account.renew_device(&[device(2)], device(22));
         account.renew_device(&[], device(23));
-        assert!(account.knows(device(22)) && account.knows(device(23)) && !account.knows(device(3)));
+        assert!(
+            account.is_known_device(device(22))
+                && account.is_known_device(device(23))
+                && !account.is_known_device(device(3))
+        );
         account.forget_devices_except(&[device(22), device(99)]);
-        assert!(account.knows(device(22)) && !account.knows(device(23)));
+        assert!(account.is_known_device(device(22)) && !account.is_known_device(device(23)));
         account.forget_devices();
-        assert!(!account.knows(device(22)));
+        assert!(!account.is_known_device(device(22)));
     }
 
     #[test]

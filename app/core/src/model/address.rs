@@ -11,7 +11,7 @@ use super::typed_text::{is_invisible, trim_invisible};
 /// quoted strings, `%` or `!`) and a domain of at least two labels, 254 characters in all.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-pub struct MailAddress {
+pub struct EmailAddress {
     typed: String,
     at_index: usize,
     domain: String,
@@ -31,7 +31,7 @@ pub enum AddressError {
     TooLong,
 }
 
-impl MailAddress {
+impl EmailAddress {
     /// Returns the part before the `@`, as typed.
     pub fn local(&self) -> &str {
         &self.typed[..self.at_index]
@@ -69,7 +69,7 @@ impl MailAddress {
     }
 }
 
-impl FromStr for MailAddress {
+impl FromStr for EmailAddress {
     type Err = AddressError;
 
     fn from_str(text: &str) -> Result<Self, AddressError> {
@@ -105,27 +105,27 @@ fn is_atext(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"#$&'*+-/=?^_`{|}~".contains(&byte)
 }
 
-impl TryFrom<String> for MailAddress {
+impl TryFrom<String> for EmailAddress {
     type Error = AddressError;
     fn try_from(text: String) -> Result<Self, AddressError> {
         text.parse()
     }
 }
 
-impl From<MailAddress> for String {
-    fn from(address: MailAddress) -> Self {
+impl From<EmailAddress> for String {
+    fn from(address: EmailAddress) -> Self {
         address.typed
     }
 }
 
-impl fmt::Display for MailAddress {
+impl fmt::Display for EmailAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.typed)
     }
 }
 
 /// Prints the masked form, so that logs never contain a whole address.
-impl fmt::Debug for MailAddress {
+impl fmt::Debug for EmailAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.masked())
     }
@@ -134,15 +134,15 @@ impl fmt::Debug for MailAddress {
 /// An address together with its ASCII form. A domain with other letters can look like a different domain; its A-labels
 /// (RFC 5890 2.3.2.1) cannot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ShownAddress {
+pub struct DisplayAddress {
     /// The address as it was typed.
     pub address: String,
     /// The address with its domain in A-labels.
     pub ascii_address: String,
 }
 
-impl From<&MailAddress> for ShownAddress {
-    fn from(address: &MailAddress) -> Self {
+impl From<&EmailAddress> for DisplayAddress {
+    fn from(address: &EmailAddress) -> Self {
         Self { address: address.to_string(), ascii_address: address.wire_form() }
     }
 }
@@ -151,7 +151,7 @@ impl From<&MailAddress> for ShownAddress {
 mod tests {
     use super::*;
 
-    fn parse(text: &str) -> Result<MailAddress, AddressError> {
+    fn parse(text: &str) -> Result<EmailAddress, AddressError> {
         text.parse()
     }
 

@@ -49,7 +49,7 @@ impl AppPassword {
     }
 
     /// Returns whether `value` is this app password. Compares the secret in constant time.
-    pub fn is(&self, value: &AppPasswordValue) -> bool {
+    pub fn matches(&self, value: &AppPasswordValue) -> bool {
         self.id == value.id && self.digest.expose().as_slice().ct_eq(&value.digest()).into()
     }
 
@@ -126,13 +126,13 @@ mod tests {
     fn only_the_right_secret_is_accepted_and_none_is_stored() {
         let now = Timestamp::from_secs(1_000);
         let password = AppPassword::new(&value(3), "Calendar".to_owned(), now);
-        assert!(password.is(&value(3)) && !password.is(&value(4)));
+        assert!(password.matches(&value(3)) && !password.matches(&value(4)));
         let other = AppPasswordValue { id: AppPasswordId::from([9; 16]), ..value(3) };
-        assert!(!password.is(&other));
+        assert!(!password.matches(&other));
         let stored = rmp_serde::to_vec_named(&password).expect("a record");
         assert!(!stored.windows(16).any(|bytes| bytes == [3; 16]));
         let decoded: AppPassword = rmp_serde::from_slice(&stored).expect("a record");
-        assert!(decoded.is(&value(3)));
+        assert!(decoded.matches(&value(3)));
     }
 
     #[test]

@@ -9,7 +9,7 @@ use subtle::{Choice, ConstantTimeEq as _};
 use uuid::Uuid;
 
 use super::typed_text::token_chars;
-use super::{ClientId, ClientOptions, IdError, MailAddress, Secret, Timestamp};
+use super::{ClientId, ClientOptions, EmailAddress, IdError, Secret, Timestamp};
 
 /// The maximum length of a text that is parsed as an API key or secret, in bytes.
 const MAX_PASTED_BYTES: usize = 512;
@@ -173,9 +173,9 @@ pub struct Client {
     /// The key that the client sends with each call.
     pub key: ApiKey,
     /// The email address that requested the key.
-    pub address: MailAddress,
+    pub address: EmailAddress,
     /// When the key was requested.
-    pub asked_at: Timestamp,
+    pub requested_at: Timestamp,
     /// Set when the client received its secret. A key that is not activated expires after 24 hours.
     pub activated: Option<Activation>,
     /// When the key was last used, to the minute.
@@ -222,12 +222,12 @@ impl ClientState {
 
 impl Client {
     /// Returns a client that is not activated.
-    pub fn new(id: ClientId, key: ApiKey, address: MailAddress, requested_at: Timestamp) -> Self {
+    pub fn new(id: ClientId, key: ApiKey, address: EmailAddress, requested_at: Timestamp) -> Self {
         Self {
             id,
             key,
             address,
-            asked_at: requested_at,
+            requested_at,
             activated: None,
             last_used_at: None,
             disabled_at: None,
@@ -238,7 +238,7 @@ impl Client {
     }
 
     /// Returns whether this address, in any spelling, requested the key.
-    pub fn is_owned_by(&self, address: &MailAddress) -> bool {
+    pub fn is_owned_by(&self, address: &EmailAddress) -> bool {
         self.address.lookup_form() == address.lookup_form()
     }
 
@@ -252,7 +252,7 @@ impl Client {
     pub fn state(&self) -> ClientState {
         match self {
             Self { disabled_at: Some(at), .. } => ClientState::Disabled(*at),
-            Self { rotated: Some(rotated), .. } if rotated.done_at.is_some() => ClientState::Rotated,
+            Self { rotated: Some(rotated), .. } if rotated.finished_at.is_some() => ClientState::Rotated,
             Self { rotated: Some(_), .. } => ClientState::Rotating,
             Self { activated: Some(_), .. } => ClientState::Active,
             Self { .. } => ClientState::Waiting,
@@ -261,13 +261,13 @@ impl Client {
 
     /// Returns whether an unfinished rotation leads to `target`.
     pub fn is_rotating_to(&self, target: ClientId) -> bool {
-        self.rotated.as_ref().is_some_and(|rotated| rotated.to == target && rotated.done_at.is_none())
+        self.rotated.as_ref().is_some_and(|rotated| rotated.to == target && rotated.finished_at.is_none())
     }
 
     /// Returns whether an unfinished rotation leads to `target` in this direction. `is_rollback` is `true` for records
     /// that return from the target because it was disabled.
-    pub fn rotates(&self, target: ClientId, is_rollback: bool) -> bool {
-        let is_aborted = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.given_up);
+    pub fn is_rotating(&self, target: ClientId, is_rollback: bool) -> bool {
+        let is_aborted = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.is_aborted);
         self.is_rotating_to(target) && self.rotated.as_ref().is_some_and(|rotated| is_aborted(rotated) == is_rollback)
     }
 }
@@ -292,7 +292,7 @@ impl Activation {
     }
 
     /// Makes this secret the only valid one. Returns `false` if it is not valid.
-    pub fn settle(&mut self, verifier: &[u8; 32]) -> bool {
+    pub fn confirm_secret(&mut self, verifier: &[u8; 32]) -> bool {
         let is_valid = self.accepts(verifier);
         if is_valid {
             self.verifier = *verifier;
@@ -308,9 +308,9 @@ pub struct OutgoingRotation {
     /// The target.
     pub to: ClientId,
     /// When the rotation was first requested.
-    pub begun_at: Timestamp,
+    pub started_at: Timestamp,
     /// When the last record was moved.
-    pub done_at: Option<Timestamp>,
+    pub finished_at: Option<Timestamp>,
     /// How to reach the target while the rotation is unfinished.
     pub target: Option<RotationTarget>,
 }
@@ -325,7 +325,7 @@ pub struct RotationTarget {
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
     /// Set if the target was disabled: its records move back, and can then move to another client.
-    pub given_up: bool,
+    pub is_aborted: bool,
 }
 
 /// The source of an unfinished rotation, as its target records it.

@@ -12,7 +12,7 @@ pub struct Event {
     /// When it happened.
     pub at: Timestamp,
     /// What happened.
-    pub what: EventKind,
+    pub kind: EventKind,
     /// The kind of factor that was affected or used.
     pub factor: FactorKind,
     /// Where it came from.
@@ -110,7 +110,7 @@ pub enum EventKind {
 /// A category of the activity log with its own capacity, so that events which can be repeated at will do not push out
 /// others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ActivityPart {
+pub enum ActivityCategory {
     /// Events that concern the whole account or warn of an intruder.
     Account,
     /// Factors added and removed.
@@ -121,12 +121,12 @@ pub enum ActivityPart {
     Routine,
 }
 
-impl ActivityPart {
+impl ActivityCategory {
     /// All categories.
     pub const ALL: [Self; 4] = [Self::Routine, Self::SignIns, Self::Factors, Self::Account];
 
     /// The greatest [capacity](Self::capacity).
-    pub const MOST: usize = Self::Account.capacity();
+    pub const MAX_CAPACITY: usize = Self::Account.capacity();
 
     /// Returns the name of the category's log in the store.
     pub const fn name(self) -> &'static str {
@@ -162,7 +162,7 @@ impl EventKind {
     }
 
     /// Returns the log category of the event.
-    pub const fn part(self) -> ActivityPart {
+    pub const fn category(self) -> ActivityCategory {
         match self {
             Self::AccountMade
             | Self::AddressChanged
@@ -181,12 +181,12 @@ impl EventKind {
             | Self::RecoveryLinkRedeemed
             | Self::AddressReleased
             | Self::Reset
-            | Self::Unblocked => ActivityPart::Account,
+            | Self::Unblocked => ActivityCategory::Account,
             Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {
-                ActivityPart::Factors
+                ActivityCategory::Factors
             }
-            Self::SignedIn | Self::SignedOut | Self::CountNotRisen => ActivityPart::SignIns,
-            Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported => ActivityPart::Routine,
+            Self::SignedIn | Self::SignedOut | Self::CountNotRisen => ActivityCategory::SignIns,
+            Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported => ActivityCategory::Routine,
         }
     }
 }
@@ -199,7 +199,7 @@ pub fn summarize(events: &[Event], limit: usize, limit_per_kind: usize) -> Vec<&
         if selected.len() == limit {
             break;
         }
-        if selected.iter().filter(|earlier| earlier.what == event.what).count() < limit_per_kind {
+        if selected.iter().filter(|earlier| earlier.kind == event.kind).count() < limit_per_kind {
             selected.push(event);
         }
     }
@@ -214,13 +214,13 @@ mod tests {
     fn repeated_event_hides_no_other_in_the_summary() {
         let event = |at, kind| {
             let (factor, source) = (FactorKind::new("email"), EventSource::Operator);
-            Event { at: Timestamp::from_secs(at), what: kind, factor, source }
+            Event { at: Timestamp::from_secs(at), kind, factor, source }
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();
         events.push(event(1, EventKind::AddressChanged));
         let summary = summarize(&events, 20, 5);
         assert_eq!(summary.len(), 6);
-        assert_eq!(summary[5].what, EventKind::AddressChanged);
+        assert_eq!(summary[5].kind, EventKind::AddressChanged);
         assert_eq!(summarize(&events, 3, 5).len(), 3);
     }
 }

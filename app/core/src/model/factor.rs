@@ -64,7 +64,7 @@ impl Grade {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provenance {
     /// The session that began the enrolment. Only it can see and confirm the unconfirmed factor.
-    pub begun_by: Option<SessionHandle>,
+    pub started_by: Option<SessionHandle>,
     /// The change that added, kept or approved the factor.
     pub added_by: ChangeNumber,
     /// The grade of the proof that authorised adding it.
@@ -115,6 +115,6 @@ impl FactorRecord {
 
     /// Returns whether the factor is confirmed, or this session is enrolling it.
     pub fn is_visible_to(&self, session: SessionHandle) -> bool {
-        self.confirmed_at.is_some() || self.provenance.begun_by == Some(session)
+        self.confirmed_at.is_some() || self.provenance.started_by == Some(session)
     }
 }

@@ -19,13 +19,13 @@ pub struct Proof {
     pub at: Timestamp,
     /// Whether it was a passkey that opened the session alone: it also verified its user, by PIN or biometrics, which
     /// counts as a second factor.
-    pub stands_alone: bool,
+    pub is_passkey_sign_in: bool,
 }
 
 impl Proof {
     /// Returns a proof that is not a passkey sign-in.
     pub const fn new(factor: FactorId, grade: Grade, at: Timestamp) -> Self {
-        Self { factor, grade, at, stands_alone: false }
+        Self { factor, grade, at, is_passkey_sign_in: false }
     }
 }
 
@@ -37,7 +37,7 @@ pub struct SessionEntry {
     /// The factors that the session verified, each once.
     pub proofs: Vec<Proof>,
     /// Set for sessions of an account.
-    pub opened: Option<SessionOrigin>,
+    pub origin: Option<SessionOrigin>,
 }
 
 /// How a session of an account began, and when it was last used. Shown to the owner.
@@ -92,7 +92,7 @@ pub enum TransferState {
 
 impl Holder {
     /// Returns a new subject without factors.
-    pub fn of_client(id: SubjectId) -> Self {
+    pub fn new_subject(id: SubjectId) -> Self {
         Self { subject: Some(Subject { id, transfer: None }), ..Self::default() }
     }
 
@@ -127,18 +127,18 @@ impl Holder {
     }
 
     /// Returns the factor of a kind of which a holder has at most one.
-    pub fn only(&self, kind: &FactorKind) -> Option<&FactorRecord> {
+    pub fn find_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
         self.factors.iter().find(|factor| factor.kind == *kind)
     }
 
-    /// The mutable form of [`only`](Self::only).
-    pub fn only_mut(&mut self, kind: &FactorKind) -> Option<&mut FactorRecord> {
+    /// The mutable form of [`find_by_kind`](Self::find_by_kind).
+    pub fn find_by_kind_mut(&mut self, kind: &FactorKind) -> Option<&mut FactorRecord> {
         self.factors.iter_mut().find(|factor| factor.kind == *kind)
     }
 
     /// Returns whether the session belongs to this holder. An account's session is valid only while its handle is in
     /// the account's record; a visitor's session ends when the visitor becomes an account.
-    pub fn admits(&self, session: &Session) -> bool {
+    pub fn has_session(&self, session: &Session) -> bool {
         match (session.kind, &self.account) {
             (SessionKind::Visitor, None) => true,
             (SessionKind::Account, Some(_)) => self.session_origin(session.handle).is_some(),
@@ -153,7 +153,7 @@ impl Holder {
 
     /// Returns how the session began, if it is a session of an account.
     pub fn session_origin(&self, handle: SessionHandle) -> Option<&SessionOrigin> {
-        self.session(handle)?.opened.as_ref()
+        self.session(handle)?.origin.as_ref()
     }
 
     /// Returns the factors that the session verified. Returns none if the session is not recorded.
@@ -162,14 +162,14 @@ impl Holder {
     }
 
     /// Records that a session verified a factor. A later proof of the same factor replaces the earlier one, but keeps
-    /// its `stands_alone` flag.
+    /// its `is_passkey_sign_in` flag.
     pub fn record_proof(&mut self, handle: SessionHandle, mut proof: Proof) {
         let session = match self.sessions.iter().position(|session| session.handle == handle) {
             Some(at) => &mut self.sessions[at],
-            None => self.sessions.push_mut(SessionEntry { handle, proofs: Vec::new(), opened: None }),
+            None => self.sessions.push_mut(SessionEntry { handle, proofs: Vec::new(), origin: None }),
         };
-        proof.stands_alone |=
-            session.proofs.iter().any(|earlier| earlier.factor == proof.factor && earlier.stands_alone);
+        proof.is_passkey_sign_in |=
+            session.proofs.iter().any(|earlier| earlier.factor == proof.factor && earlier.is_passkey_sign_in);
         session.proofs.retain(|earlier| earlier.factor != proof.factor);
         session.proofs.push(proof);
     }
@@ -186,7 +186,7 @@ impl Holder {
     }
 
     /// Adds a session, replacing the one with the same handle.
-    pub fn open(&mut self, entry: SessionEntry) {
+    pub fn add_session(&mut self, entry: SessionEntry) {
         self.sessions.retain(|session| session.handle != entry.handle);
         self.sessions.push(entry);
     }

@@ -108,7 +108,7 @@ id! {
 
 impl DeviceId {
     /// Returns whether both ids were created for the same account, which their first four bytes identify.
-    pub fn is_of_same_account(&self, other: &Self) -> bool {
+    pub fn has_same_account(&self, other: &Self) -> bool {
         self.0.first_chunk::<4>() == other.0.first_chunk::<4>()
     }
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// Section numbers without a prefix refer to WebAuthn Level 3 (7.1: registration, 7.2: authentication). Those with
 /// "U2F" refer to FIDO U2F Raw Message Formats 1.2 (4.3: registration, 5.4: authentication).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum KeyFlaw {
+pub enum KeyResponseError {
     /// Not in the form that browsers send (5.1.8): not JSON, not unpadded base64url, not CBOR, too short, or without a
     /// required member. Or not in the form that U2F keys send (U2F 4.3, 5.4).
     #[error("it does not have the form that browsers send")]
@@ -19,31 +19,31 @@ pub enum KeyFlaw {
     /// A registration instead of an authentication or the reverse, or not a public key credential (7.1.7, 7.2.10). For
     /// U2F, not of the `typ` that was requested (U2F 7).
     #[error("it is of another type")]
-    OtherType,
+    TypeMismatch,
     /// Signed for another origin (7.1.9, 7.2.12; U2F 7).
     #[error("it was made for another origin")]
-    OtherOrigin,
+    OriginMismatch,
     /// Signed in a frame inside a page of another origin (7.1.10-11, 7.2.13-14).
     #[error("it was made in a frame inside another site")]
-    Framed,
+    CrossOrigin,
     /// Signed for another relying party (7.1.14, 7.2.15) or another app id (10.1.1).
     #[error("it was made for another relying party")]
-    OtherSite,
+    RpIdMismatch,
     /// The user-present flag is not set (7.1.15, 7.2.16; U2F 5.4).
     #[error("the key was not touched")]
-    Untouched,
+    UserNotPresent,
     /// `id`, `rawId` and the credential id in the authenticator data differ (5.1, 6.5.1).
     #[error("its credential ids differ")]
-    OtherId,
+    CredentialIdMismatch,
     /// A credential id of more than 1,023 bytes (7.1.25).
     #[error("its credential id has more than 1023 bytes")]
-    LongId,
+    CredentialIdTooLong,
     /// An attestation statement that does not verify, or a statement with format `none` (8.7; U2F 4.3).
     #[error("its attestation statement does not verify")]
-    Statement,
+    InvalidAttestation,
     /// Bytes after the end of what was signed (6.1) or after the signature (U2F 4.3, 5.4).
     #[error("it has trailing bytes")]
-    Trailing,
+    TrailingBytes,
     /// Flags that are reserved for future use (6.1; U2F 5.4).
     #[error("it sets reserved flags")]
     ReservedFlags,
@@ -56,25 +56,25 @@ pub enum KeyFlaw {
     PublicKeyForm,
     /// A public key that is not a point on its curve (U2F 4.3).
     #[error("its public key is not a point on the curve")]
-    Point,
+    InvalidCurvePoint,
     /// An attestation certificate that cannot be parsed, or whose key is not on P-256 (U2F 4.3).
     #[error("its certificate is not that of a U2F key")]
     Certificate,
     /// The flags say "backed up" but not "backup eligible" (6.1.3).
     #[error("its backup flags contradict each other")]
-    Backup,
+    InvalidBackupFlags,
     /// A credential that was backup eligible no longer is (6.1.3, 7.2.18).
     #[error("the key can no longer be synced, although it could before; remove it and register it again")]
     BackupWithdrawn,
     /// The user handle is not this user's (7.2.6).
     #[error("its user handle is another user's")]
-    OtherUser,
+    UserHandleMismatch,
     /// No user handle, where the answer has to name the user (7.2.6).
     #[error("it names no user, so the key holds no passkey")]
     NoUser,
     /// The user-verified flag is not set, where it has to be (7.2.17).
     #[error("the key did not verify its user by PIN, fingerprint or face")]
-    Unverified,
+    UserNotVerified,
     /// The credential does not belong to this holder (7.2.5).
     #[error("its key is not registered")]
     UnknownKey,

@@ -41,7 +41,7 @@ impl Language {
     /// Chooses a language by the value of an `Accept-Language` header (RFC 9110 12.5.4): the one with the highest
     /// quality value, or the first of several with the same value. Each range is shortened until it matches (lookup,
     /// RFC 4647 3.4), so `de-CH` selects German. Returns `None` if no range matches.
-    pub fn accepted(header: &str) -> Option<Self> {
+    pub fn negotiate(header: &str) -> Option<Self> {
         let mut best: Option<(Self, f32)> = None;
         for range in header.split(',').take(MAX_RANGES) {
             let (range, parameter) = range.split_once(';').unwrap_or((range, ""));
@@ -94,7 +94,7 @@ mod tests {
             ("", None),
             ("den, english", None),
         ] {
-            assert_eq!(Language::accepted(header), language, "{header}");
+            assert_eq!(Language::negotiate(header), language, "{header}");
         }
     }
 }

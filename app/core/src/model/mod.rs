@@ -4,10 +4,12 @@
 mod account;
 mod address;
 mod app_password;
+mod argon2_params;
 mod changes;
 mod client;
 mod client_options;
 mod code;
+mod email;
 mod event;
 mod factor;
 mod group;
@@ -15,18 +17,17 @@ mod holder;
 mod id;
 mod key_error;
 mod language;
-mod letter;
 mod refusal;
 pub mod secret;
-mod argon2_params;
 mod time;
 mod trusted_browser;
 pub mod typed_text;
 mod visit;
 
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress, RecoveryLink};
-pub use address::{AddressError, MailAddress, ShownAddress};
+pub use address::{AddressError, DisplayAddress, EmailAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse};
+pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, ReportScope};
 pub use client::{
     Activation, ApiKey, ApiSecret, Client, ClientState, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId,
@@ -34,17 +35,16 @@ pub use client::{
 };
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
-pub use event::{ActivityPart, Event, EventKind, EventSource, summarize};
+pub use email::Email;
+pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
 pub use group::{GroupName, InvalidGroup};
 pub use holder::{Holder, Proof, SessionEntry, SessionOrigin, Subject, TransferState};
 pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, HolderId, IdError, QuorumId, SessionHandle};
-pub use key_error::KeyFlaw;
+pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
-pub use letter::Letter;
-pub use refusal::{Hint, NextTry, Refusal, SendLimit};
+pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use secret::Secret;
-pub use argon2_params::StretchCost;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
 pub use visit::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{AddressError, FactorId, FactorKind, KeyFlaw, Timestamp};
+use super::{AddressError, FactorId, FactorKind, KeyResponseError, Timestamp};
 
 /// The reason why a use case refused a request, for the caller to act on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,7 +20,7 @@ pub enum Refusal {
     /// The answer is wrong.
     Wrong {
         /// When the next attempt is allowed.
-        next: NextTry,
+        next: NextAttempt,
         /// A possible reason. Given only while the enrolment is unconfirmed.
         hint: Option<Hint>,
     },
@@ -29,7 +29,7 @@ pub enum Refusal {
         /// When the next code is accepted. `None` if that is as soon as the owner generates one.
         fresh_at: Option<Timestamp>,
         /// When the next attempt is allowed.
-        next: NextTry,
+        next: NextAttempt,
     },
     /// There were too many wrong answers in a row.
     Throttled {
@@ -43,7 +43,7 @@ pub enum Refusal {
     /// The holder has a confirmed factor of this kind already.
     AlreadyEnrolled,
     /// The session has no pending email code.
-    NoCodeAsked,
+    NoPendingCode,
     /// There were too many wrong answers to the email code.
     CodeVoid {
         /// When a new code can be requested.
@@ -62,9 +62,9 @@ pub enum Refusal {
         limit: SendLimit,
     },
     /// The response of a security key was refused at registration.
-    BadRegistration(KeyFlaw),
+    BadRegistration(KeyResponseError),
     /// The response of a security key was refused at authentication.
-    BadAssertion(KeyFlaw),
+    BadAssertion(KeyResponseError),
     /// The signature counter of a security key did not increase, so the key may have been copied.
     Cloned {
         /// The key.
@@ -112,16 +112,16 @@ pub enum Refusal {
     /// There is no pending sign-in.
     NoSignIn,
     /// A report or recovery link has expired or is not valid.
-    TicketOver,
+    LinkExpired,
     /// The link "this was not me" is about a change that was reported already.
-    TicketUsed,
+    LinkUsed,
     /// An account had this address until recently, and its owner can restore it.
     AddressReplaced {
         /// When the address becomes free.
         until: Timestamp,
     },
     /// A factor that is to be kept in a new account was not verified recently.
-    NotPassedLately,
+    NotRecentlyVerified,
     /// The text is not a recovery code. It does not count as an attempt.
     NotARecoveryCode,
     /// The text typed as a confirmation is not the expected one.
@@ -167,10 +167,12 @@ impl Refusal {
             Self::Blocked => "blocked",
             Self::NotEnrolled => "not-enrolled",
             Self::AlreadyEnrolled => "already-enrolled",
-            Self::NoCodeAsked => "no-code",
+            Self::NoPendingCode => "no-code",
             Self::CodeVoid { .. } => "code-void",
             Self::SendTooSoon { .. } | Self::TooManySends { .. } => "too-many-sends",
-            Self::BadRegistration(KeyFlaw::Malformed) | Self::BadAssertion(KeyFlaw::Malformed) => "malformed",
+            Self::BadRegistration(KeyResponseError::Malformed) | Self::BadAssertion(KeyResponseError::Malformed) => {
+                "malformed"
+            }
             Self::BadRegistration(_) | Self::BadAssertion(_) => "key-refused",
             Self::Cloned { .. } => "key-cloned",
             Self::TooManyKeys => "too-many-keys",
@@ -185,12 +187,12 @@ impl Refusal {
             Self::AddressTaken => "address-taken",
             Self::SignUpClosed
             | Self::NoSignIn
-            | Self::TicketOver
-            | Self::TicketUsed
+            | Self::LinkExpired
+            | Self::LinkUsed
             | Self::AddressReplaced { .. }
             | Self::AddressReserved
             | Self::AddressNotReserved
-            | Self::NotPassedLately
+            | Self::NotRecentlyVerified
             | Self::NotARecoveryCode
             | Self::NotConfirmed
             | Self::TooManyAppPasswords => "not-possible",
@@ -221,7 +223,7 @@ impl Refusal {
 
 /// When another attempt is allowed after a wrong answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum NextTry {
+pub enum NextAttempt {
     /// Now. Holds how many more wrong answers are allowed before the first wait.
     Left(u32),
     /// Not before this time.

@@ -23,7 +23,7 @@ pub struct TrustedBrowser {
     /// When the browser last signed in.
     pub last_used: Timestamp,
     /// When the trust ends. Using the browser does not extend it.
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
 }
 
 /// The trusted browsers of an account, the oldest first.
@@ -42,7 +42,7 @@ impl TrustedBrowsers {
         self.0.iter().filter(move |browser| {
             // A future start time indicates clock skew and is rejected, as it would extend the lifetime.
             let has_started = browser.since <= now + Session::SKEW;
-            has_started && now < browser.ends && now < browser.since + ttl
+            has_started && now < browser.expires_at && now < browser.since + ttl
         })
     }
 
@@ -86,7 +86,7 @@ mod tests {
             browser: BrowserName::default(),
             since,
             last_used: since,
-            ends: since + TTL,
+            expires_at: since + TTL,
         }
     }
 

@@ -106,7 +106,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
 /// Normalises a name that another program wrote, when refusing it would mean refusing the key that it belongs to.
 /// Removes invisible characters, and replaces control characters, line breaks and runs of white space by one space. The
 /// result can be empty. Returns `None` if it has more than `max_chars` characters.
-pub fn foreign_name(text: &str, max_chars: usize) -> Option<String> {
+pub fn imported_name(text: &str, max_chars: usize) -> Option<String> {
     let visible = text.chars().map(|c| if c.is_control() { ' ' } else { c }).filter(|c| !is_invisible(*c));
     let name = visible.collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ");
     is_within_length(&name, max_chars).then_some(name)

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, FactorId, HolderId, Language, MailAddress, Refusal, SessionHandle, Timestamp};
+use super::{DeviceId, EmailAddress, FactorId, HolderId, Language, Refusal, SessionHandle, Timestamp};
 
 /// A browser's session. It is stored sealed, under a hash of the id in the cookie. The id itself is not part of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,9 +21,9 @@ pub struct Session {
     /// Whether the holder is a visitor or an account.
     pub kind: SessionKind,
     /// When the session began.
-    pub begun_at: Timestamp,
+    pub started_at: Timestamp,
     /// When the session ends at the latest. A visitor's holder, with all its factors, ends at the same time.
-    pub ends_at: Timestamp,
+    pub expires_at: Timestamp,
     /// The sign-in that waits for its second factor, if there is one. It grants nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<PendingSignIn>,
@@ -35,13 +35,13 @@ pub struct PendingSignIn {
     /// The account.
     pub holder: HolderId,
     /// The account's address, to which the email code was sent.
-    pub address: MailAddress,
+    pub address: EmailAddress,
     /// When the right email code was entered.
     pub proved_at: Timestamp,
     /// The account's `sign_in_epoch` at that time. The sign-in ends when the account's value rises.
     pub epoch: u64,
     /// When the sign-in ends.
-    pub ends_at: Timestamp,
+    pub expires_at: Timestamp,
     /// Set if `address` is a former address, proved by a report link, which the sign-in restores: its email factor.
     pub restores: Option<FactorId>,
 }
@@ -66,8 +66,8 @@ impl Session {
     /// Fails with [`Refusal::NoSession`] if the session has ended, or if it begins in the future: then it was written
     /// by a clock that was ahead, and would last too long.
     pub fn check_live(&self, now: Timestamp) -> Result<(), Refusal> {
-        let has_started = self.begun_at <= now + Self::SKEW;
-        if has_started && now < self.ends_at { Ok(()) } else { Err(Refusal::NoSession) }
+        let has_started = self.started_at <= now + Self::SKEW;
+        if has_started && now < self.expires_at { Ok(()) } else { Err(Refusal::NoSession) }
     }
 }
 

@@ -58,7 +58,7 @@ forwarded! {
     delete(key: &Key, expect: Expect, now: Timestamp) -> bool;
     take(key: &Key, now: Timestamp) -> Option<Vec<u8>>;
     attempt(count: &Key, policy: &Policy, record: &Key, now: Timestamp) -> (Attempt, Option<LoadedRecord>);
-    take_back(count: &Key, attempt: u32, now: Timestamp) -> ();
+    refund_attempt(count: &Key, attempt: u32, now: Timestamp) -> ();
     throttle_state(count: &Key, now: Timestamp) -> ThrottleState;
     reset_attempts(count: &Key) -> ();
     tally(tally: &Tally) -> Option<u64>;

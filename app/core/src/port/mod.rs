@@ -7,12 +7,13 @@ mod work;
 
 use async_trait::async_trait;
 
-use crate::model::{Letter, Timestamp};
+use crate::model::{Email, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
 pub use store::{
     Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, PORTAL_SLOT,
-    Revision, Scan, Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome, is_lasting,
+    Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    is_long_lived,
 };
 pub use work::{BlockingPool, Work, WorkError, WorkOrder, WorkPriority, WorkSlot};
 
@@ -46,7 +47,7 @@ pub trait Mailer: Send + Sync + 'static {
     ///
     /// # Errors
     /// Fails if the mail server is unreachable or does not accept the email.
-    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError>;
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError>;
 }
 
 /// Error returned when an email was not delivered.
@@ -62,7 +63,7 @@ pub enum DeliveryError {
     SenderRefused(String),
     /// The server defers this recipient only, with a 4xx reply (RFC 5321 4.2.1). A later attempt may succeed.
     #[error("recipient deferred: {0}")]
-    ReaderDeferred(String),
+    RecipientDeferred(String),
     /// The server refuses the email permanently, with a 5xx reply.
     #[error("permanent failure: {0}")]
     Permanent(String),

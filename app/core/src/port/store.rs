@@ -97,7 +97,7 @@ pub struct Write {
     /// The new bytes.
     pub value: Vec<u8>,
     /// When the record expires. `None`: never.
-    pub ends: Option<Timestamp>,
+    pub expires_at: Option<Timestamp>,
     /// Other changes in the same step.
     pub effects: SideEffects,
     /// The revision to store, for repeating a write that was lost in a fail-over. `None`: the store assigns a new one.
@@ -107,7 +107,7 @@ pub struct Write {
 impl Write {
     /// Returns a write without side effects.
     pub fn new(key: Key, expect: Expect, value: Vec<u8>, expires_at: Option<Timestamp>) -> Self {
-        Self { key, expect, value, ends: expires_at, effects: SideEffects::default(), revision: None }
+        Self { key, expect, value, expires_at, effects: SideEffects::default(), revision: None }
     }
 
     /// Adds side effects.
@@ -143,17 +143,17 @@ pub struct Tally {
     /// The key of the sum.
     pub key: Key,
     /// The amount to add, which can be negative. 0 reads the sum.
-    pub by: i64,
+    pub delta: i64,
     /// The maximum. A change that lowers the sum is allowed even above it.
-    pub most: u64,
+    pub limit: u64,
 }
 
 impl Tally {
     /// Returns the new sum, or `None` if it would exceed the maximum. A sum that does not exist is 0, and a sum never
     /// falls below 0. All stores use this function.
-    pub fn after(&self, sum: u64) -> Option<u64> {
-        let after = sum.saturating_add_signed(self.by);
-        (self.by <= 0 || after <= self.most).then_some(after)
+    pub fn apply(&self, sum: u64) -> Option<u64> {
+        let after = sum.saturating_add_signed(self.delta);
+        (self.delta <= 0 || after <= self.limit).then_some(after)
     }
 }
 
@@ -166,9 +166,9 @@ pub struct LogEntry {
     #[serde(with = "serde_bytes")]
     pub value: Vec<u8>,
     /// How many entries the log keeps, including this one.
-    pub most: usize,
+    pub capacity: usize,
     /// When the whole log expires, as set by the newest entry. `None`: never.
-    pub ends: Option<Timestamp>,
+    pub expires_at: Option<Timestamp>,
 }
 
 /// The result of a write.
@@ -264,7 +264,7 @@ pub struct NewJob {
     /// The earliest time at which the job can be leased.
     pub due: Timestamp,
     /// When the job is dropped if it is not finished.
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
 }
 
 /// Identifies a job to [`Store::finish`] and [`Store::postpone`].
@@ -284,16 +284,16 @@ pub struct LeasedJob {
     /// The job's data, as it was queued.
     pub value: Vec<u8>,
     /// How many times the job was leased, including this time.
-    pub lease: u32,
+    pub lease_count: u32,
     /// When the job is dropped if it is not finished.
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
 }
 
 /// Values that expire within this time are not part of a backup: sessions, codes, ceremonies, quorums.
 const MIN_BACKUP_TTL: Duration = Duration::from_hours(24);
 
 /// Returns whether a value with this expiry is included in backups.
-pub fn is_lasting(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
+pub fn is_long_lived(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
     expires_at.is_none_or(|expires_at| expires_at > now + MIN_BACKUP_TTL)
 }
 
@@ -317,10 +317,10 @@ pub struct StoredValue {
 
 impl StoredValue {
     /// Returns whether a backup contains the value.
-    pub fn is_lasting(&self, now: Timestamp) -> bool {
+    pub fn is_long_lived(&self, now: Timestamp) -> bool {
         match &self.content {
-            Content::Record(_, expires_at) | Content::Log(_, expires_at) => is_lasting(*expires_at, now),
-            Content::Attempts(_, expires_at) => is_lasting(Some(*expires_at), now),
+            Content::Record(_, expires_at) | Content::Log(_, expires_at) => is_long_lived(*expires_at, now),
+            Content::Attempts(_, expires_at) => is_long_lived(Some(*expires_at), now),
             Content::Sum(_) => true,
         }
     }
@@ -374,9 +374,9 @@ pub trait Scan: Send {
 /// unknown.
 #[derive(Debug, thiserror::Error)]
 #[error("store: {0}")]
-pub struct StoreFault(pub String);
+pub struct StoreError(pub String);
 
-pub(super) type Result<T> = std::result::Result<T, StoreFault>;
+pub(super) type Result<T> = std::result::Result<T, StoreError>;
 
 /// The database. A write returns once it is as durable as the store is configured to make it.
 ///
@@ -412,8 +412,8 @@ pub trait Store: Send + Sync + 'static {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)>;
 
-    /// Refunds an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::without`].
-    async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()>;
+    /// Refunds an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::refund`].
+    async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()>;
 
     /// Returns the state of a count without counting, or [`ThrottleState::NONE`] if there is no count.
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState>;
@@ -421,7 +421,7 @@ pub trait Store: Send + Sync + 'static {
     /// Resets a count.
     async fn reset_attempts(&self, count: &Key) -> Result<()>;
 
-    /// Changes a sum by [`Tally::after`] and returns it. Returns `None`, without a change, if it would exceed its
+    /// Changes a sum by [`Tally::apply`] and returns it. Returns `None`, without a change, if it would exceed its
     /// maximum.
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>>;
 
@@ -476,7 +476,7 @@ pub trait Store: Send + Sync + 'static {
     }
 
     /// Returns whether the store contains nothing except these records, windows and jobs.
-    async fn is_vacant(&self, except: &[Key], now: Timestamp) -> Result<bool> {
+    async fn is_empty_except(&self, except: &[Key], now: Timestamp) -> Result<bool> {
         let mut scan = self.scan(Scope::Everything, now).await?;
         while let Some(values) = scan.next().await? {
             let is_known =

@@ -87,12 +87,12 @@ impl dyn BlockingPool {
     /// # Errors
     ///
     /// Fails if no slot is free or the work was cancelled.
-    pub async fn answer<T: Send + 'static>(
+    pub async fn execute<T: Send + 'static>(
         &self,
         order: WorkOrder,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, WorkError> {
-        self.reserve(order)?.answer(work).await
+        self.reserve(order)?.execute(work).await
     }
 }
 
@@ -102,7 +102,7 @@ impl dyn WorkSlot {
     /// # Errors
     ///
     /// [`WorkError::Cancelled`] if the work panicked or the process is stopping.
-    pub async fn answer<T: Send + 'static>(
+    pub async fn execute<T: Send + 'static>(
         self: Box<Self>,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, WorkError> {

@@ -18,7 +18,7 @@ impl Level {
     }
 
     /// Returns the level of a program with an app password for this level.
-    pub const fn of_program(level: u8) -> Self {
+    pub const fn for_app_password(level: u8) -> Self {
         Self(if level < 3 { level } else { 3 })
     }
 
@@ -26,9 +26,9 @@ impl Level {
     /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a
     /// passkey alone. An unapproved key counts as a code. While the second factor is outstanding, the level is 0 and
     /// grants nothing.
-    pub fn of_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
-        match Self::of_visitor(proofs) {
-            _ if proofs.iter().any(|proof| proof.stands_alone) => {
+    pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
+        match Self::for_visitor(proofs) {
+            _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
                 Self(proofs.iter().map(|proof| proof.grade.level()).max().unwrap_or_default())
             }
             Self(1) if has_second_factor && is_remembered => Self(2),
@@ -39,7 +39,7 @@ impl Level {
 
     /// Returns the level that a visitor has reached: 1 for email; 2 for email and a code; 3 for email and a security
     /// key. It is for display only and grants nothing.
-    pub fn of_visitor(proofs: &[Proof]) -> Self {
+    pub fn for_visitor(proofs: &[Proof]) -> Self {
         let passed = |grade| proofs.iter().any(|proof| proof.grade == grade);
         match (passed(Grade::Mail), passed(Grade::Code), passed(Grade::Key)) {
             (false, _, _) => Self(0),
@@ -57,14 +57,14 @@ mod tests {
 
     #[test]
     fn app_password_level_is_capped_at_3() {
-        assert_eq!([1, 2, 3, 4].map(|level| Level::of_program(level).number()), [1, 2, 3, 3]);
+        assert_eq!([1, 2, 3, 4].map(|level| Level::for_app_password(level).number()), [1, 2, 3, 3]);
     }
 
     #[test]
     fn visitor_level_needs_email_and_follows_the_strongest_other_factor() {
         let level = |grades: &[Grade]| {
             let proof = |grade: &Grade| Proof::new(FactorId::from([1; 16]), *grade, Timestamp::from_secs(0));
-            Level::of_visitor(&grades.iter().map(proof).collect::<Vec<_>>()).number()
+            Level::for_visitor(&grades.iter().map(proof).collect::<Vec<_>>()).number()
         };
         assert_eq!(level(&[]), 0);
         assert_eq!(level(&[Grade::Code, Grade::Key]), 0);
@@ -78,17 +78,19 @@ mod tests {
     fn email_alone_gives_an_account_level_1_only_without_second_factor() {
         let proof = |grade| Proof::new(FactorId::from([1; 16]), grade, Timestamp::from_secs(0));
         let level = |grades: &[Grade], has_second_factor| {
-            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, false).number()
+            Level::for_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, false)
+                .number()
         };
         assert_eq!(level(&[Grade::Mail], false), 1);
         assert_eq!(level(&[Grade::Mail], true), 0);
         assert_eq!(level(&[Grade::Mail, Grade::Code], true), 2);
         assert_eq!(level(&[Grade::Key], true), 0);
-        let passkey = Proof { stands_alone: true, ..proof(Grade::Key) };
-        assert_eq!(Level::of_account(std::slice::from_ref(&passkey), true, false).number(), 3);
-        assert_eq!(Level::of_visitor(&[passkey]).number(), 0);
+        let passkey = Proof { is_passkey_sign_in: true, ..proof(Grade::Key) };
+        assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true, false).number(), 3);
+        assert_eq!(Level::for_visitor(&[passkey]).number(), 0);
         let remembered = |grades: &[Grade], has_second_factor| {
-            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, true).number()
+            Level::for_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, true)
+                .number()
         };
         assert_eq!(
             [remembered(&[Grade::Mail], true), remembered(&[Grade::Mail], false), remembered(&[], true)],

@@ -72,11 +72,11 @@ pub const MAX_KEYS: usize = 20;
 
 /// Maximum number of security keys of a visitor. Lower, because anybody can be a visitor and each may take only little
 /// storage.
-pub const MAX_KEYS_OF_VISITOR: usize = 10;
+pub const MAX_VISITOR_KEYS: usize = 10;
 
 /// Returns the maximum number of security keys for a browser session.
 pub const fn max_keys(is_signed_in: bool) -> usize {
-    if is_signed_in { MAX_KEYS } else { MAX_KEYS_OF_VISITOR }
+    if is_signed_in { MAX_KEYS } else { MAX_VISITOR_KEYS }
 }
 
 /// The number of wrong email codes for an address, since its last right one, from which its codes have 8 digits instead
@@ -88,23 +88,23 @@ pub const FAILURES_FOR_LONG_CODES: u32 = 10;
 pub const FACTOR: Policy = Policy {
     free_attempts: 5,
     first_wait: Duration::from_secs(30),
-    longest_wait: Duration::from_mins(15),
+    max_wait: Duration::from_mins(15),
     escalates_at: u32::MAX,
-    longest_escalated: Duration::ZERO,
+    max_escalated_wait: Duration::ZERO,
     blocked_at: 50,
-    memory: Duration::from_hours(30 * 24),
+    ttl: Duration::from_hours(30 * 24),
 };
 
 /// For a factor of a subject: as [`FACTOR`], but after 50 failures the wait doubles up to a day instead. It is never
 /// locked, because a subject has no other factor to unlock it with.
 pub const SUBJECT: Policy =
-    Policy { escalates_at: 50, longest_escalated: Duration::from_hours(24), blocked_at: u32::MAX, ..FACTOR };
+    Policy { escalates_at: 50, max_escalated_wait: Duration::from_hours(24), blocked_at: u32::MAX, ..FACTOR };
 
 /// For the operators' password, counted by network. It is never locked, because nothing could unlock it.
-pub const ADMIN: Policy = Policy { blocked_at: u32::MAX, memory: Duration::from_hours(24), ..FACTOR };
+pub const ADMIN: Policy = Policy { blocked_at: u32::MAX, ttl: Duration::from_hours(24), ..FACTOR };
 
 /// For one email code: void after 5 wrong answers.
-pub const EMAIL_CODE: Policy = Policy { free_attempts: u32::MAX, blocked_at: 5, memory: EMAIL_CODE_LIFETIME, ..FACTOR };
+pub const EMAIL_CODE: Policy = Policy { free_attempts: u32::MAX, blocked_at: 5, ttl: EMAIL_CODE_LIFETIME, ..FACTOR };
 
 /// Counts wrong email codes for an address without ever refusing one: the count decides the length of new codes.
 pub const GUESSES: Policy = Policy { free_attempts: u32::MAX, blocked_at: u32::MAX, ..FACTOR };

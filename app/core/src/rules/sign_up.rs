@@ -1,6 +1,6 @@
 //! Who may create an account.
 
-use crate::model::{AddressError, MailAddress};
+use crate::model::{AddressError, EmailAddress};
 
 /// The sign-up policy (setting `sign_up`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl AllowListEntry {
     ///
     /// # Errors
     /// Fails if the text is neither an address nor a domain.
-    pub fn read(text: &str) -> Result<Self, AddressError> {
+    pub fn parse(text: &str) -> Result<Self, AddressError> {
         // `*@example.org` is a valid address, but whoever writes it means a pattern.
         if text.contains('*') {
             return Err(AddressError::Malformed);
@@ -36,14 +36,14 @@ impl AllowListEntry {
         let text = text.trim();
         let domain = text.strip_prefix('@').unwrap_or(text);
         if domain.contains('@') {
-            return Ok(Self::Address(text.parse::<MailAddress>()?.lookup_form()));
+            return Ok(Self::Address(text.parse::<EmailAddress>()?.lookup_form()));
         }
-        let placeholder: MailAddress = format!("anybody@{domain}").parse()?;
+        let placeholder: EmailAddress = format!("anybody@{domain}").parse()?;
         Ok(Self::Domain(domain_of(&placeholder.lookup_form()).to_owned()))
     }
 
     /// Returns whether the entry covers an address, given in its lookup form.
-    pub fn names(&self, address: &str) -> bool {
+    pub fn matches(&self, address: &str) -> bool {
         match self {
             Self::Address(listed) => listed == address,
             Self::Domain(listed) => listed == domain_of(address),
@@ -53,11 +53,11 @@ impl AllowListEntry {
 
 impl SignUp {
     /// Returns whether an account may be created for an address without an invitation.
-    pub fn allows(&self, address: &MailAddress) -> bool {
+    pub fn allows(&self, address: &EmailAddress) -> bool {
         match self {
             Self::Open => true,
             Self::Closed => false,
-            Self::Listed(list) => list.iter().any(|listed| listed.names(&address.lookup_form())),
+            Self::Listed(list) => list.iter().any(|listed| listed.matches(&address.lookup_form())),
         }
     }
 }
@@ -65,7 +65,7 @@ impl SignUp {
 impl SignUp {
     /// Returns whether an account may change its address to this one. An allow list applies to changes too, because it
     /// defines which mailboxes belong to the portal. [`Closed`](Self::Closed) concerns new accounts only.
-    pub fn allows_change_to(&self, address: &MailAddress) -> bool {
+    pub fn allows_change_to(&self, address: &EmailAddress) -> bool {
         matches!(self, Self::Open | Self::Closed) || self.allows(address)
     }
 }
@@ -81,14 +81,14 @@ mod tests {
     #[test]
     fn list_allows_its_addresses_and_domains_in_any_spelling() {
         let list =
-            ["Ada@Example.org", "@bücher.example", "example.net"].map(|text| AllowListEntry::read(text).expect(text));
+            ["Ada@Example.org", "@bücher.example", "example.net"].map(|text| AllowListEntry::parse(text).expect(text));
         let sign_up = SignUp::Listed(list.into());
         let allows = |address: &str| sign_up.allows(&address.parse().expect(address));
         assert!(allows("ada@example.org") && allows("bob@xn--bcher-kva.example") && allows("eve@EXAMPLE.NET"));
         assert!(!allows("bob@example.org") && !allows("eve@sub.example.net") && !allows("eve@notexample.net"));
         let allows_change = |address: &str| sign_up.allows_change_to(&address.parse().expect(address));
         assert!(allows_change("bob@b\u{fc}cher.example") && !allows_change("bob@example.org"));
-        assert!(AllowListEntry::read("").is_err() && AllowListEntry::read("a@b@c").is_err());
+        assert!(AllowListEntry::parse("").is_err() && AllowListEntry::parse("a@b@c").is_err());
     }
 
     #[test]

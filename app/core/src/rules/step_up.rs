@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::model::{Grade, Proof, Timestamp};
 
 /// How long a verified factor counts as fresh.
-pub const FRESH: Duration = Duration::from_mins(10);
+pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 
 /// Returns the highest grade among the proofs that are at most `max_age` old.
 pub fn grade_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<Grade> {
@@ -24,8 +24,8 @@ mod tests {
     #[test]
     fn each_proof_counts_for_exactly_ten_minutes() {
         let proofs = [proof(Grade::Key, 1_000), proof(Grade::Code, 1_100)];
-        let grades =
-            [1_600_000, 1_600_001, 1_700_001].map(|now| grade_within(FRESH, &proofs, Timestamp::from_millis(now)));
+        let grades = [1_600_000, 1_600_001, 1_700_001]
+            .map(|now| grade_within(MAX_PROOF_AGE, &proofs, Timestamp::from_millis(now)));
         assert_eq!(grades, [Some(Grade::Key), Some(Grade::Code), None]);
     }
 }

@@ -13,36 +13,36 @@ pub struct Policy {
     /// The first wait. Each further failure doubles it, up to `longest_wait`.
     pub first_wait: Duration,
     /// The maximum wait below `escalates_at` failures.
-    pub longest_wait: Duration,
-    /// The number of failures from which each doubles the wait beyond `longest_wait`, up to `longest_escalated`.
+    pub max_wait: Duration,
+    /// The number of failures from which each doubles the wait beyond `longest_wait`, up to `max_escalated_wait`.
     /// `u32::MAX`: never.
     pub escalates_at: u32,
     /// The maximum wait from `escalates_at` failures on.
-    pub longest_escalated: Duration,
+    pub max_escalated_wait: Duration,
     /// The number of failures from which no attempt is allowed. `u32::MAX`: never.
     pub blocked_at: u32,
     /// How long after the last failure the count expires.
-    pub memory: Duration,
+    pub ttl: Duration,
 }
 
 impl Policy {
     /// Returns the wait that follows failure number `failures`: none below `free_attempts`, then `first_wait` doubling
-    /// up to `longest_wait`, then, from `escalates_at` on, doubling up to `longest_escalated`.
+    /// up to `longest_wait`, then, from `escalates_at` on, doubling up to `max_escalated_wait`.
     pub fn wait_after(&self, failures: u32) -> Duration {
         if self.escalates_at < u32::MAX
             && let Some(excess) = failures.checked_sub(self.escalates_at)
         {
-            return backoff(self.longest_wait, excess.saturating_add(1), self.longest_escalated);
+            return backoff(self.max_wait, excess.saturating_add(1), self.max_escalated_wait);
         }
         let doublings = failures.checked_sub(self.free_attempts);
-        doublings.map_or(Duration::ZERO, |doublings| backoff(self.first_wait, doublings, self.longest_wait))
+        doublings.map_or(Duration::ZERO, |doublings| backoff(self.first_wait, doublings, self.max_wait))
     }
 
     /// Returns the number of failures from which the wait no longer grows.
     pub fn max_wait_reached_at(&self) -> u32 {
         let (from, max_wait) = match self.escalates_at {
-            u32::MAX => (self.free_attempts, self.longest_wait),
-            escalates_at => (escalates_at.max(self.free_attempts), self.longest_escalated),
+            u32::MAX => (self.free_attempts, self.max_wait),
+            escalates_at => (escalates_at.max(self.free_attempts), self.max_escalated_wait),
         };
         // After 32 doublings `backoff` returns the longest wait.
         let last = from.saturating_add(32);
@@ -70,7 +70,7 @@ impl Policy {
         }
         let failures = before.failures + 1;
         let not_before = now + self.wait_after(failures);
-        (ThrottleState { failures, not_before }, Attempt::Go(failures))
+        (ThrottleState { failures, not_before }, Attempt::Allowed(failures))
     }
 }
 
@@ -97,7 +97,7 @@ impl ThrottleState {
     /// Also lifts the wait that this attempt began. Changes nothing if the count is lower, for instance because it was
     /// reset.
     #[must_use]
-    pub fn without(self, attempt: u32) -> Self {
+    pub fn refund(self, attempt: u32) -> Self {
         match self.failures {
             failures if failures < attempt || failures == 0 => self,
             failures if failures == attempt => Self { failures: failures - 1, ..Self::NONE },
@@ -110,7 +110,7 @@ impl ThrottleState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attempt {
     /// Allowed. Holds the number of failures, which includes this attempt until its answer turns out to be right.
-    Go(u32),
+    Allowed(u32),
     /// Refused until this time.
     Wait(Timestamp),
     /// Refused until the count is reset or expires.
@@ -124,11 +124,11 @@ mod tests {
     const POLICY: Policy = Policy {
         free_attempts: 5,
         first_wait: Duration::from_secs(30),
-        longest_wait: Duration::from_mins(15),
+        max_wait: Duration::from_mins(15),
         escalates_at: u32::MAX,
-        longest_escalated: Duration::ZERO,
+        max_escalated_wait: Duration::ZERO,
         blocked_at: 50,
-        memory: Duration::from_hours(30 * 24),
+        ttl: Duration::from_hours(30 * 24),
     };
 
     #[test]
@@ -141,13 +141,13 @@ mod tests {
     #[test]
     fn wait_doubles_again_after_the_escalation_up_to_its_maximum() {
         let policy =
-            Policy { escalates_at: 50, longest_escalated: Duration::from_hours(24), blocked_at: u32::MAX, ..POLICY };
+            Policy { escalates_at: 50, max_escalated_wait: Duration::from_hours(24), blocked_at: u32::MAX, ..POLICY };
         let waits: Vec<u64> = (48..=58).map(|n| policy.wait_after(n).as_secs() / 60).collect();
         assert_eq!(waits, [15, 15, 30, 60, 120, 240, 480, 960, 1_440, 1_440, 1_440]);
         assert_eq!((policy.max_wait_reached_at(), POLICY.max_wait_reached_at()), (56, 10));
         assert_eq!(policy.wait_after(u32::MAX), Duration::from_hours(24));
         let state = ThrottleState { failures: 5_000, not_before: Timestamp::from_secs(0) };
-        assert_eq!(policy.attempt(state, Timestamp::from_secs(1)).1, Attempt::Go(5_001));
+        assert_eq!(policy.attempt(state, Timestamp::from_secs(1)).1, Attempt::Allowed(5_001));
     }
 
     #[test]
@@ -158,10 +158,13 @@ mod tests {
         let (stored, outcome) = POLICY.attempt(skewed, now);
         let until = now + Duration::from_mins(1);
         assert_eq!((stored, outcome), (ThrottleState { failures: 6, not_before: until }, Attempt::Wait(until)));
-        assert_eq!(POLICY.attempt(stored, until).1, Attempt::Go(7));
+        assert_eq!(POLICY.attempt(stored, until).1, Attempt::Allowed(7));
         // A clock that is slightly behind does not end a wait early.
         let (stored, outcome) = POLICY.attempt(stored, now - Duration::from_millis(50));
-        assert!(matches!(outcome, Attempt::Wait(at) if at == until - Duration::from_millis(50)), "{outcome:?} {stored:?}");
+        assert!(
+            matches!(outcome, Attempt::Wait(at) if at == until - Duration::from_millis(50)),
+            "{outcome:?} {stored:?}"
+        );
     }
 
     #[test]
@@ -169,12 +172,12 @@ mod tests {
         let wait = Timestamp::from_secs(60);
         let throttle_state = |failures| ThrottleState { failures, not_before: wait };
         assert_eq!(
-            throttle_state(6).without(6),
+            throttle_state(6).refund(6),
             ThrottleState { failures: 5, not_before: ThrottleState::NONE.not_before }
         );
-        assert_eq!(throttle_state(7).without(6), throttle_state(6));
-        assert_eq!(throttle_state(5).without(6), throttle_state(5));
-        assert_eq!(ThrottleState::NONE.without(1), ThrottleState::NONE);
+        assert_eq!(throttle_state(7).refund(6), throttle_state(6));
+        assert_eq!(throttle_state(5).refund(6), throttle_state(5));
+        assert_eq!(ThrottleState::NONE.refund(1), ThrottleState::NONE);
     }
 
     #[test]
@@ -183,7 +186,7 @@ mod tests {
         let mut state = ThrottleState::NONE;
         for n in 1..=50 {
             let (after, outcome) = POLICY.attempt(state, now);
-            assert_eq!(outcome, Attempt::Go(n));
+            assert_eq!(outcome, Attempt::Allowed(n));
             if (5..50).contains(&n) {
                 assert_eq!(POLICY.attempt(after, now), (after, Attempt::Wait(after.not_before)));
             }

@@ -6,19 +6,19 @@ use std::cell::RefCell;
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use zeroize::Zeroize as _;
 
-use crate::model::{Secret, StretchCost};
+use crate::model::{Argon2Params, Secret};
 
 /// Error returned when the cost stored with a secret is invalid, or there is not enough memory for it.
 #[derive(Debug, thiserror::Error)]
 #[error("Argon2id hashing failed: {0}")]
-pub struct StretchError(argon2::Error);
+pub struct Argon2Error(argon2::Error);
 
 /// Returns the Argon2id tag of a secret (32 bytes), by which secrets are compared.
 ///
 /// # Errors
 /// Fails if Argon2 rejects the parameters.
-pub fn stretch(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, StretchError> {
-    let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, Some(32)).map_err(StretchError)?;
+pub fn hash_secret(secret: &[u8], salt: &[u8], cost: Argon2Params) -> Result<Secret<[u8; 32]>, Argon2Error> {
+    let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, Some(32)).map_err(Argon2Error)?;
     let mut out = zeroize::Zeroizing::new([0; 32]);
     hash_into(None, params, secret, salt, &mut *out)?;
     Ok(Secret::new(*out))
@@ -31,15 +31,15 @@ pub(super) fn hash_into(
     secret: &[u8],
     salt: &[u8],
     out: &mut [u8],
-) -> Result<(), StretchError> {
+) -> Result<(), Argon2Error> {
     let blocks = params.block_count();
     let argon2 = match key {
-        Some(key) => Argon2::new_with_secret(key, Algorithm::Argon2id, Version::V0x13, params).map_err(StretchError)?,
+        Some(key) => Argon2::new_with_secret(key, Algorithm::Argon2id, Version::V0x13, params).map_err(Argon2Error)?,
         None => Argon2::new(Algorithm::Argon2id, Version::V0x13, params),
     };
     MEMORY.with_borrow_mut(|memory| {
         let mut guard = memory.acquire(blocks)?;
-        argon2.hash_password_into_with_memory(secret, salt, out, guard.blocks()).map_err(StretchError)
+        argon2.hash_password_into_with_memory(secret, salt, out, guard.blocks()).map_err(Argon2Error)
     })
 }
 
@@ -58,9 +58,9 @@ struct Memory(Vec<Block>);
 
 impl Memory {
     /// Borrows `count` blocks, which are wiped when the guard is dropped.
-    fn acquire(&mut self, count: usize) -> Result<MemoryGuard<'_>, StretchError> {
+    fn acquire(&mut self, count: usize) -> Result<MemoryGuard<'_>, Argon2Error> {
         let missing = count.saturating_sub(self.0.len());
-        self.0.try_reserve_exact(missing).map_err(|_| StretchError(argon2::Error::OutOfMemory))?;
+        self.0.try_reserve_exact(missing).map_err(|_| Argon2Error(argon2::Error::OutOfMemory))?;
         self.0.resize_with(self.0.len() + missing, Block::default);
         Ok(MemoryGuard { memory: self, count })
     }
@@ -109,19 +109,19 @@ mod tests {
 
     #[test]
     fn second_call_on_a_thread_reuses_the_wiped_memory_of_the_first() {
-        let first = stretch(b"password", b"somesalt", StretchCost::PRESENT).expect("a tag");
+        let first = hash_secret(b"password", b"somesalt", Argon2Params::CURRENT).expect("a tag");
         let before = memory();
         assert_eq!((before.1, before.2), (19_456, true));
-        let small = StretchCost { memory_kib: 256, ..StretchCost::PRESENT };
-        stretch(b"another", b"somesalt", small).expect("a tag");
-        assert_eq!(stretch(b"password", b"somesalt", StretchCost::PRESENT).expect("a tag"), first);
+        let small = Argon2Params { memory_kib: 256, ..Argon2Params::CURRENT };
+        hash_secret(b"another", b"somesalt", small).expect("a tag");
+        assert_eq!(hash_secret(b"password", b"somesalt", Argon2Params::CURRENT).expect("a tag"), first);
         assert_eq!(memory(), before);
     }
 
     #[test]
     fn memory_above_the_cache_limit_is_freed() {
-        let cost = StretchCost { memory_kib: 33 * 1024, passes: 1, lanes: 1 };
-        stretch(b"password", b"somesalt", cost).expect("a tag");
+        let cost = Argon2Params { memory_kib: 33 * 1024, passes: 1, lanes: 1 };
+        hash_secret(b"password", b"somesalt", cost).expect("a tag");
         assert_eq!(memory().1, 0);
     }
 
@@ -144,19 +144,19 @@ mod tests {
     /// The test of the reference implementation (phc-winner-argon2, src/test.c) with t=2, m=8, p=1.
     #[test]
     fn tag_equals_that_of_the_reference_implementation() {
-        let cost = StretchCost { memory_kib: 256, passes: 2, lanes: 1 };
-        let tag = stretch(b"password", b"somesalt", cost).expect("a tag");
+        let cost = Argon2Params { memory_kib: 256, passes: 2, lanes: 1 };
+        let tag = hash_secret(b"password", b"somesalt", cost).expect("a tag");
         assert_eq!(HEXLOWER.encode(tag.expose()), "9dfeb910e80bad0311fee20f9c0e2b12c17987b4cac90c2ef54d5b3021c68bfe");
     }
 
     #[test]
     fn current_cost_meets_owasp_minimum_and_invalid_cost_fails() {
-        let StretchCost { memory_kib, passes, lanes } = StretchCost::PRESENT;
+        let Argon2Params { memory_kib, passes, lanes } = Argon2Params::CURRENT;
         assert!(memory_kib >= 19 * 1024 && passes >= 2 && lanes == 1);
         for cost in
-            [StretchCost { passes: 0, ..StretchCost::PRESENT }, StretchCost { lanes: 0, ..StretchCost::PRESENT }]
+            [Argon2Params { passes: 0, ..Argon2Params::CURRENT }, Argon2Params { lanes: 0, ..Argon2Params::CURRENT }]
         {
-            assert!(stretch(b"password", &[7; 16], cost).is_err(), "{cost:?}");
+            assert!(hash_secret(b"password", &[7; 16], cost).is_err(), "{cost:?}");
         }
     }
 
@@ -164,17 +164,17 @@ mod tests {
     fn recovery_codes_are_stored_and_verified_at_the_present_cost() {
         let (entropy, now) = (SeededEntropy::new(1), Timestamp::from_secs(1_000_000_000));
         let new_set = draw(|bytes| entropy.fill(bytes));
-        let state = new_set.state(stretch, now).expect("a state");
-        assert_eq!((state.cost, state.made_at), (StretchCost::PRESENT, now));
+        let state = new_set.state(hash_secret, now).expect("a state");
+        assert_eq!((state.cost, state.created_at), (Argon2Params::CURRENT, now));
         let stored = state.write();
         for code in new_set.codes() {
             let secret = code.secret();
             assert!(!stored.expose().windows(secret.len()).any(|window| window == secret));
         }
         let code = new_set.codes().nth(4).expect("a code");
-        let answer = state.unstretched(code).stretched(stretch).expect("a hash");
-        let verdict = RecoveryCodes.judge(&stored, &Submission::Recovery(&answer), now).expect("a readable state");
-        let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
+        let answer = state.hash_input(code).hash_with(hash_secret).expect("a hash");
+        let verdict = RecoveryCodes.verify(&stored, &Submission::Recovery(&answer), now).expect("a readable state");
+        let Verdict::Correct { state } = verdict else { panic!("{verdict:?}") };
         assert_eq!(State::read(&state).expect("a state").remaining(), 9);
     }
 }

@@ -7,9 +7,9 @@
 //!
 //! Format, version 1: `1` ‖ id of the master key (4 bytes) ‖ nonce (24 bytes) ‖ ciphertext and tag.
 
+mod hashing;
 mod lookup;
 mod password;
-mod hashing;
 
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
@@ -21,9 +21,9 @@ use zeroize::Zeroizing;
 use crate::model::Secret;
 use crate::port::{Entropy, Key};
 
+pub use hashing::{Argon2Error, hash_secret};
 pub use lookup::LookupKey;
 pub use password::{HashingError, PasswordHash, PasswordHashError};
-pub use hashing::{StretchError, stretch};
 
 const VERSION: u8 = 1;
 const KEY_ID_LEN: usize = 4;
@@ -41,7 +41,7 @@ pub enum UnsealError {
     UnknownKey,
     /// It was modified, or was sealed for another store key.
     #[error("it is damaged, or was sealed for another place")]
-    Damaged,
+    Corrupt,
 }
 
 /// The master key that a record is sealed with.
@@ -120,15 +120,15 @@ impl Sealer {
     /// # Errors
     /// Fails if the master key is unknown, or the record was modified or sealed for another store key.
     pub fn open(&self, record_key: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, UnsealError> {
-        let (header, body) = sealed.split_at_checked(HEADER_LEN).ok_or(UnsealError::Damaged)?;
+        let (header, body) = sealed.split_at_checked(HEADER_LEN).ok_or(UnsealError::Corrupt)?;
         if header[0] != VERSION {
-            return Err(UnsealError::Damaged);
+            return Err(UnsealError::Corrupt);
         }
         let id = &header[1..=KEY_ID_LEN];
         let master = self.masters.iter().find(|master| master.id == id).ok_or(UnsealError::UnknownKey)?;
         let payload = Payload { msg: body, aad: &associated_data(record_key) };
-        let nonce = XNonce::try_from(&header[1 + KEY_ID_LEN..]).map_err(|_| UnsealError::Damaged)?;
-        master.cipher(record_key.slot()).decrypt(&nonce, payload).map(Zeroizing::new).map_err(|_| UnsealError::Damaged)
+        let nonce = XNonce::try_from(&header[1 + KEY_ID_LEN..]).map_err(|_| UnsealError::Corrupt)?;
+        master.cipher(record_key.slot()).decrypt(&nonce, payload).map(Zeroizing::new).map_err(|_| UnsealError::Corrupt)
     }
 
     /// Returns the ids of the master keys in hexadecimal digits, the newest first. An id reveals nothing about its key.
@@ -191,7 +191,7 @@ mod tests {
         let sealed = sealer.seal(&record_key, b"secret", &entropy);
         assert_eq!(sealer.open(&record_key, &sealed).expect("open").as_slice(), b"secret");
         for other_key in [Key::new("eve", "holder"), Key::new("ada", "flash"), Key::new("adah", "older")] {
-            assert_eq!(sealer.open(&other_key, &sealed).err(), Some(UnsealError::Damaged));
+            assert_eq!(sealer.open(&other_key, &sealed).err(), Some(UnsealError::Corrupt));
         }
     }
 

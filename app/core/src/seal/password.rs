@@ -8,7 +8,7 @@ use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 use super::hashing::hash_into;
-use crate::model::StretchCost;
+use crate::model::Argon2Params;
 
 /// The maximum memory of an accepted hash. Every attempt needs that much, so a higher cost could exhaust the machine.
 const MAX_MEMORY_KIB: u32 = 1024 * 1024;
@@ -23,7 +23,7 @@ pub enum PasswordHashError {
     /// It is not a complete Argon2id hash of version 0x13 in PHC string format.
     #[error("expected an Argon2id hash in PHC format")]
     NotArgon2id,
-    /// It was created with less memory or fewer passes than [`StretchCost::PRESENT`].
+    /// It was created with less memory or fewer passes than [`Argon2Params::CURRENT`].
     #[error("parameters are weaker than m=19456,t=2")]
     Weak,
     /// It needs more than 1 GiB of memory.
@@ -49,7 +49,7 @@ impl PasswordHash {
             return Err(PasswordHashError::NotArgon2id);
         }
         let params = Params::try_from(&hash).map_err(|_| PasswordHashError::NotArgon2id)?;
-        let min_cost = StretchCost::PRESENT;
+        let min_cost = Argon2Params::CURRENT;
         if params.m_cost() < min_cost.memory_kib || params.t_cost() < min_cost.passes {
             return Err(PasswordHashError::Weak);
         }
@@ -66,15 +66,16 @@ impl PasswordHash {
             return false;
         };
         let mut computed = Zeroizing::new(vec![0; expected.len()]);
-        hash_into(None, params, password, salt, &mut computed).is_ok() && computed.as_slice().ct_eq(expected.as_ref()).into()
+        hash_into(None, params, password, salt, &mut computed).is_ok()
+            && computed.as_slice().ct_eq(expected.as_ref()).into()
     }
 
     /// Hashes a password at the current cost and returns the PHC string.
     ///
     /// # Errors
     /// Fails if Argon2 rejects the password or the salt.
-    pub fn make(password: &[u8], salt: [u8; 16]) -> Result<String, HashingError> {
-        let StretchCost { memory_kib, passes, lanes } = StretchCost::PRESENT;
+    pub fn generate(password: &[u8], salt: [u8; 16]) -> Result<String, HashingError> {
+        let Argon2Params { memory_kib, passes, lanes } = Argon2Params::CURRENT;
         let params = Params::new(memory_kib, passes, lanes, None).map_err(|error| HashingError(error.into()))?;
         let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
         let hash: phc::PasswordHash = argon2.hash_password_with_salt(password, &salt).map_err(HashingError)?;
@@ -98,7 +99,7 @@ mod tests {
 
     #[test]
     fn hash_matches_its_own_password_only() {
-        let computed = PasswordHash::make(b"correct horse", [7; 16]).expect("a hash");
+        let computed = PasswordHash::generate(b"correct horse", [7; 16]).expect("a hash");
         assert!(computed.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{computed}");
         let hash = PasswordHash::parse(&computed).expect("a hash");
         assert!(hash.matches(b"correct horse"));

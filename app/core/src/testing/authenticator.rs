@@ -33,9 +33,9 @@ pub struct Authenticator {
     /// The signature counter.
     pub count: u32,
     /// Whether the counter increases with every signature.
-    pub counts: bool,
+    pub increments_counter: bool,
     /// Whether the key verifies its user.
-    pub verifies: bool,
+    pub verifies_user: bool,
     /// The backup flags.
     pub backup: u8,
     /// The transports that the browser reports.
@@ -47,7 +47,7 @@ pub struct Authenticator {
 /// The response to a registration, before it is signed.
 pub struct RegistrationDraft {
     /// The client data.
-    pub client: Value,
+    pub client_data: Value,
     /// The relying party id, whose hash is signed.
     pub rp_id: String,
     /// The flags of the authenticator data.
@@ -61,22 +61,22 @@ pub struct RegistrationDraft {
     /// Replaces the encoded public key.
     pub public_key_bytes: Option<Vec<u8>>,
     /// Bytes to add after the public key.
-    pub behind: Vec<u8>,
+    pub trailing: Vec<u8>,
     /// The format of the attestation statement.
     pub format: &'static str,
     /// The attestation statement.
     pub statement: Cbor,
     /// Bytes to add after the attestation object.
-    pub after: Vec<u8>,
+    pub object_trailing: Vec<u8>,
     /// The JSON around the signed data. Members that `response` already has are kept; the others are filled in when the
     /// answer is signed.
-    pub outer: Value,
+    pub envelope: Value,
 }
 
 /// An assertion before it is signed.
 pub struct AssertionDraft {
     /// The client data.
-    pub client: Value,
+    pub client_data: Value,
     /// The relying party id, whose hash is signed.
     pub rp_id: String,
     /// The flags of the authenticator data.
@@ -84,10 +84,10 @@ pub struct AssertionDraft {
     /// The signature counter.
     pub count: u32,
     /// Bytes to add after the authenticator data, which are signed with it.
-    pub behind: Vec<u8>,
+    pub trailing: Vec<u8>,
     /// The JSON around the signed data. Members that `response` already has are kept; the others are filled in when the
     /// answer is signed.
-    pub outer: Value,
+    pub envelope: Value,
 }
 
 impl Authenticator {
@@ -97,8 +97,8 @@ impl Authenticator {
             secret: [seed; 32],
             id: vec![seed; 32],
             count: 0,
-            counts: true,
-            verifies: true,
+            increments_counter: true,
+            verifies_user: true,
             backup: 0,
             transports: vec!["usb"],
             user_handle: None,
@@ -111,18 +111,18 @@ impl Authenticator {
         let id = BASE64URL_NOPAD.encode(&self.id);
         self.user_handle = request["user"]["id"].as_str().map(str::to_owned);
         let mut draft = RegistrationDraft {
-            client: client("webauthn.create", &request["challenge"], origin),
+            client_data: client("webauthn.create", &request["challenge"], origin),
             rp_id: request["rp"]["id"].as_str().expect("a relying party").to_owned(),
             flags: self.flags() | ATTESTED,
             count: self.next_count(),
             id: self.id.clone(),
             public_key: self.public_key(),
             public_key_bytes: None,
-            behind: Vec::new(),
+            trailing: Vec::new(),
             format: "none",
             statement: Cbor::Map(BTreeMap::new()),
-            after: Vec::new(),
-            outer: json!({
+            object_trailing: Vec::new(),
+            envelope: json!({
                 "id": id, "rawId": id, "type": "public-key", "clientExtensionResults": {},
                 "response": { "transports": self.transports },
             }),
@@ -136,12 +136,12 @@ impl Authenticator {
         let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
         let mut draft = AssertionDraft {
-            client: client("webauthn.get", &request["challenge"], origin),
+            client_data: client("webauthn.get", &request["challenge"], origin),
             rp_id: request["rpId"].as_str().expect("a relying party").to_owned(),
             flags: self.flags(),
             count: self.next_count(),
-            behind: Vec::new(),
-            outer: json!({
+            trailing: Vec::new(),
+            envelope: json!({
                 "id": id, "rawId": id, "type": "public-key", "clientExtensionResults": {},
                 "response": { "userHandle": self.user_handle },
             }),
@@ -155,11 +155,11 @@ impl Authenticator {
     }
 
     fn flags(&self) -> u8 {
-        PRESENT | self.backup | if self.verifies { VERIFIED } else { 0 }
+        PRESENT | self.backup | if self.verifies_user { VERIFIED } else { 0 }
     }
 
     pub(super) fn next_count(&mut self) -> u32 {
-        self.count += u32::from(self.counts);
+        self.count += u32::from(self.increments_counter);
         self.count
     }
 
@@ -190,7 +190,7 @@ impl RegistrationDraft {
             let encoded = || serde_cbor_2::to_vec(&self.public_key).expect("CBOR");
             data.extend(self.public_key_bytes.clone().unwrap_or_else(encoded));
         }
-        data.extend(&self.behind);
+        data.extend(&self.trailing);
         let text = |text: &str| Cbor::Text(text.to_owned());
         let object = Cbor::Map(BTreeMap::from([
             (text("fmt"), text(self.format)),
@@ -198,24 +198,24 @@ impl RegistrationDraft {
             (text("authData"), Cbor::Bytes(data)),
         ]));
         let mut object = serde_cbor_2::to_vec(&object).expect("CBOR");
-        object.extend(&self.after);
-        fill(&mut self.outer["response"], "clientDataJSON", self.client.to_string().as_bytes());
-        fill(&mut self.outer["response"], "attestationObject", &object);
-        self.outer
+        object.extend(&self.object_trailing);
+        fill(&mut self.envelope["response"], "clientDataJSON", self.client_data.to_string().as_bytes());
+        fill(&mut self.envelope["response"], "attestationObject", &object);
+        self.envelope
     }
 }
 
 impl AssertionDraft {
     fn finish(mut self, key: &SigningKey) -> Value {
         let mut data = header(&self.rp_id, self.flags, self.count);
-        data.extend(&self.behind);
-        let client = self.client.to_string();
+        data.extend(&self.trailing);
+        let client = self.client_data.to_string();
         let signed = [data.as_slice(), &Sha256::digest(client.as_bytes())].concat();
         let signature: Signature = key.sign(&signed);
-        fill(&mut self.outer["response"], "clientDataJSON", client.as_bytes());
-        fill(&mut self.outer["response"], "authenticatorData", &data);
-        fill(&mut self.outer["response"], "signature", signature.to_der().as_bytes());
-        self.outer
+        fill(&mut self.envelope["response"], "clientDataJSON", client.as_bytes());
+        fill(&mut self.envelope["response"], "authenticatorData", &data);
+        fill(&mut self.envelope["response"], "signature", signature.to_der().as_bytes());
+        self.envelope
     }
 }
 

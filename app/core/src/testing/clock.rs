@@ -6,11 +6,11 @@ use std::time::Duration;
 use crate::model::Timestamp;
 use crate::port::Clock;
 
-/// A clock that shows the same time until it is set. A test shares it with the tested code as `Arc<StoppedClock>`.
+/// A clock that shows the same time until it is set. A test shares it with the tested code as `Arc<ManualClock>`.
 #[derive(Debug)]
-pub struct StoppedClock(AtomicI64);
+pub struct ManualClock(AtomicI64);
 
-impl StoppedClock {
+impl ManualClock {
     /// Returns a clock that shows `now`.
     pub const fn at(now: Timestamp) -> Self {
         Self(AtomicI64::new(now.as_millis()))
@@ -29,7 +29,7 @@ impl StoppedClock {
     }
 }
 
-impl Default for StoppedClock {
+impl Default for ManualClock {
     /// Returns a clock at 2001-09-09T01:46:40Z. That is far from the real time, so that tests fail for code which reads
     /// the system clock.
     fn default() -> Self {
@@ -37,7 +37,7 @@ impl Default for StoppedClock {
     }
 }
 
-impl Clock for StoppedClock {
+impl Clock for ManualClock {
     fn now(&self) -> Timestamp {
         Timestamp::from_millis(self.0.load(Ordering::SeqCst))
     }
@@ -49,7 +49,7 @@ mod tests {
 
     #[test]
     fn clock_changes_only_when_it_is_set() {
-        let clock = StoppedClock::default();
+        let clock = ManualClock::default();
         assert_eq!(clock.now().rfc3339(), "2001-09-09T01:46:40Z");
         assert_eq!(clock.advance(Duration::from_secs(20)), clock.now());
         assert_eq!(clock.now().rfc3339(), "2001-09-09T01:47:00Z");

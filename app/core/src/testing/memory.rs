@@ -9,11 +9,11 @@ use async_trait::async_trait;
 use crate::model::Timestamp;
 use crate::port::{
     Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
-    Scan, Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome,
+    Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
-type Result<T> = std::result::Result<T, StoreFault>;
+type Result<T> = std::result::Result<T, StoreError>;
 
 /// A store in memory. A single lock around all data makes each method atomic.
 #[derive(Default)]
@@ -85,7 +85,7 @@ impl MemoryStore {
     }
 
     fn check_space(&self) -> Result<()> {
-        if self.full.load(Ordering::SeqCst) { Err(StoreFault("the disk is full".to_owned())) } else { Ok(()) }
+        if self.full.load(Ordering::SeqCst) { Err(StoreError("the disk is full".to_owned())) } else { Ok(()) }
     }
 
     /// While `down`, changes of sums that are not part of a write fail.
@@ -111,7 +111,7 @@ impl MemoryStore {
 
     /// Returns whether these bytes appear in a key or a value, where a copy of the store would reveal them. Ignores
     /// sums.
-    pub fn holds(&self, bytes: &[u8]) -> bool {
+    pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
         let found = |text: &[u8]| !bytes.is_empty() && text.windows(bytes.len()).any(|window| window == bytes);
         let key_contains = |key: &Key| found(key.slot().as_bytes()) || found(key.name().as_bytes());
         let rows = self.lock();
@@ -139,7 +139,7 @@ impl MemoryStore {
         let call = self.calls.fetch_add(1, Ordering::SeqCst);
         let last = self.last_call.load(Ordering::SeqCst);
         if self.down.load(Ordering::SeqCst) || (last > 0 && call >= last) {
-            return Err(StoreFault("the store is down".to_owned()));
+            return Err(StoreError("the store is down".to_owned()));
         }
         Ok(self.lock())
     }
@@ -167,7 +167,8 @@ impl Rows {
         let counts = self.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now);
         let counts = counts.map(|(key, (state, expires_at))| (key, Content::Attempts(*state, *expires_at)));
         let logs = self.logs.iter().filter(|(_, log)| is_live(log.expires_at, now) && !log.newest_first.is_empty());
-        let logs = logs.map(|(key, log)| (key, Content::Log(log.newest_first.iter().cloned().collect(), log.expires_at)));
+        let logs =
+            logs.map(|(key, log)| (key, Content::Log(log.newest_first.iter().cloned().collect(), log.expires_at)));
         let sums = self.tallies.iter().filter(|(_, sum)| **sum > 0).map(|(key, sum)| (key, Content::Sum(*sum)));
         records.chain(counts).chain(logs).chain(sums).map(value).collect()
     }
@@ -228,8 +229,8 @@ impl Rows {
             log.newest_first.clear();
         }
         log.newest_first.push_front(entry.value);
-        log.newest_first.truncate(entry.most);
-        log.expires_at = entry.ends;
+        log.newest_first.truncate(entry.capacity);
+        log.expires_at = entry.expires_at;
     }
 
     fn remove_job(&mut self, id: JobId) {
@@ -249,7 +250,8 @@ impl Rows {
     /// Returns the job that has been due for longest in a lane, or one that is postponed beyond the maximum.
     fn next_due(&self, lane: Lane, now: Timestamp) -> Option<JobId> {
         let lane_bound = |at: i64| (lane, Timestamp::from_millis(at), 0);
-        let mut waiting = self.due.range(lane_bound(i64::MIN)..lane_bound(i64::MAX)).map(|(_, due, number)| (*due, *number));
+        let mut waiting =
+            self.due.range(lane_bound(i64::MIN)..lane_bound(i64::MAX)).map(|(_, due, number)| (*due, *number));
         let first = waiting.clone().next().filter(|(due, _)| *due <= now);
         let (_, number) = first.or_else(|| waiting.next_back().filter(|(due, _)| *due > now + MAX_POSTPONEMENT))?;
         Some(JobId { lane, number })
@@ -278,7 +280,7 @@ impl Store for MemoryStore {
             return Ok(WriteOutcome::Conflict);
         }
         let revision = write.revision.unwrap_or_else(|| Revision(rows.next_number()));
-        rows.records.insert(write.key, (LoadedRecord { value: write.value, revision }, write.ends));
+        rows.records.insert(write.key, (LoadedRecord { value: write.value, revision }, write.expires_at));
         rows.effects(write.effects, revision, now);
         Ok(WriteOutcome::Done(revision))
     }
@@ -308,8 +310,8 @@ impl Store for MemoryStore {
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let mut rows = self.rows()?;
         let (after, outcome) = policy.attempt(rows.throttle_state(count, now), now);
-        let expires_at = now + policy.memory;
-        if !matches!(outcome, Attempt::Go(_)) {
+        let expires_at = now + policy.ttl;
+        if !matches!(outcome, Attempt::Allowed(_)) {
             if let Some((state, expiry)) = rows.counts.get_mut(count) {
                 (*state, *expiry) = (after, (*expiry).min(expires_at));
             }
@@ -319,9 +321,9 @@ impl Store for MemoryStore {
         Ok((outcome, rows.live(record, now).cloned()))
     }
 
-    async fn take_back(&self, count: &Key, attempt: u32, _: Timestamp) -> Result<()> {
+    async fn refund_attempt(&self, count: &Key, attempt: u32, _: Timestamp) -> Result<()> {
         if let Some((state, _)) = self.rows()?.counts.get_mut(count) {
-            *state = state.without(attempt);
+            *state = state.refund(attempt);
         }
         Ok(())
     }
@@ -337,11 +339,11 @@ impl Store for MemoryStore {
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
         if self.tallies_down.load(Ordering::SeqCst) {
-            return Err(StoreFault("sums are unavailable".to_owned()));
+            return Err(StoreError("sums are unavailable".to_owned()));
         }
         let mut rows = self.rows()?;
         let sum = rows.tallies.entry(tally.key.clone()).or_default();
-        let after = tally.after(*sum);
+        let after = tally.apply(*sum);
         *sum = after.unwrap_or(*sum);
         Ok(after)
     }
@@ -375,7 +377,7 @@ impl Store for MemoryStore {
 
     async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
         let mut rows = self.rows()?;
-        let NewJob { lane, value, due, ends: expires_at } = job;
+        let NewJob { lane, value, due, expires_at } = job;
         let number = rows.next_number();
         rows.jobs.insert(JobId { lane, number }, Job { value, due, lease: 0, expires_at });
         rows.due.insert((lane, due, number));
@@ -388,7 +390,8 @@ impl Store for MemoryStore {
             match rows.jobs.get_mut(&id) {
                 Some(job) if job.expires_at > now => {
                     job.lease += 1;
-                    let leased = LeasedJob { id, value: job.value.clone(), lease: job.lease, ends: job.expires_at };
+                    let leased =
+                        LeasedJob { id, value: job.value.clone(), lease_count: job.lease, expires_at: job.expires_at };
                     rows.move_job(id, until);
                     return Ok(Some(leased));
                 }

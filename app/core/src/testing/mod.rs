@@ -13,7 +13,7 @@ pub use authenticator::{
     ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT, RegistrationDraft,
     VERIFIED,
 };
-pub use clock::StoppedClock;
+pub use clock::ManualClock;
 pub use entropy::SeededEntropy;
 pub use memory::MemoryStore;
 pub use pool::{BusyQueue, InlinePool};

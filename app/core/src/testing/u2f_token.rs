@@ -28,7 +28,7 @@ pub struct U2fToken {
 /// The response to a registration, before it is signed.
 pub struct U2fRegistrationDraft {
     /// The client data.
-    pub client: Value,
+    pub client_data: Value,
     /// The app id, whose hash is signed.
     pub app_id: String,
     /// The reserved first byte, 5.
@@ -40,18 +40,18 @@ pub struct U2fRegistrationDraft {
     /// The attestation certificate in DER.
     pub certificate: Vec<u8>,
     /// The private key of the certificate.
-    pub attester: Vec<u8>,
+    pub attestation_key: Vec<u8>,
     /// Bytes to add after the signature.
-    pub behind: Vec<u8>,
+    pub trailing: Vec<u8>,
     /// The JSON around it. Members that are already present are kept; the others are filled in when the answer is
     /// signed.
-    pub outer: Value,
+    pub envelope: Value,
 }
 
 /// The response to an authentication, before it is signed.
 pub struct U2fAuthenticationDraft {
     /// The client data.
-    pub client: Value,
+    pub client_data: Value,
     /// The app id, whose hash is signed.
     pub app_id: String,
     /// The user presence byte.
@@ -59,30 +59,30 @@ pub struct U2fAuthenticationDraft {
     /// The signature counter.
     pub count: u32,
     /// Bytes to add after the signature.
-    pub behind: Vec<u8>,
+    pub trailing: Vec<u8>,
     /// The JSON around it. Members that are already present are kept; the others are filled in when the answer is
     /// signed.
-    pub outer: Value,
+    pub envelope: Value,
 }
 
 impl U2fToken {
     /// Returns a key that is derived from a seed. 0 is not allowed, because it does not give a valid private key.
     pub fn new(seed: u8) -> Self {
-        Self { key: Authenticator { verifies: false, ..Authenticator::new(seed) } }
+        Self { key: Authenticator { verifies_user: false, ..Authenticator::new(seed) } }
     }
 
     /// Answers the registration request `{appId, challenge}`. `change` alters the answer before it is signed.
     pub fn register(&self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Value {
         let mut draft = U2fRegistrationDraft {
-            client: client("navigator.id.finishEnrollment", request, origin),
+            client_data: client("navigator.id.finishEnrollment", request, origin),
             app_id: request["appId"].as_str().expect("an app id").to_owned(),
             reserved: 5,
             public_key: self.key.key().verifying_key().to_sec1_point(false).as_bytes().to_vec(),
             key_handle: self.key.id.clone(),
             certificate: bytes(CERTIFICATE),
-            attester: bytes(ATTESTATION_KEY),
-            behind: Vec::new(),
-            outer: json!({ "version": "U2F_V2" }),
+            attestation_key: bytes(ATTESTATION_KEY),
+            trailing: Vec::new(),
+            envelope: json!({ "version": "U2F_V2" }),
         };
         change(&mut draft);
         draft.finish()
@@ -91,12 +91,12 @@ impl U2fToken {
     /// Answers the sign request `{appId, challenge, keyHandle}`. `change` alters the answer before it is signed.
     pub fn sign(&mut self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fAuthenticationDraft)) -> Value {
         let mut draft = U2fAuthenticationDraft {
-            client: client("navigator.id.getAssertion", request, origin),
+            client_data: client("navigator.id.getAssertion", request, origin),
             app_id: request["appId"].as_str().expect("an app id").to_owned(),
             presence: PRESENT,
             count: self.key.next_count(),
-            behind: Vec::new(),
-            outer: json!({ "keyHandle": BASE64URL_NOPAD.encode(&self.key.id) }),
+            trailing: Vec::new(),
+            envelope: json!({ "keyHandle": BASE64URL_NOPAD.encode(&self.key.id) }),
         };
         change(&mut draft);
         draft.finish(&self.key.key())
@@ -109,7 +109,7 @@ impl U2fToken {
         self.key.get(options, origin, |draft| {
             if let Some(app_id) = app_id {
                 draft.rp_id = app_id;
-                draft.outer["clientExtensionResults"]["appid"] = json!(true);
+                draft.envelope["clientExtensionResults"]["appid"] = json!(true);
             }
             change(draft);
         })
@@ -118,28 +118,37 @@ impl U2fToken {
 
 impl U2fRegistrationDraft {
     fn finish(mut self) -> Value {
-        let Self { app_id, reserved, public_key, key_handle, certificate, attester, behind, .. } = &self;
-        let client = self.client.to_string();
+        let Self {
+            app_id,
+            reserved,
+            public_key,
+            key_handle,
+            certificate,
+            attestation_key: attester,
+            trailing: behind,
+            ..
+        } = &self;
+        let client = self.client_data.to_string();
         let (app, client_hash) = (hash(app_id), hash(&client));
         let signed = [&[0], app.as_slice(), &client_hash, key_handle, public_key].concat();
         let signature: Signature = SigningKey::from_slice(attester).expect("a private key").sign(&signed);
         let length = [u8::try_from(key_handle.len()).expect("a length")];
         let head = [&[*reserved], public_key.as_slice(), &length, key_handle, certificate].concat();
         let data = [head.as_slice(), signature.to_der().as_bytes(), behind].concat();
-        fill(&mut self.outer, "registrationData", &data);
-        fill(&mut self.outer, "clientData", client.as_bytes());
-        self.outer
+        fill(&mut self.envelope, "registrationData", &data);
+        fill(&mut self.envelope, "clientData", client.as_bytes());
+        self.envelope
     }
 }
 
 impl U2fAuthenticationDraft {
     fn finish(mut self, key: &SigningKey) -> Value {
-        let client = self.client.to_string();
+        let client = self.client_data.to_string();
         let head = [&[self.presence][..], &self.count.to_be_bytes()].concat();
         let signature: Signature = key.sign(&[hash(&self.app_id).as_slice(), &head, &hash(&client)].concat());
-        fill(&mut self.outer, "signatureData", &[&head, signature.to_der().as_bytes(), &self.behind].concat());
-        fill(&mut self.outer, "clientData", client.as_bytes());
-        self.outer
+        fill(&mut self.envelope, "signatureData", &[&head, signature.to_der().as_bytes(), &self.trailing].concat());
+        fill(&mut self.envelope, "clientData", client.as_bytes());
+        self.envelope
     }
 }
 

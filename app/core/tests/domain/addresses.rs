@@ -1,6 +1,6 @@
 //! Email addresses: every accepted address can be used in a message, stored, and found again.
 
-use postern_core::model::{AddressError, MailAddress};
+use postern_core::model::{AddressError, EmailAddress};
 use proptest::prelude::*;
 
 /// Texts of which many are valid addresses: letters of all scripts, joiners, and characters that are not allowed.
@@ -13,12 +13,12 @@ fn input() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn accepted_address_round_trips_and_is_header_safe(input in input()) {
-        let Ok(address) = input.parse::<MailAddress>() else { return Ok(()) };
+        let Ok(address) = input.parse::<EmailAddress>() else { return Ok(()) };
         for form in [address.to_string(), address.wire_form(), address.lookup_form()] {
-            let reparsed = form.parse::<MailAddress>();
-            prop_assert_eq!(reparsed.as_ref().map(MailAddress::lookup_form), Ok(address.lookup_form()), "{:?}", form);
+            let reparsed = form.parse::<EmailAddress>();
+            prop_assert_eq!(reparsed.as_ref().map(EmailAddress::lookup_form), Ok(address.lookup_form()), "{:?}", form);
         }
-        prop_assert_eq!(address.to_string().parse::<MailAddress>(), Ok(address.clone()), "stored form");
+        prop_assert_eq!(address.to_string().parse::<EmailAddress>(), Ok(address.clone()), "stored form");
         let wire = address.wire_form();
         prop_assert!(wire.bytes().all(|byte| byte.is_ascii_graphic() && !b"\"(),:;<>[\\]".contains(&byte)), "{:?}", wire);
         prop_assert_eq!(wire.matches('@').count(), 1);
@@ -32,7 +32,7 @@ proptest! {
         padding in "[ \t\u{feff}\u{200b}]{0,3}",
     ) {
         let input = format!("{local}@{domain}");
-        let address = format!("{padding}{input}{padding}").parse::<MailAddress>();
+        let address = format!("{padding}{input}{padding}").parse::<EmailAddress>();
         let address = address.map_err(|error: AddressError| TestCaseError::fail(format!("{error}: {input}")))?;
         prop_assert_eq!(address.to_string(), input.clone());
         prop_assert_eq!(address.lookup_form(), input.to_ascii_lowercase());

@@ -27,7 +27,7 @@ proptest! {
         input in prop_oneof!["\\PC*", "[0-9A-Za-z \\-\\p{Nd}\\p{Cf}]{18,24}"],
     ) {
         if let Ok(code) = input.parse::<RecoveryCode>() {
-            prop_assert_eq!((code.lead().len(), code.secret().len()), (4, 16));
+            prop_assert_eq!((code.prefix().len(), code.secret().len()), (4, 16));
             prop_assert_eq!(code.grouped().expose().parse(), Ok(code));
         }
     }

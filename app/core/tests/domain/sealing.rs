@@ -22,7 +22,7 @@ proptest! {
         let sealed = sealer.seal(&record_key, &plaintext, &SeededEntropy::new(seed));
         prop_assert_eq!(&*sealer.open(&record_key, &sealed).expect("it opens"), &plaintext);
         if other_record_key != record_key {
-            prop_assert_eq!(sealer.open(&other_record_key, &sealed).map(drop), Err(UnsealError::Damaged));
+            prop_assert_eq!(sealer.open(&other_record_key, &sealed).map(drop), Err(UnsealError::Corrupt));
         }
         let other_key = Sealer::with_key(&Secret::new([8; 32]));
         prop_assert_eq!(other_key.open(&record_key, &sealed).map(drop), Err(UnsealError::UnknownKey));

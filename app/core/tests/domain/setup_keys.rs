@@ -71,7 +71,7 @@ impl Default for Example {
 impl Example {
     fn key(&self) -> OathKey {
         let secret = Secret::new(BASE32_NOPAD.decode(self.secret.as_bytes()).expect("base32"));
-        let algorithm = Algorithm::named(&self.algorithm).expect("an algorithm");
+        let algorithm = Algorithm::from_name(&self.algorithm).expect("an algorithm");
         OathKey { secret, algorithm, digits: self.digits }
     }
 
@@ -124,11 +124,11 @@ fn formatted_keys_parse_and_invalid_base32_is_rejected() {
 fn valid_uris_parse_and_invalid_uris_name_the_bad_field() {
     let table = table();
     for example in table.accepted_uris {
-        let parsed = SetupKey::read(&example.uri).unwrap_or_else(|error| panic!("{}: {error}", example.uri));
+        let parsed = SetupKey::parse(&example.uri).unwrap_or_else(|error| panic!("{}: {error}", example.uri));
         assert_eq!(values(&parsed), values(&example.setup_key()), "{}", example.uri);
     }
     for RefusedUri { uri, reason: expected } in table.refused_uris {
-        assert_eq!(SetupKey::read(&uri).map(drop).map_err(reason), Err(expected.as_str()), "{uri}");
+        assert_eq!(SetupKey::parse(&uri).map(drop).map_err(reason), Err(expected.as_str()), "{uri}");
     }
 }
 
@@ -141,12 +141,12 @@ fn uris_are_written_as_the_vault_writes_them() {
 
 #[test]
 fn bare_key_defaults_to_totp_and_oversized_input_is_rejected() {
-    let parsed = SetupKey::read("jbsw y3dp ehpk 3pxp").expect("a key");
+    let parsed = SetupKey::parse("jbsw y3dp ehpk 3pxp").expect("a key");
     assert_eq!(values(&parsed), values(&Example::default().setup_key()));
     for invalid in ["", "https://example.org/"] {
-        assert_eq!(SetupKey::read(invalid).map(drop), Err(SetupError::Secret));
+        assert_eq!(SetupKey::parse(invalid).map(drop), Err(SetupError::Secret));
     }
-    assert_eq!(SetupKey::read(&"a".repeat(9000)).map(drop), Err(SetupError::Scheme));
+    assert_eq!(SetupKey::parse(&"a".repeat(9000)).map(drop), Err(SetupError::Scheme));
 }
 
 /// Returns the provisioning URI and key.
@@ -155,13 +155,13 @@ fn provisioning(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> 
     match *moving_factor {
         MovingFactor::Time { period } => {
             let setting = totp::Setting { algorithm: key.algorithm, digits: key.digits, period };
-            Provisioning::of_totp(&totp::State::new(setting, secret, account), issuer)
+            Provisioning::for_totp(&totp::State::new(setting, secret, account), issuer)
         }
         MovingFactor::Count { counter } => {
             let defaults = hotp::Setting::default();
             let setting =
                 hotp::Setting { algorithm: key.algorithm, digits: key.digits, initial_count: counter, ..defaults };
-            Provisioning::of_hotp(&hotp::State::new(setting, secret, account), issuer)
+            Provisioning::for_hotp(&hotp::State::new(setting, secret, account), issuer)
         }
     }
 }
@@ -202,7 +202,7 @@ proptest! {
     #[test]
     fn provisioning_uri_round_trips(original in any_setup_key()) {
         let uri = provisioning(&original).uri;
-        let parsed = SetupKey::read(uri.expose()).map_err(|error| TestCaseError::fail(format!("{error}: {}", uri.expose())))?;
+        let parsed = SetupKey::parse(uri.expose()).map_err(|error| TestCaseError::fail(format!("{error}: {}", uri.expose())))?;
         let expected =
             SetupKey { issuer: collapse_spaces(&original.issuer), account: collapse_spaces(&original.account), ..original };
         prop_assert_eq!(values(&parsed), values(&expected), "{}", uri.expose());
@@ -215,7 +215,7 @@ proptest! {
             "otpauth://(totp|hotp)?/?[a%3:é]{0,9}\\?((secret|digits|period|counter|issuer)=[A-Z2-9%+&;amp=]{0,9}&?){0,5}",
         ],
     ) {
-        if let Ok(SetupKey { key, .. }) = SetupKey::read(&text) {
+        if let Ok(SetupKey { key, .. }) = SetupKey::parse(&text) {
             prop_assert_eq!(key.code(0).expose().len(), usize::from(key.digits));
         }
     }

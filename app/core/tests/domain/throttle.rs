@@ -37,16 +37,19 @@ fn policy() -> impl Strategy<Value = Policy> {
     });
     let counts = (0..6_u32, 1..20_u32, 1..20_u32, any::<[bool; 2]>());
     (waits, counts).prop_map(
-        |([first_wait, longest_wait, longest_escalated], (free, until_escalation, until_lockout, [escalates, blocks]))| {
+        |(
+            [first_wait, longest_wait, max_escalated_wait],
+            (free, until_escalation, until_lockout, [escalates, blocks]),
+        )| {
             let never = u32::MAX;
             Policy {
                 free_attempts: free,
                 first_wait,
-                longest_wait,
+                max_wait: longest_wait,
                 escalates_at: if escalates { free + until_escalation } else { never },
-                longest_escalated,
+                max_escalated_wait,
                 blocked_at: if blocks { free + until_escalation + until_lockout } else { never },
-                memory: Duration::from_hours(720),
+                ttl: Duration::from_hours(720),
             }
         },
     )
@@ -61,9 +64,9 @@ fn expected_wait(policy: &Policy, failures: u32) -> Duration {
     if failures == 0 {
         Duration::ZERO
     } else if failures >= policy.escalates_at {
-        doubled(policy.longest_wait, failures - policy.escalates_at + 1, policy.longest_escalated)
+        doubled(policy.max_wait, failures - policy.escalates_at + 1, policy.max_escalated_wait)
     } else if failures >= policy.free_attempts {
-        doubled(policy.first_wait, failures - policy.free_attempts, policy.longest_wait)
+        doubled(policy.first_wait, failures - policy.free_attempts, policy.max_wait)
     } else {
         Duration::ZERO
     }
@@ -96,7 +99,7 @@ proptest! {
             let (after, outcome) = policy.attempt(state, clock);
             let retry_at = since + expected_wait(&policy, failures);
             match outcome {
-                Attempt::Go(number) => {
+                Attempt::Allowed(number) => {
                     prop_assert!(failures < policy.blocked_at, "{:?} beyond the last attempt", event);
                     prop_assert!(clock >= retry_at, "{:?} is allowed {:?} before its wait ends", event, clock.until(retry_at));
                     prop_assert_eq!((number, after.failures), (failures + 1, failures + 1));
@@ -108,7 +111,7 @@ proptest! {
                     prop_assert!(clock < until && until <= clock + expected_wait(&policy, failures));
                     prop_assert!(until >= retry_at, "the reported wait is too short");
                     // An attempt at that time, by the same clock, is allowed.
-                    prop_assert_eq!(policy.attempt(after, until).1, Attempt::Go(failures + 1));
+                    prop_assert_eq!(policy.attempt(after, until).1, Attempt::Allowed(failures + 1));
                 }
                 Attempt::Blocked => prop_assert!(failures >= policy.blocked_at),
             }

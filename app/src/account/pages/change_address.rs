@@ -4,7 +4,7 @@ use super::flash::{AccountOutcome, redirect_if_factor_missing};
 use crate::account::service::Accounts;
 use crate::email::CodeForm;
 use crate::factors::email::EmailCode;
-use crate::factors::email::cards::{AddressForm, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::factor::email_code::Purpose;
@@ -25,7 +25,7 @@ async fn load() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let current = state.account_address()?.to_string();
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let pending = accounts.email_codes.pending(&context.visit, Purpose::ChangeAddress).await?;
     let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
     Ok(Reply::page(t!("change-address-title"), &["local-time.js", "countdown.js", "submit-code.js"], page))
@@ -49,7 +49,7 @@ async fn verify_code(code: Input) -> UiResult {
 async fn resend_code() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
-    Ok(Reply::done(Outcome::CodeSentAnew, PAGE))
+    Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/another")]
@@ -66,12 +66,12 @@ pub(super) fn ChangeAddressPage(
     flash: FlashMessage,
     now: Timestamp,
 ) -> impl IntoView {
-    let content = if let Some(code) = pending.filter(|_| flash.typed(field!(SendCode.address)).is_none()) {
-        let sent = Sent::new(&code, Some(&flash), now);
+    let content = if let Some(code) = pending.filter(|_| flash.echoed(field!(SendCode.address)).is_none()) {
+        let sent = SentCodeView::new(&code, Some(&flash), now);
         view! {
             <Heading title=t!("change-address-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
             {sent.note.clone().map(|note| view! { <Note note /> })}
-            <SentCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=CancelCode::PATH />
+            <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=CancelCode::PATH />
         }
         .into_any()
     } else {
@@ -79,11 +79,11 @@ pub(super) fn ChangeAddressPage(
         view! {
             <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
             {form.note.clone().map(|note| view! { <Note note /> })}
-            <AskCard send=SendCode::PATH form label=t!("change-address-address") hint=t!("change-address-hint") />
+            <AddressCard send=SendCode::PATH form label=t!("change-address-address") hint=t!("change-address-hint") />
         }
         .into_any()
     };
-    view! { <Plain class="act">{content}<p><a href=Page::Account.path()>{t!("change-address-back")}</a></p></Plain> }
+    view! { <SingleColumn class="act">{content}<p><a href=Page::Account.path()>{t!("change-address-back")}</a></p></SingleColumn> }
 }
 
 struct NewAddressWording;

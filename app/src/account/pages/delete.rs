@@ -17,7 +17,7 @@ async fn load() -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     let address = state.account_address()?.to_string();
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
     Ok(Reply::page(t!("delete-account-title"), &[], page))
 }
@@ -36,7 +36,7 @@ async fn delete(address: Input, release: Input) -> UiResult {
 #[component]
 pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));
-    let entered_address = flash.typed(field!(Delete.address)).unwrap_or_default().to_owned();
+    let entered_address = flash.echoed(field!(Delete.address)).unwrap_or_default().to_owned();
     let deleted_items = [
         t!("delete-account-deletes-factors"),
         t!("delete-account-deletes-sessions"),
@@ -58,13 +58,13 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
     });
     let refused = note.is_some();
     view! {
-        <Plain class="act">
+        <SingleColumn class="act">
             <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
             {note.map(|note| view! { <Note note /> })}
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>
-                <OneButton action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
+                <ButtonForm action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
                 <PostForm once=true action=Delete::PATH class="aside">
                     {release}
                     <TextField
@@ -81,7 +81,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
                 </PostForm>
             </Card>
             <p><a href=Page::Account.path()>{t!("delete-account-back")}</a></p>
-        </Plain>
+        </SingleColumn>
     }
 }
 

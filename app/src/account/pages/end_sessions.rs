@@ -31,7 +31,7 @@ pub(super) fn EndSessionsPage(others: usize) -> impl IntoView {
             <Card>
                 <p>{t!("end-sessions-consequence")}</p>
                 <div class="actions">
-                    <OneButton once=true action=EndOthers::PATH label=t!("end-sessions-end") />
+                    <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
                     <ButtonLink label=t!("end-sessions-back") href=back kind=Kind::Quiet />
                 </div>
             </Card>
@@ -39,10 +39,10 @@ pub(super) fn EndSessionsPage(others: usize) -> impl IntoView {
     });
     let back_link = (others == 0).then(|| view! { <p><a href=back>{t!("end-sessions-back-to-account")}</a></p> });
     view! {
-        <Plain class="act">
+        <SingleColumn class="act">
             <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
             {end}
             {back_link}
-        </Plain>
+        </SingleColumn>
     }
 }

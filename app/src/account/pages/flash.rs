@@ -49,15 +49,15 @@ impl AccountOutcome {
 /// Returns the note that the account page shows for a flash message.
 pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
     if let Some(refusal) = flash.refusal() {
-        return Some(describe(refusal, now, &General));
+        return Some(describe(refusal, now, &DefaultWording));
     }
-    Some(NoteView::done(match flash.done() {
-        Some(Outcome::AccountMade) => message!("account-account-created"),
+    Some(NoteView::done(match flash.outcome() {
+        Some(Outcome::AccountCreated) => message!("account-account-created"),
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
         Some(Outcome::SteppedUp) => message!("step-up-confirmed"),
         Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
         Some(Outcome::FactorAdded) => {
-            let name = flash.typed("name").unwrap_or_default();
+            let name = flash.echoed("name").unwrap_or_default();
             Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
         }
         Some(Outcome::RecoveryUsed) => {

@@ -11,8 +11,8 @@ use crate::i18n::{SLOT, browser_name, event_source};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::NEW_RECOVERY_CODES;
 use crate::ui::prelude::*;
-use crate::ui::{cards, session_of};
-use postern_core::factor::{email_code, is_second, recovery_codes, security_key};
+use crate::ui::{cards, session_view};
+use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
     AppPassword, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin, Timestamp,
     TrustedBrowser, summarize,
@@ -87,24 +87,24 @@ async fn load() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.message(PAGE).await?;
+    let flash = context.flash(PAGE).await?;
     if state.must_enrol {
         // The first card is the email code, which has been verified.
-        let (cards, session) = (cards(&state, PAGE, None).split_off(1), session_of(&state)?);
+        let (cards, session) = (cards(&state, PAGE, None).split_off(1), session_view(&state)?);
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
     // With a flash message, a sign-in or an enrolment has led here instead of back to the application.
-    let application = if flash.is_some() { context.waiting_application().await? } else { None };
+    let application = if flash.is_some() { context.return_host().await? } else { None };
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
     let (catalog, HasApplications(has_applications)) = (catalog(), expect_context());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
         kind_name: catalog.label(&record.kind).name,
         fingerprint: security_key::fingerprint(record),
-        is_used_here: state.proved_at(record.id).is_some(),
+        is_used_here: state.verified_at(record.id).is_some(),
     };
-    let codes = state.recovery_codes_left()?.zip(state.only(&recovery_codes::KIND));
+    let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
     let account = Overview {
         address: state.account_address()?.to_string(),
         level: state.level.number(),
@@ -112,7 +112,7 @@ async fn load() -> UiResult {
         flash: flash.unwrap_or_default(),
         application,
         suspended: state.suspended().map(item).collect(),
-        factors: state.enrolled().filter(|record| is_second(record)).map(item).collect(),
+        factors: state.enrolled().filter(|record| is_second_factor(record)).map(item).collect(),
         codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
         current_session: state.session.handle,
         sessions: state.sessions().into_iter().map(|(entry, origin)| (entry.handle, origin.clone())).collect(),
@@ -196,12 +196,12 @@ pub(super) fn EnrolmentRequiredPage(cards: Vec<CardView>, session: SessionView, 
     let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
-        <Plain class="overview">
+        <SingleColumn class="overview">
             <Heading title=t!("account-required-heading") lede=lede />
             <ol class="doors three">{cards}</ol>
             {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.continue_to href=card.path /></p> })}
-            <SessionFoot session=session start_over=None />
-        </Plain>
+            <SessionFooter session=session start_over=None />
+        </SingleColumn>
     }
 }
 
@@ -291,7 +291,7 @@ fn Summary(address: String, level: u8, created_at: Timestamp) -> impl IntoView {
 /// Recommends a second factor or, if the account has one, recovery codes.
 fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
     let (message, button) = if has_factor {
-        let button = view! { <OneButton once=true action=NEW_RECOVERY_CODES label=t!("account-get-codes") /> };
+        let button = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label=t!("account-get-codes") /> };
         (message!("account-offer-codes"), button.into_any())
     } else {
         // The first kind in the catalogue is the easiest to start with.
@@ -306,7 +306,7 @@ fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
 /// Returns the kinds of which the account may enrol another factor, with their pages.
 fn addable_kinds<'c>(catalog: &'c FactorCatalog, factors: &[FactorItem]) -> Vec<(&'c dyn FactorModule, Page)> {
     let count = |kind| factors.iter().filter(|factor| factor.record.kind == kind).count();
-    let addable = catalog.iter().filter(|module| module.has_room(count(module.kind())));
+    let addable = catalog.iter().filter(|module| module.can_add(count(module.kind())));
     addable.filter_map(|module| Some((module, module.page()?))).collect()
 }
 
@@ -336,8 +336,9 @@ fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCatalog
     let add = (!addable.is_empty())
         .then(|| view! { <div class="ways"><h3>{add_heading}</h3><ul>{links.collect_view()}</ul></div> });
     let row = |factor: FactorItem| {
-        let is_refused = flash.refusal().and(flash.typed(field!(Rename.factor))) == Some(&factor.record.id.to_string());
-        let refused_name = flash.typed(field!(Rename.name)).filter(|_| is_refused).map(str::to_owned);
+        let is_refused =
+            flash.refusal().and(flash.echoed(field!(Rename.factor))) == Some(&factor.record.id.to_string());
+        let refused_name = flash.echoed(field!(Rename.name)).filter(|_| is_refused).map(str::to_owned);
         view! { <FactorRow factor refused_name now /> }
     };
     let list = list_card(factors.into_iter().map(row));
@@ -352,7 +353,7 @@ fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -
             <p>{t!("recovery-needs-approval")}</p>
             {fingerprint_line(fingerprint.clone())}
             {is_used_here.then(|| view! { <p class="small"><strong>{t!("recovery-used-here")}</strong></p> })}
-            <OneButton
+            <ButtonForm
                 once=true
                 action=ApproveKey::PATH
                 label=t!("recovery-approve")
@@ -409,7 +410,7 @@ fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoView {
                     <p class="quiet small">{kind_name}", "{added}</p>
                     {fingerprint.map(fingerprint_line)}
                     <div class="actions">
-                        <OneButton
+                        <ButtonForm
                             once=true
                             action=KeepFactor::PATH
                             label=t!("recovery-keep")
@@ -428,7 +429,7 @@ fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoView {
 
 #[component]
 fn RecoveryCodes(codes: Option<CodesLeft>, has_factor: bool) -> impl IntoView {
-    let generate = |label| view! { <OneButton once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
+    let generate = |label| view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
     let content = match codes {
         None if has_factor => view! { <p>{t!("account-no-codes")}</p>{generate(t!("account-get-codes"))} }.into_any(),
         None => view! { <p>{t!("account-no-codes")}" "{t!("account-codes-later")}</p> }.into_any(),
@@ -472,7 +473,7 @@ fn Sessions(
         } else {
             let hidden = vec![(field!(EndSession.session), handle.to_string())];
             let described = t!("account-end-label", browser = &browser, network = &origin.network);
-            view! { <OneButton action=EndSession::PATH label=t!("account-end") kind=Kind::Quiet hidden described /> }
+            view! { <ButtonForm action=EndSession::PATH label=t!("account-end") kind=Kind::Quiet hidden described /> }
                 .into_any()
         };
         view! {
@@ -497,7 +498,7 @@ fn Sessions(
 #[component]
 fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoView {
     let revoke_all = (browsers.len() > 1).then(|| {
-        view! { <OneButton action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
+        view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
     let list = list_card(browsers.into_iter().map(|trusted| {
         let browser = browser_name(&trusted.browser);
@@ -509,10 +510,10 @@ fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoVi
                     <h3>{browser}</h3>
                     <p class="quiet small">
                         {with_time(&t!("account-last-active", time = SLOT), trusted.last_used, now)}", "
-                        {with_day(&t!("account-trusted-until", time = SLOT), trusted.ends)}
+                        {with_day(&t!("account-trusted-until", time = SLOT), trusted.expires_at)}
                     </p>
                 </div>
-                <OneButton action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Quiet hidden described />
+                <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Quiet hidden described />
             </li>
         }
     }));
@@ -550,7 +551,7 @@ fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
                 <p class="small">{password.levels.into_keys().collect::<Vec<_>>().join(", ")}</p>
                 <p class="quiet small">{created}", "{used}{network}{expiry}</p>
             </div>
-            <OneButton
+            <ButtonForm
                 once=true
                 action=RemoveAppPassword::PATH
                 label=t!("app-password-remove")
@@ -566,14 +567,14 @@ fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
 fn Activity(events: Vec<Event>, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
     use EventKind::{Cloned, Disowned, FactorLocked, Reset, SignedIn, WrongAnswers};
     let row = |event: &Event| {
-        let is_email_only = event.what == SignedIn && event.factor == email_code::KIND;
+        let is_email_only = event.kind == SignedIn && event.factor == email_code::KIND;
         let factor = if is_email_only { String::new() } else { catalog.label(&event.factor).name };
-        let is_suspicious = matches!(event.what, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
+        let is_suspicious = matches!(event.kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
         let source = t!("account-from", network = event_source(&event.source));
         view! {
             <li class="event" class:suspicious=is_suspicious>
-                <p>{describe_event(event.what, &factor)}</p>
-                <p class="quiet small"><When at=event.at now />", "{source}</p>
+                <p>{describe_event(event.kind, &factor)}</p>
+                <p class="quiet small"><RelativeTime at=event.at now />", "{source}</p>
             </li>
         }
     };
@@ -596,7 +597,7 @@ fn AccountData() -> impl IntoView {
         <Section id="data" title=t!("account-data")>
             <Card>
                 <p>{t!("account-data-text")}</p>
-                <OneButton action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
+                <ButtonForm action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
                 <Disclosure summary=t!("recovery-release-former")>
                     <p class="quiet">{t!("recovery-release-text")}</p>
                     <PostForm once=true action=ReleaseAddress::PATH>
@@ -639,7 +640,7 @@ fn last_used(at: Option<Timestamp>, now: Timestamp) -> AnyView {
 }
 
 fn with_time(sentence: &str, at: Timestamp, now: Timestamp) -> AnyView {
-    embed(sentence, view! { <When at now /> })
+    embed(sentence, view! { <RelativeTime at now /> })
 }
 
 fn with_day(sentence: &str, at: Timestamp) -> AnyView {

@@ -6,7 +6,7 @@ use crate::holders::VisitState;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::assurance;
-use postern_core::factor::is_second;
+use postern_core::factor::is_second_factor;
 use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
 
 const PAGE: Page = Page::RemoveFactor;
@@ -21,8 +21,8 @@ async fn load() -> UiResult {
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     // Links name the factor in the query; the forms of the factor pages pass it in a flash message.
-    let flash = context.message(PAGE).await?.unwrap_or_default();
-    let Some(id) = query("factor").as_deref().or(flash.typed("factor")).and_then(|id| id.parse().ok()) else {
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
         return Ok(Reply::redirect(Page::Account));
     };
     let Some(record) = removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
@@ -33,7 +33,7 @@ async fn load() -> UiResult {
         _ => None,
     };
     // Once the last second factor is gone, the email code alone keeps the session valid.
-    let ends_session = required > Grade::Mail && state.is_opened_by(id);
+    let ends_session = required > Grade::Mail && state.relies_only_on(id);
     let (name, label) = (record.name.clone(), catalog().label(&record.kind));
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
 }
@@ -49,7 +49,7 @@ async fn remove_factor(factor: Input) -> UiResult {
 }
 
 fn removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
-    state.enrolled().filter(|record| is_second(record)).chain(state.suspended()).find(|record| record.id == id)
+    state.enrolled().filter(|record| is_second_factor(record)).chain(state.suspended()).find(|record| record.id == id)
 }
 
 #[component]
@@ -63,7 +63,7 @@ pub(super) fn RemoveFactorPage(
     let (action, hidden) = (RemoveFactor::PATH, vec![(field!(RemoveFactor.factor), id.to_string())]);
     let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
     view! {
-        <Plain class="act">
+        <SingleColumn class="act">
             <Heading title=t!("remove-factor-heading", name = &name) />
             {warning}
             <Card>
@@ -71,10 +71,10 @@ pub(super) fn RemoveFactorPage(
                 {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
                 <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
                 <div class="actions">
-                    <OneButton once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
+                    <ButtonForm once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
                     <ButtonLink label=t!("remove-factor-back") href=Page::Account.path() kind=Kind::Quiet />
                 </div>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }

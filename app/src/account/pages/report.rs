@@ -7,10 +7,10 @@ use crate::i18n::{Message, time};
 use crate::session::Notes;
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::Refusal;
 
-const PAGE: Page = Page::NotMe;
+const PAGE: Page = Page::ReportChange;
 
 /// The session note with the ticket and the effects of a report, so that the result page needs no ticket in its URL.
 const RESULT_NOTE: &str = "/not-me/report";
@@ -34,13 +34,13 @@ pub enum Stage {
 async fn load() -> UiResult {
     let (context, reports) = context::<Reports>()?;
     let refused =
-        |refusal: &Refusal| if *refusal == Refusal::TicketUsed { Stage::AlreadyReported } else { Stage::Expired };
+        |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
         match reports.preview(&context.visit, &ticket).await {
             Err(UseCaseError::Refused(refusal)) => (ticket, refused(&refusal)),
             details => (ticket, Stage::Confirm(details?)),
         }
-    } else if let Some(refusal) = context.message(PAGE).await?.unwrap_or_default().refusal() {
+    } else if let Some(refusal) = context.flash(PAGE).await?.unwrap_or_default().refusal() {
         (String::new(), refused(refusal))
     } else {
         let result = expect_context::<Notes>().get(&context.visit, RESULT_NOTE).await?;
@@ -66,7 +66,7 @@ async fn report(ticket: Input) -> UiResult {
     if reports.holders.load_visit_state(&context.visit).await.is_err() {
         context = context.replace_with_visitor_session().await?;
     }
-    figures::follow_up("report", expect_context::<Notes>().put(&context.visit, RESULT_NOTE, &result).await);
+    metrics::best_effort("report", expect_context::<Notes>().put(&context.visit, RESULT_NOTE, &result).await);
     Ok(Reply::redirect(PAGE))
 }
 
@@ -74,7 +74,7 @@ async fn report(ticket: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "not-me/restore")]
 async fn restore_address(ticket: Input) -> UiResult {
     let (context, reports) = context::<Reports>()?;
-    reports.address_restore_requirement(&context.visit, ticket.text()).await?.ok_or(Refusal::TicketOver)?;
+    reports.address_restore_requirement(&context.visit, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
     let context = context.start_over().await?;
     match reports.begin_address_restore(&context.visit, ticket.text()).await? {
         Some(session) => context.session.update(&session).await?,
@@ -99,7 +99,7 @@ pub(super) fn ReportPage(
         Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used", "next"), restore, support),
         Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired", "next"), None, support),
     };
-    view! { <Plain class="not-me">{content}</Plain> }
+    view! { <SingleColumn class="not-me">{content}</SingleColumn> }
 }
 
 fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
@@ -110,7 +110,7 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
         view! {
             <p>{t!("recovery-restore-text")}</p>
             {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{t!("recovery-restore-needs-factor")}</p> })}
-            <OneButton once=true action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
+            <ButtonForm once=true action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
         }
         .into_any()
     };
@@ -118,7 +118,7 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
 }
 
 fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
-    let TicketDetails { what: kind, at, network, effects } = details;
+    let TicketDetails { kind, at, network, effects } = details;
     let event = describe_event(kind, &t!("report-unnamed-factor"));
     let hidden = vec![(field!(Report.ticket), ticket)];
     let consequences = std::iter::once(t!("report-ends-sessions"))
@@ -142,7 +142,7 @@ fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>
                 <ul class="points">
                     {consequences}
                 </ul>
-                <OneButton once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden />
+                <ButtonForm once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden />
             </div>
         </Card>
     }

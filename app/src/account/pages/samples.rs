@@ -13,14 +13,14 @@ use crate::account::reports::{RestoreRequirement, TicketDetails};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
 use crate::factors::email::EmailCode;
-use crate::factors::samples::{account_session, walk};
+use crate::factors::samples::{account_session, factor_cards};
 use crate::factors::webauthn::PasskeyDetails;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AppPassword, AppPasswordValue, BrowserName, Event, EventKind, EventSource, FactorKind, FactorRecord,
-    LastUse, NextTry, Refusal, Secret, SendLimit, SessionOrigin, Timestamp, TrustedBrowser,
+    LastUse, NextAttempt, Refusal, Secret, SendLimit, SessionOrigin, Timestamp, TrustedBrowser,
 };
 
 const ADDRESS: &str = "ada@example.org";
@@ -63,7 +63,7 @@ fn events() -> Vec<Event> {
         .map(|kind| (kind, if kind == Cloned { security_key::KIND } else { totp::KIND }))
         .chain([SignedIn, AppPasswordCreated, AppPasswordRemoved, AccountMade].map(|kind| (kind, email_code::KIND)));
     let source = || EventSource::Network("192.0.2.7".to_owned());
-    let event = |((kind, factor), n): (_, i64)| Event { what: kind, factor, at: ago(400 + n * n * 4000), source: source() };
+    let event = |((kind, factor), n): (_, i64)| Event { kind, factor, at: ago(400 + n * n * 4000), source: source() };
     kinds.zip(0..).map(event).collect()
 }
 
@@ -85,7 +85,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
     };
     let trusted = |id: u8, browser, used| {
         let (session, device) = ([id; 16].into(), [id; 16].into());
-        TrustedBrowser { session, device, browser, since: ago(used), last_used: ago(used), ends: ago(-2_000_000) }
+        TrustedBrowser { session, device, browser, since: ago(used), last_used: ago(used), expires_at: ago(-2_000_000) }
     };
     Overview {
         address: ADDRESS.to_owned(),
@@ -131,8 +131,11 @@ fn new_account(flash: impl Into<FlashMessage>) -> Overview {
 fn overview(samples: &mut Samples) {
     let default_account = || full_account(FlashMessage::default());
     let after = |outcome: AccountOutcome| full_account(FlashMessage::custom(&outcome));
-    let with_codes =
-        |left, flash| Overview { codes: default_account().codes.map(|all| CodesLeft { left, ..all }), flash, ..default_account() };
+    let with_codes = |left, flash| Overview {
+        codes: default_account().codes.map(|all| CodesLeft { left, ..all }),
+        flash,
+        ..default_account()
+    };
     let application = Some("wiki.example.org".to_owned());
     let factors = vec![factor(2, totp::KIND, "Authenticator app", Some(20))];
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Authenticator app");
@@ -142,14 +145,17 @@ fn overview(samples: &mut Samples) {
     let sessions = default_account().sessions[..1].to_vec();
     for (name, account) in [
         ("mail-only", new_account(FlashMessage::default())),
-        ("made", new_account(Outcome::AccountMade)),
-        ("made-for-application", Overview { application, ..new_account(Outcome::AccountMade) }),
+        ("made", new_account(Outcome::AccountCreated)),
+        ("made-for-application", Overview { application, ..new_account(Outcome::AccountCreated) }),
         ("first-factor", Overview { level: 2, factors, ..new_account(added) }),
         ("usual", default_account()),
         ("few-codes", with_codes(3, FlashMessage::default())),
         ("one-code", with_codes(1, Outcome::RecoveryUsed.into())),
         ("no-codes", with_codes(0, Outcome::RecoveryUsed.into())),
-        ("suspended", Overview { suspended: vec![factor(4, security_key::KIND, "Unknown key", None)], ..default_account() }),
+        (
+            "suspended",
+            Overview { suspended: vec![factor(4, security_key::KIND, "Unknown key", None)], ..default_account() },
+        ),
         ("renamed", after(AccountOutcome::FactorRenamed)),
         ("bad-name", full_account(bad_name)),
         ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
@@ -158,7 +164,10 @@ fn overview(samples: &mut Samples) {
         ("codes-renewed", full_account(Outcome::CodesRenewed)),
         ("too-many-renewals", full_account(Refusal::TooManyRenewals { until: ago(-1800) })),
         ("session-ended", after(AccountOutcome::SessionEnded)),
-        ("trust-ended", Overview { trusted: default_account().trusted.split_off(1), ..after(AccountOutcome::TrustRevoked) }),
+        (
+            "trust-ended",
+            Overview { trusted: default_account().trusted.split_off(1), ..after(AccountOutcome::TrustRevoked) },
+        ),
         ("app-password-removed", after(AccountOutcome::AppPasswordRemoved)),
         ("no-app-passwords", Overview { app_passwords: Some(Vec::new()), ..default_account() }),
         ("others-ended", Overview { sessions, ..after(AccountOutcome::OtherSessionsEnded) }),
@@ -167,7 +176,8 @@ fn overview(samples: &mut Samples) {
         let page = || view! { <AccountPage account catalog=built_in(1) now=at() /> };
         samples.add(format!("account-{name}"), Page::Account, page);
     }
-    let cards = walk(FactorCardState::Passed(at()), FactorCardState::Next, FactorCardState::Closed).split_off(1);
+    let cards =
+        factor_cards(FactorCardState::Passed(at()), FactorCardState::Next, FactorCardState::Closed).split_off(1);
     let page = || view! { <EnrolmentRequiredPage cards session=account_session(1) is_recovery=false /> };
     samples.add("account-required", Page::Account, page);
 }
@@ -197,8 +207,8 @@ fn confirmations(samples: &mut Samples) {
 }
 
 fn change_address(samples: &mut Samples) {
-    let (to, next) = (ADDRESS.parse().expect("valid address"), NextTry::Left(4));
-    let code = EmailCode { to, digits: 6, ends: ago(-272), resend_at: ago(-18), next };
+    let (to, next) = (ADDRESS.parse().expect("valid address"), NextAttempt::Left(4));
+    let code = EmailCode { to, digits: 6, expires_at: ago(-272), resend_at: ago(-18), next_attempt: next };
     let too_many = Refusal::TooManySends { until: ago(-2400), limit: SendLimit::Network };
     for (name, flash) in [
         ("ask", FlashMessage::default()),
@@ -209,7 +219,7 @@ fn change_address(samples: &mut Samples) {
         ("not-listed", refused(Refusal::SignUpClosed, "ada@elsewhere.example")),
         ("sent", FlashMessage::default()),
         ("sent-wrong", Refusal::Wrong { next, hint: None }.into()),
-        ("sent-expired", Refusal::NoCodeAsked.into()),
+        ("sent-expired", Refusal::NoPendingCode.into()),
     ] {
         let pending = name.starts_with("sent").then(|| code.clone());
         let page = || view! { <ChangeAddressPage current=ADDRESS.to_owned() pending flash now=at() /> };
@@ -239,7 +249,7 @@ fn save_visit(samples: &mut Samples) {
         ("none-made-alone", &all[..], Some(Refusal::SignUpClosed), None),
         ("address-stale", &[factor(0, email_code::KIND, ADDRESS, Some(2000))][..], None, None),
         ("no-address", &all[1..], None, None),
-        ("factor-stale", &all[..], Some(Refusal::NotPassedLately), None),
+        ("factor-stale", &all[..], Some(Refusal::NotRecentlyVerified), None),
     ] {
         let (factors, flash) = (factors.to_vec(), refusal.map(FlashMessage::from).unwrap_or_default());
         let page =
@@ -253,7 +263,7 @@ fn report(samples: &mut Samples) {
     let effects =
         |needs_recovery| ReportEffects { sessions_ended: 3, suspended: suspended(), app_passwords: 1, needs_recovery };
     let details =
-        |kind| TicketDetails { what: kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+        |kind| TicketDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),
         ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),
@@ -264,6 +274,6 @@ fn report(samples: &mut Samples) {
     ] {
         let page =
             || view! { <ReportPage stage ticket="8f2kq9".to_owned() restore support=Some(SUPPORT.to_owned()) /> };
-        samples.add(format!("not-me-{name}"), Page::NotMe, page);
+        samples.add(format!("not-me-{name}"), Page::ReportChange, page);
     }
 }

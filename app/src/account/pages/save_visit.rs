@@ -9,7 +9,7 @@ use crate::ui::refusals::sign_up_closed;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorId, Refusal, Timestamp};
 
-const PAGE: Page = Page::Keep;
+const PAGE: Page = Page::SaveVisit;
 
 pub fn routes() -> Routes {
     Routes::new().page(PAGE, load).form::<CreateAccount>(PAGE, &[])
@@ -21,7 +21,7 @@ async fn load() -> UiResult {
         return Ok(Reply::redirect(Page::Account));
     }
     let state = context.state().await?;
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let (site, factors) = (&context.app, ClaimableFactor::list(&state));
     let (catalog, support) = (catalog(), site.support.clone());
     let page = view! { <SaveVisitPage factors flash catalog support back=site.walkthrough() now=state.now /> };
@@ -32,9 +32,9 @@ async fn load() -> UiResult {
 async fn create_account(#[server(default)] keep: Vec<String>) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let selected: Result<Vec<FactorId>, _> = keep.iter().map(|id| id.parse()).collect();
-    let selected = selected.map_err(|_| Refusal::NotPassedLately)?;
+    let selected = selected.map_err(|_| Refusal::NotRecentlyVerified)?;
     context.session.sign_in(accounts.create_from_visit(&context.visit, &selected).await?).await?;
-    Ok(Reply::done(Outcome::AccountMade, Page::Account))
+    Ok(Reply::done(Outcome::AccountCreated, Page::Account))
 }
 
 #[component]
@@ -52,7 +52,7 @@ pub(super) fn SaveVisitPage(
         let next = next.map(|(label, page)| view! { <ButtonLink label href=page.path() /> });
         view! { <Note note /><div class="actions">{next}{back}</div> }.into_any()
     } else {
-        let is_stale = flash.refusal() == Some(&Refusal::NotPassedLately);
+        let is_stale = flash.refusal() == Some(&Refusal::NotRecentlyVerified);
         view! {
             {is_stale.then(|| view! { <Note note=NoteView::wait(message!("save-account-factor-stale")) /> })}
             <Card>
@@ -68,7 +68,7 @@ pub(super) fn SaveVisitPage(
         Some(email) => t!("save-account-intro", address = email.record.name),
         None => t!("save-account-intro", "no-address"),
     };
-    view! { <Plain class="keep"><Heading title=t!("save-account-heading") lede />{content}</Plain> }
+    view! { <SingleColumn class="keep"><Heading title=t!("save-account-heading") lede />{content}</SingleColumn> }
 }
 
 /// Returns why no account can be created, with the label and target of the next step.
@@ -113,7 +113,7 @@ fn checkbox(factor: ClaimableFactor, catalog: &FactorCatalog, now: Timestamp) ->
     let kind_name = catalog.label(&record.kind).name;
     let kind = (record.name != kind_name).then(|| format!("{kind_name}, "));
     let verified = match verified_at {
-        Some(at) => embed(&t!("save-account-confirmed", time = SLOT), view! { <When at now /> }),
+        Some(at) => embed(&t!("save-account-confirmed", time = SLOT), view! { <RelativeTime at now /> }),
         None => t!("save-account-not-confirmed").into_any(),
     };
     let text = view! {
@@ -127,7 +127,7 @@ fn checkbox(factor: ClaimableFactor, catalog: &FactorCatalog, now: Timestamp) ->
         return view! { <label class="tick"><input type="checkbox" name=name value=id checked=true />{text}</label> }
             .into_any();
     }
-    let page = catalog.of(&record.kind).and_then(FactorModule::page).unwrap_or(Page::Overview);
+    let page = catalog.get(&record.kind).and_then(FactorModule::page).unwrap_or(Page::Overview);
     let label = format!("{}: {kind_name}", t!("save-account-confirm-again"));
     view! {
         <div class="tick not-yet">

@@ -1,6 +1,6 @@
 //! Tests that every refusal has the same name in responses and in the log.
 
-use postern_core::model::{FactorKind, NextTry, SendLimit};
+use postern_core::model::{FactorKind, NextAttempt, SendLimit};
 
 use super::*;
 
@@ -12,18 +12,18 @@ fn refusal_has_the_code_of_its_problem_type() {
         Refusal::Missing,
         Refusal::NotACode,
         Refusal::BadSetting("digits".to_owned()),
-        Refusal::Wrong { next: NextTry::Never, hint: None },
-        Refusal::Replayed { fresh_at: None, next: NextTry::Never },
+        Refusal::Wrong { next: NextAttempt::Never, hint: None },
+        Refusal::Replayed { fresh_at: None, next: NextAttempt::Never },
         Refusal::Throttled { until },
         Refusal::Blocked,
         Refusal::NotEnrolled,
         Refusal::AlreadyEnrolled,
-        Refusal::NoCodeAsked,
+        Refusal::NoPendingCode,
         Refusal::CodeVoid { resend_at: until },
         Refusal::SendTooSoon { until },
         Refusal::TooManySends { until, limit: SendLimit::Portal },
-        Refusal::BadRegistration(KeyFlaw::Malformed),
-        Refusal::BadAssertion(KeyFlaw::Malformed),
+        Refusal::BadRegistration(KeyResponseError::Malformed),
+        Refusal::BadAssertion(KeyResponseError::Malformed),
         Refusal::TooManyKeys,
         Refusal::TooManyAppPasswords,
         Refusal::TooManyChallenges { until },
@@ -38,12 +38,12 @@ fn refusal_has_the_code_of_its_problem_type() {
         Refusal::AddressOfAccount,
         Refusal::AddressTaken,
         Refusal::FixedName,
-        Refusal::TicketUsed,
+        Refusal::LinkUsed,
         Refusal::AddressReplaced { until },
         Refusal::SignUpClosed,
         Refusal::NoSignIn,
-        Refusal::TicketOver,
-        Refusal::NotPassedLately,
+        Refusal::LinkExpired,
+        Refusal::NotRecentlyVerified,
         Refusal::NotARecoveryCode,
         Refusal::NotConfirmed,
         Refusal::TooManySessions { until },
@@ -67,5 +67,8 @@ fn locked_factor_returns_403_with_unlock_hint_and_no_retry_after() {
 
 #[test]
 fn error_message_is_formatted_as_sentence() {
-    assert_eq!(Problem::about(kind::QUORUM_OVER, &"this session is over").detail, "This session is over.");
+    assert_eq!(
+        Problem::from_error(kind::QUORUM_SESSION_ENDED, &"this session is over").detail,
+        "This session is over."
+    );
 }

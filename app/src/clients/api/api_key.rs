@@ -13,7 +13,7 @@ use crate::api::header::text;
 use crate::api::prelude::*;
 use crate::clients::records::Caller;
 use crate::clients::rotation::Rotation;
-use crate::clients::service::{Clients, Pair};
+use crate::clients::service::{ApiCredentials, Clients};
 
 pub fn routes() -> OpenApiRouter<Clients> {
     OpenApiRouter::new()
@@ -88,7 +88,7 @@ async fn request_key(
         && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
     {
         let client = clients.create_key(network, &caller.client.address).await?;
-        let (api_key_value, created_at) = (client.key.to_string(), client.asked_at.rfc3339());
+        let (api_key_value, created_at) = (client.key.to_string(), client.requested_at.rfc3339());
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
     clients.request_key(network, &email, None).await?;
@@ -164,7 +164,7 @@ async fn activate(
         Some(_) => {
             // The secret is shown only once, so a store error must not withhold it.
             let client = clients.slot(&api_key).load().await.ok().flatten();
-            let created_at = client.map(|(client, _)| client.asked_at.rfc3339());
+            let created_at = client.map(|(client, _)| client.requested_at.rfc3339());
             let activated_at = clients.backend.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
@@ -259,12 +259,12 @@ async fn rotate(
     let in_headers = body.old_key_id.is_none() && headers.contains_key(API_KEY);
     let missing = |name: &str| Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."));
     let old = if in_headers {
-        Pair { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
+        ApiCredentials { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
     } else {
         let key = body.old_key_id.as_deref().ok_or_else(|| missing("oldKeyId"))?;
-        Pair { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
+        ApiCredentials { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
     };
-    let new = Pair { key: &body.new_key_id, secret: &body.new_key_secret };
+    let new = ApiCredentials { key: &body.new_key_id, secret: &body.new_key_secret };
     let rotation = clients.rotate(network, old, new).await?;
     let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
     Ok(Json(if in_headers {
@@ -320,10 +320,10 @@ impl From<ClientOptions> for Options {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ChangeOptions {
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(schema_with = throttled_status_schema)]
     throttled_status: Option<u16>,
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 24, maximum = 168, example = 72)]
     enrolment_hours: Option<u16>,
 }

@@ -17,7 +17,7 @@ impl FromRequestParts<Clients> for Caller {
 
     async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> ApiResult<Self> {
         let network = parts.extensions.get::<Network>();
-        let network = *network.ok_or_else(|| Problem::of_status(StatusCode::INTERNAL_SERVER_ERROR))?;
+        let network = *network.ok_or_else(|| Problem::from_status(StatusCode::INTERNAL_SERVER_ERROR))?;
         Ok(clients.authenticate(network, text(&parts.headers, API_KEY), text(&parts.headers, API_SECRET)).await?)
     }
 }

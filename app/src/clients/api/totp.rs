@@ -37,11 +37,11 @@ struct BeginClientTotp {
     #[schema(value_type = Option<Algorithm>)]
     algorithm: Option<String>,
     /// The digits of a code, 6 or 8. The default is 6.
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
     digits: Option<u8>,
     /// The seconds of a time step. The default is 30.
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 30, maximum = 60, example = 30)]
     period: Option<u64>,
 }
@@ -87,7 +87,7 @@ async fn begin(
     caller: Caller,
     Json(BeginClientTotp { issuer, label, algorithm, digits, period }): Json<BeginClientTotp>,
 ) -> ApiResult<Json<ClientTotp>> {
-    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period))?;
+    let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period))?;
     let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
     let png = BASE64.encode(provisioning.qr_png().expose());
     Ok(Json(ClientTotp {

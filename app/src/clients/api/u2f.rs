@@ -1,8 +1,8 @@
 //! Raw FIDO U2F for the users of clients.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::factor::security_key::u2f::{AppId, RegisterAnswer, SignAnswer, VERSION};
-use postern_core::model::{KeyFlaw, Refusal};
+use postern_core::factor::security_key::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
+use postern_core::model::{KeyResponseError, Refusal};
 
 use super::shared::{VALID, Valid, user_id};
 use crate::api::prelude::*;
@@ -103,7 +103,7 @@ struct SignResult<T> {
 async fn finish(
     caller: Caller,
     Path(uuid): Path<String>,
-    Json(SignResult { sign_result }): Json<SignResult<RegisterAnswer>>,
+    Json(SignResult { sign_result }): Json<SignResult<RawRegisterResponse>>,
 ) -> ApiResult<StatusCode> {
     caller.finish_u2f(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(StatusCode::NO_CONTENT)
@@ -175,7 +175,7 @@ async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<
 async fn finish_auth(
     caller: Caller,
     Path(uuid): Path<String>,
-    Json(SignResult { sign_result }): Json<SignResult<SignAnswer>>,
+    Json(SignResult { sign_result }): Json<SignResult<RawSignResponse>>,
 ) -> ApiResult<Json<Valid>> {
     caller.finish_u2f_sign(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(Json(VALID))
@@ -203,7 +203,7 @@ async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCod
 fn u2f_problem(error: UseCaseError) -> Problem {
     let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
     let kind = match refusal {
-        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyFlaw::Malformed => {
+        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyResponseError::Malformed => {
             problem_kind::U2F_REFUSED
         }
         Refusal::Cloned { .. } => problem_kind::U2F_CLONED,

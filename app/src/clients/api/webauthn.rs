@@ -4,7 +4,9 @@ use axum::extract::FromRequestParts;
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use http::request::Parts;
-use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty, RelyingPartyError};
+use postern_core::factor::security_key::{
+    AuthenticationResponse, RegistrationResponse, RelyingParty, RelyingPartyError,
+};
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::model::{Refusal, SubjectId};
 
@@ -87,7 +89,7 @@ struct ClientKey {
 async fn finish_registration(
     caller: Caller,
     Ceremony(params, id): Ceremony,
-    JsonOrText(response): JsonOrText<RegistrationAnswer>,
+    JsonOrText(response): JsonOrText<RegistrationResponse>,
 ) -> ApiResult<Json<ClientKey>> {
     let key = caller.finish_registration(&params.rp, &id, &response).await?;
     Ok(Json(ClientKey { key_handle_hash: key.hash() }))
@@ -146,7 +148,7 @@ struct ClientKeyPassed {
 async fn finish_login(
     caller: Caller,
     Ceremony(params, id): Ceremony,
-    JsonOrText(response): JsonOrText<AssertionAnswer>,
+    JsonOrText(response): JsonOrText<AuthenticationResponse>,
 ) -> ApiResult<Json<ClientKeyPassed>> {
     let key = caller.finish_login(&params.rp, &id, &response).await?;
     let (credential_id, key_handle_hash) = (BASE64URL_NOPAD.encode(&key.0), key.hash());

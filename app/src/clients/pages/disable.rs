@@ -7,12 +7,12 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientId, Timestamp};
 
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, owner_context, pair_fields, refusal_note, none_if_refused,
+    Fields, KeyOutcome, SCRIPTS, abbreviate, none_if_refused, owner_context, pair_fields, refusal_note,
 };
 use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::service::Clients;
 use crate::email::CodeForm;
-use crate::factors::email::cards::{Sent, SentCard};
+use crate::factors::email::cards::{CodeEntryCard, SentCodeView};
 use crate::factors::email::{self, EmailCodes, code_forms};
 use crate::i18n::SLOT;
 use crate::session::Notes;
@@ -38,7 +38,7 @@ pub fn routes() -> Routes {
 pub enum Step {
     /// A visitor has to verify this address again first.
     SendCode(String),
-    EnterCode(Sent),
+    EnterCode(SentCodeView),
     Confirm,
 }
 
@@ -49,9 +49,9 @@ fn notes(clients: &Clients) -> Notes {
 async fn load() -> UiResult {
     let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
     let (visit, state) = (&context.visit, context.state().await?);
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let selected: Option<ClientId> = notes(&clients).get(visit, SELECTED_CLIENT).await?;
-    let id = query("client").or_else(|| flash.typed(field!(Disable.client)).map(str::to_owned));
+    let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = clients.owner(&state).await?;
@@ -66,7 +66,7 @@ async fn load() -> UiResult {
     } else {
         let code = codes.pending(visit, Purpose::Prove).await?;
         match code.filter(|code| code.to == owner && selected == Some(client.id)) {
-            Some(code) => Step::EnterCode(Sent::new(&code, Some(&flash), state.now)),
+            Some(code) => Step::EnterCode(SentCodeView::new(&code, Some(&flash), state.now)),
             None => Step::SendCode(owner.to_string()),
         }
     };
@@ -77,7 +77,7 @@ async fn load() -> UiResult {
 async fn disable(client: Input) -> UiResult {
     let (context, clients) = context::<Clients>()?;
     match clients.disable_owned(&context.visit, client.text()).await {
-        Err(UseCaseError::Refused(ClientRefusal::NoApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
+        Err(UseCaseError::Refused(ClientRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
     }
     notes(&clients).delete(&context.visit, SELECTED_CLIENT).await?;
@@ -87,7 +87,7 @@ async fn disable(client: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "clients/disable/send")]
 async fn send_code(client: Input) -> UiResult {
     let (context, clients, owner) = owner_context().await?;
-    let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::NoApiKey)?;
+    let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
     notes(&clients).put(&context.visit, SELECTED_CLIENT, &id).await?;
     expect_context::<EmailCodes>().send(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok(Reply::redirect(PAGE))
@@ -95,8 +95,8 @@ async fn send_code(client: Input) -> UiResult {
 
 #[component]
 pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = match flash.done() {
-        Some(Outcome::SteppedUp | Outcome::AddressProved) => Some(NoteView::done(message!("clients-confirmed"))),
+    let note = match flash.outcome() {
+        Some(Outcome::SteppedUp | Outcome::AddressVerified) => Some(NoteView::done(message!("clients-confirmed"))),
         _ => refusal_note(&flash, Fields::Key, now),
     };
     let link = view! { <a href=Page::RotateClient.path()>{t!("clients-disable-instead", "link")}</a> };
@@ -110,7 +110,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
                 <p class="quiet">{embed(&t!("clients-disable-instead", link = SLOT), link)}</p>
                 <p class="key one-piece"><code>{key}</code></p>
                 <div class="actions">
-                    <OneButton once=true action=Disable::PATH label=t!("clients-disable-now") kind=Kind::Danger hidden />
+                    <ButtonForm once=true action=Disable::PATH label=t!("clients-disable-now") kind=Kind::Danger hidden />
                     <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
                 </div>
             </Card>
@@ -120,7 +120,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             <Heading title=t!("clients-again-heading") lede=t!("clients-again-intro", address = &address) />
             {note.map(|note| view! { <Note note /> })}
             <div class="actions">
-                <OneButton once=true action=SendCode::PATH label=t!("clients-send") hidden />
+                <ButtonForm once=true action=SendCode::PATH label=t!("clients-send") hidden />
                 <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
             </div>
         }
@@ -130,7 +130,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
                 {note.map(|note| view! { <Note note /> })}
-                <SentCard
+                <CodeEntryCard
                     sent
                     verify={action::<email::VerifyCode>(SCOPE)}
                     resend={action::<email::ResendCode>(SCOPE)}
@@ -140,11 +140,11 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             .into_any()
         }
     };
-    view! { <Plain class="clients act">{content}</Plain> }
+    view! { <SingleColumn class="clients act">{content}</SingleColumn> }
 }
 
 async fn load_by_secret() -> UiResult {
-    let flash = request()?.message(Page::DisableBySecret).await?.unwrap_or_default();
+    let flash = request()?.flash(Page::DisableBySecret).await?.unwrap_or_default();
     Ok(Reply::page(t!("clients-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
 }
 
@@ -160,7 +160,7 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
     let note = refusal_note(&flash, Fields::Pair, now);
     let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
     view! {
-        <Plain class="clients act">
+        <SingleColumn class="clients act">
             <Heading title=t!("clients-by-secret-heading") lede=t!("clients-by-secret-intro") />
             {note.map(|note| view! { <Note note /> })}
             <Card>
@@ -173,6 +173,6 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
                     </div>
                 </PostForm>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }

@@ -1,15 +1,15 @@
 //! `/clients`: verifies an address, lists its API keys and requests new ones.
 
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ClientState, MailAddress, Timestamp};
+use postern_core::model::{ClientState, EmailAddress, Timestamp};
 
 use super::secret::Activate;
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, owner_context, refusal_note, none_if_refused,
+    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, none_if_refused, owner_context, refusal_note,
 };
 use crate::clients::service::{Clients, OwnedClient};
 use crate::email::CodeForm;
-use crate::factors::email::cards::{AddressForm, AddressWording, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use crate::factors::email::{self, EmailCodes};
 use crate::i18n::{Message, SLOT};
 use crate::ui::prelude::*;
@@ -29,14 +29,14 @@ pub fn routes() -> Routes {
 
 pub enum Stage {
     EnterAddress(AddressForm),
-    EnterCode(Sent),
+    EnterCode(SentCodeView),
     /// The verified address has an account, and this is not a session of it.
-    SignIn(MailAddress),
+    SignIn(EmailAddress),
     Keys(KeyList),
 }
 
 pub struct KeyList {
-    pub owner: MailAddress,
+    pub owner: EmailAddress,
     pub keys: Vec<OwnedClient>,
     pub is_account: bool,
     pub needs_gateway: bool,
@@ -49,17 +49,17 @@ async fn load() -> UiResult {
         // The account page explains that a second factor is required first.
         return Ok(Reply::redirect(Page::Account));
     }
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;
     let (now, is_account) = (state.now, state.account().is_some());
-    let changes_address = flash.typed("address").is_some() || flash.done() == Some(Outcome::AnotherAddress);
+    let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
     let stage = if !is_account && changes_address {
         Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording))
     } else if !is_account
         && let Some(code) = codes.pending(&context.visit, Purpose::Prove).await?
         && owner.as_ref() != Some(&code.to)
     {
-        Stage::EnterCode(Sent::new(&code, Some(&flash), now))
+        Stage::EnterCode(SentCodeView::new(&code, Some(&flash), now))
     } else if let Some(owner) = owner {
         let (keys, needs_gateway) = (clients.list_owned(&owner).await?, clients.check_gateway_key("").is_err());
         Stage::Keys(KeyList { owner, keys, is_account, needs_gateway })
@@ -95,13 +95,15 @@ async fn set_status(client: Input, status: Input) -> UiResult {
 fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
     Some(match flash.get() {
         Some(KeyOutcome::Sent) => {
-            let text = t!("clients-key-sent", "text", address = flash.typed("to")?);
+            let text = t!("clients-key-sent", "text", address = flash.echoed("to")?);
             NoteView::done(Message::new(t!("clients-key-sent"), text))
         }
         Some(KeyOutcome::SecretSaved) => NoteView::done(message!("clients-secret-saved")),
         Some(KeyOutcome::Disabled) => NoteView::done(message!("clients-key-disabled")),
         Some(KeyOutcome::NotFound) => NoteView::info(message!("clients-key-gone")),
-        None if flash.done() == Some(Outcome::AddressProved) => NoteView::done(message!("clients-address-verified")),
+        None if flash.outcome() == Some(Outcome::AddressVerified) => {
+            NoteView::done(message!("clients-address-verified"))
+        }
         None => refusal_note(flash, Fields::Key, now)?,
     })
 }
@@ -115,13 +117,13 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     let (head, content) = match stage {
         Stage::EnterAddress(form) => (
             head(t!("clients-title"), t!("clients-verify-first"), form.note.clone()),
-            view! { <AskCard send={action::<email::SendCode>(SCOPE)} form hint=t!("clients-address-hint") /> }
+            view! { <AddressCard send={action::<email::SendCode>(SCOPE)} form hint=t!("clients-address-hint") /> }
                 .into_any(),
         ),
         Stage::EnterCode(sent) => (
             head(t!("email-code-sent-heading"), t!("email-code-sent-to", address = &sent.address), sent.note.clone()),
             view! {
-                <SentCard
+                <CodeEntryCard
                     sent
                     verify={action::<email::VerifyCode>(SCOPE)}
                     resend={action::<email::ResendCode>(SCOPE)}
@@ -133,7 +135,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
         Stage::SignIn(address) => (
             head(t!("clients-has-account-heading"), t!("clients-has-account", address = address.to_string()), None),
             view! {
-                <div class="actions"><OneButton action=SignIn::PATH label=t!("clients-sign-in") /><OtherAddress /></div>
+                <div class="actions"><ButtonForm action=SignIn::PATH label=t!("clients-sign-in") /><OtherAddress /></div>
             }
             .into_any(),
         ),
@@ -144,7 +146,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     };
     let by_secret = Page::DisableBySecret.path();
     view! {
-        <Plain class="clients">
+        <SingleColumn class="clients">
             {head}
             {content}
             <section class="section" aria-labelledby="by-secret-title">
@@ -157,24 +159,24 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
                     <ButtonLink label=t!("clients-disable-by-secret") href=by_secret kind=Kind::Danger />
                 </div>
             </section>
-        </Plain>
+        </SingleColumn>
     }
 }
 
 #[component]
 fn OtherAddress() -> impl IntoView {
-    view! { <OneButton action={action::<email::UseAnotherAddress>(SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
+    view! { <ButtonForm action={action::<email::UseAnotherAddress>(SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
 }
 
 fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let (value, refused) =
-        (flash.typed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
+        (flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
     // The most likely next step gets the primary button; with keys in the list there is none.
     let next_is_key = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
     let request = (!needs_gateway).then(|| {
         let kind = filled_if(keys.is_empty() && !next_is_key);
-        view! { <OneButton once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
+        view! { <ButtonForm once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
     });
     let rows = if keys.is_empty() {
         view! { <p class="quiet">{t!("clients-no-keys")}</p> }.into_any()
@@ -218,7 +220,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
 
 #[component]
 fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
-    let OwnedClient { client, usage, waiting } = owned;
+    let OwnedClient { client, usage, throttled_users: waiting } = owned;
     let (key, state, is_unsaved) = (client.key.to_string(), client.state(), client.unsaved_secrets() > 0);
     let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved;
     let badge = match state {
@@ -228,10 +230,10 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
         ClientState::Rotated => t!("clients-rotated"),
         ClientState::Disabled(_) => t!("clients-disabled"),
     };
-    let with_time = |text: String, at| embed(&text, view! { <When at now /> }).into_any();
+    let with_time = |text: String, at| embed(&text, view! { <RelativeTime at now /> }).into_any();
     let last_used = client.last_used_at.map(|at| with_time(t!("clients-last-used", time = SLOT), at));
     let history = view! {
-        {with_time(t!("clients-requested", time = SLOT), client.asked_at)}
+        {with_time(t!("clients-requested", time = SLOT), client.requested_at)}
         {client.activated.map(|activated| (", ", with_time(t!("clients-activated", time = SLOT), activated.at)))}
         ", "{last_used.unwrap_or_else(|| t!("clients-not-used").into_any())}
         {client.disabled_at.map(|at| (", ", with_time(t!("clients-disabled-at", time = SLOT), at)))}
@@ -242,7 +244,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
         let hidden = vec![(field!(Activate.key), key.clone())];
         view! {
             <p class="small">{t!("clients-unsaved-text")}</p>
-            <OneButton once=true action=Activate::PATH label=t!("clients-new-secret") kind=Kind::Outlined hidden />
+            <ButtonForm once=true action=Activate::PATH label=t!("clients-new-secret") kind=Kind::Outlined hidden />
         }
     });
     let status = is_active.then(|| {
@@ -250,7 +252,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
         let hidden = vec![(field!(SetStatus.client), client.id.to_string()), (field!(SetStatus.status), other.into())];
         view! {
             <p class="small">{t!("clients-status-of-refusals", status = current)}</p>
-            <OneButton action=SetStatus::PATH label=t!("clients-use-status", status = other) kind=Kind::Outlined hidden />
+            <ButtonForm action=SetStatus::PATH label=t!("clients-use-status", status = other) kind=Kind::Outlined hidden />
         }
     });
     let disable = (!matches!(state, ClientState::Disabled(_) | ClientState::Rotated)).then(|| {

@@ -4,7 +4,7 @@ use postern_core::model::Timestamp;
 
 use super::shared::{Fields, SCRIPTS, pair_fields, refusal_note};
 use crate::clients::rotation::Rotation;
-use crate::clients::service::{Clients, Pair};
+use crate::clients::service::{ApiCredentials, Clients};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::RotateClient;
@@ -14,15 +14,15 @@ pub fn routes() -> Routes {
 }
 
 async fn load() -> UiResult {
-    let flash = request()?.message(PAGE).await?.unwrap_or_default();
+    let flash = request()?.flash(PAGE).await?.unwrap_or_default();
     Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/rotate")]
 async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
     let (context, clients) = context::<Clients>()?;
-    let old = Pair { key: old_key.required()?, secret: old_secret.required()? };
-    let new = Pair { key: new_key.required()?, secret: new_secret.required()? };
+    let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
+    let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
     let rotation = clients.rotate(context.visit.network, old, new).await?;
     Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
 }
@@ -33,7 +33,7 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
     let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
     view! {
-        <Plain class="clients act">
+        <SingleColumn class="clients act">
             <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
             {note.map(|note| view! { <Note note /> })}
             <Card>
@@ -53,7 +53,7 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
                     </div>
                 </PostForm>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -65,11 +65,12 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
     } else {
         (t!("clients-partly-heading"), NoteView::wait(message!("clients-partly-note")), Kind::Quiet)
     };
-    let counts = |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
+    let counts =
+        |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
     let apps = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
     let keys = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
     view! {
-        <Plain class="clients act">
+        <SingleColumn class="clients act">
             <Heading title />
             <Note note />
             <Card>
@@ -82,6 +83,6 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
                     <ButtonLink label=t!("clients-to-keys") href=Page::Clients.path() kind />
                 </div>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }

@@ -1,7 +1,7 @@
 //! Samples of the pages about API keys.
 
 use postern_core::model::{
-    Activation, AddressError, Client, NextTry, OutgoingRotation, Refusal, Secret, SendLimit, Timestamp, Usage,
+    Activation, AddressError, Client, NextAttempt, OutgoingRotation, Refusal, Secret, SendLimit, Timestamp, Usage,
 };
 
 use super::disable::{DisableBySecretPage, DisablePage, Step};
@@ -13,7 +13,7 @@ use crate::clients::error::ClientRefusal;
 use crate::clients::rotation::Rotation;
 use crate::clients::service::OwnedClient;
 use crate::factors::email::EmailCode;
-use crate::factors::email::cards::{AddressForm, AddressWording, Sent};
+use crate::factors::email::cards::{AddressForm, AddressWording, SentCodeView};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 
@@ -33,11 +33,12 @@ fn client(key: &str) -> Client {
 /// Returns a key in each state.
 fn list() -> KeyList {
     let other_client = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
-    let rotated = |done_at| Some(OutgoingRotation { to: [1; 16].into(), begun_at: at(), done_at, target: None });
+    let rotated =
+        |done_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at: done_at, target: None });
     let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
     let row = |client, used: Option<i64>, [totp, keys, failures]: [u64; 3], waiting| {
         let client = Client { last_used_at: used.map(in_secs), ..client };
-        OwnedClient { client, usage: Usage { totp, keys, failures }, waiting }
+        OwnedClient { client, usage: Usage { totp, keys, failures }, throttled_users: waiting }
     };
     let keys = vec![
         row(client(KEY), Some(-70), [1_204, 87, 31], 2),
@@ -49,13 +50,19 @@ fn list() -> KeyList {
     KeyList { owner: client(KEY).address, keys, is_account: false, needs_gateway: false }
 }
 
-fn sent(next: NextTry, refusal: Option<Refusal>) -> Sent {
-    let code = EmailCode { to: client(KEY).address, digits: 6, ends: in_secs(272), resend_at: in_secs(18), next };
-    Sent::new(&code, refusal.map(FlashMessage::from).as_ref(), at())
+fn sent(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
+    let code = EmailCode {
+        to: client(KEY).address,
+        digits: 6,
+        expires_at: in_secs(272),
+        resend_at: in_secs(18),
+        next_attempt: next,
+    };
+    SentCodeView::new(&code, refusal.map(FlashMessage::from).as_ref(), at())
 }
 
 pub fn samples(samples: &mut Samples) {
-    let (now, no_flash, next) = (at(), FlashMessage::default, NextTry::Left(4));
+    let (now, no_flash, next) = (at(), FlashMessage::default, NextAttempt::Left(4));
     let (empty, full) = (|| Stage::Keys(KeyList { keys: Vec::new(), ..list() }), || Stage::Keys(list()));
     let address_stage = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
     let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
@@ -69,7 +76,7 @@ pub fn samples(samples: &mut Samples) {
         ("sent", no_flash(), Stage::EnterCode(sent(next, None))),
         ("sent-wrong", no_flash(), Stage::EnterCode(sent(next, Some(Refusal::Wrong { next, hint: None })))),
         ("has-account", no_flash(), Stage::SignIn(client(KEY).address)),
-        ("none", Outcome::AddressProved.into(), empty()),
+        ("none", Outcome::AddressVerified.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
         ("some", no_flash(), full()),
         ("account", no_flash(), Stage::Keys(KeyList { is_account: true, ..list() })),
@@ -77,7 +84,7 @@ pub fn samples(samples: &mut Samples) {
         ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), full()),
         ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), full()),
         ("no-key-typed", Refusal::Missing.into(), empty()),
-        ("no-such-key", FlashMessage::from(ClientRefusal::NoApiKey).with("key", "3f9a12"), full()),
+        ("no-such-key", FlashMessage::from(ClientRefusal::UnknownApiKey).with("key", "3f9a12"), full()),
         ("already-activated", echo(ClientRefusal::AlreadyActivated), full()),
         ("too-many-keys", ClientRefusal::TooManyApiKeys.into(), full()),
         ("too-many-refusals", too_many().into(), full()),
@@ -97,8 +104,11 @@ pub fn samples(samples: &mut Samples) {
     ] {
         samples.add(format!("clients-rotated-{name}"), Page::RotateClient, || view! { <RotatedPage rotation /> });
     }
-    let common =
-        [("ask", no_flash()), ("missing", echo(Refusal::Missing.into())), ("wrong", echo(ClientRefusal::NoClient))];
+    let common = [
+        ("ask", no_flash()),
+        ("missing", echo(Refusal::Missing.into())),
+        ("wrong", echo(ClientRefusal::InvalidCredentials)),
+    ];
     let conflicts =
         [("elsewhere", echo(ClientRefusal::RotatedElsewhere)), ("unfinished", echo(ClientRefusal::RotationUnfinished))];
     for (name, flash) in common.clone().into_iter().chain(conflicts) {
@@ -115,7 +125,7 @@ pub fn samples(samples: &mut Samples) {
         ("prove", no_flash(), Step::SendCode(ADA.to_owned())),
         ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(ADA.to_owned())),
         ("sent", no_flash(), Step::EnterCode(sent(next, None))),
-        ("sent-void", no_flash(), Step::EnterCode(sent(NextTry::Never, None))),
+        ("sent-void", no_flash(), Step::EnterCode(sent(NextAttempt::Never, None))),
     ] {
         let page = || view! { <DisablePage client=client(KEY) step flash now /> };
         samples.add(format!("clients-disable-{name}"), Page::DisableClient, page);

@@ -38,7 +38,7 @@ pub fn SecretPage(
     let example = example(&origin, &key);
     let hidden = vec![(field!(ConfirmSaved.key), key.clone()), (field!(ConfirmSaved.fingerprint), fingerprint)];
     view! {
-        <Plain class="clients">
+        <SingleColumn class="clients">
             <Heading title=t!("clients-secret-heading") lede=t!("clients-secret-intro") />
             <Note note=NoteView::wait(message!("clients-secret-warning")) />
             <Card class="secret-sheet">
@@ -66,10 +66,10 @@ pub fn SecretPage(
                 <Created origin=origin on=now />
             </Card>
             <div class="next-step">
-                <OneButton once=true action=ConfirmSaved::PATH label=t!("clients-saved") hidden />
+                <ButtonForm once=true action=ConfirmSaved::PATH label=t!("clients-saved") hidden />
                 <p class="quiet small">{t!("clients-saved-hint")}</p>
             </div>
-        </Plain>
+        </SingleColumn>
     }
 }
 

@@ -1,11 +1,11 @@
 //! Messages and fields that several pages about API keys use.
 
-use postern_core::model::{MailAddress, Refusal, Timestamp};
+use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::clients::error::{Answer, ClientRefusal, UseCaseError};
+use crate::clients::error::{ClientRefusal, Result, UseCaseError};
 use crate::clients::service::Clients;
-use crate::i18n::{Message, Pause};
+use crate::i18n::{CountdownMessage, Message};
 use crate::ui::prelude::*;
 
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
@@ -26,13 +26,13 @@ impl KeyOutcome {
 }
 
 /// As [`context`], with the address whose API keys the session manages.
-pub async fn owner_context() -> UiResult<(RequestContext, Clients, MailAddress)> {
+pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)> {
     let (context, clients) = context::<Clients>()?;
     let owner = clients.owner(&*context.state().await?).await?;
     Ok((context, clients, owner))
 }
 
-pub fn none_if_refused<T>(result: Answer<T>) -> Answer<Option<T>> {
+pub fn none_if_refused<T>(result: Result<T>) -> Result<Option<T>> {
     if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
 }
 
@@ -54,14 +54,16 @@ impl Wording for Fields {
 }
 
 pub fn refusal_note(flash: &FlashMessage, fields: Fields, now: Timestamp) -> Option<NoteView> {
-    let wait = |title, text, until| NoteView::wait(Pause { title, text, secs: now.secs_until(until) });
+    let wait = |title, text, until| NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
     Some(match flash.refusal_as()? {
-        ClientRefusal::NoClient if fields == Fields::Pairs => NoteView::refused(message!("clients-wrong-pairs")),
-        ClientRefusal::NoClient => NoteView::refused(message!("clients-wrong-pair")),
-        ClientRefusal::NoApiKey => NoteView::refused(message!("clients-no-such-key")),
+        ClientRefusal::InvalidCredentials if fields == Fields::Pairs => {
+            NoteView::refused(message!("clients-wrong-pairs"))
+        }
+        ClientRefusal::InvalidCredentials => NoteView::refused(message!("clients-wrong-pair")),
+        ClientRefusal::UnknownApiKey => NoteView::refused(message!("clients-no-such-key")),
         ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
         ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
-        ClientRefusal::NotTheGateway => NoteView::refused(message!("clients-not-issued-here")),
+        ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here")),
         ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
         ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
         ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
@@ -78,8 +80,8 @@ pub fn refusal_note(flash: &FlashMessage, fields: Fields, now: Timestamp) -> Opt
 }
 
 pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
-    use ClientRefusal::{AlreadyActivated, NoApiKey, NoClient, Shared};
-    matches!(flash.refusal_as(), Some(NoClient | NoApiKey | AlreadyActivated | Shared(Refusal::Missing)))
+    use ClientRefusal::{AlreadyActivated, InvalidCredentials, Shared, UnknownApiKey};
+    matches!(flash.refusal_as(), Some(InvalidCredentials | UnknownApiKey | AlreadyActivated | Shared(Refusal::Missing)))
 }
 
 /// Renders the fields for an API key and its secret. The secret is never echoed.
@@ -90,7 +92,7 @@ pub fn pair_fields(
 ) -> AnyView {
     let (refused, hint) = (has_invalid_fields(flash), t!("clients-secret-hint"));
     view! {
-        <TextField label name=key value=flash.typed(key).unwrap_or_default() autocomplete="off" refused mono=true />
+        <TextField label name=key value=flash.echoed(key).unwrap_or_default() autocomplete="off" refused mono=true />
         <TextField label=secret_label name=secret kind="password" autocomplete="off" hint refused mono=true />
     }
     .into_any()

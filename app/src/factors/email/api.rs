@@ -2,10 +2,10 @@
 
 use postern_core::model::{Refusal, Visit};
 
-use super::service::{EmailCodes, Sent};
+use super::service::{EmailCodes, SendReceipt};
 use crate::api::prelude::*;
 use crate::email::CodeForm;
-use crate::factors::oath::api::{Otp, Status, status_of};
+use crate::factors::oath::api::{Otp, Status, is_correct};
 use postern_core::engine::UseCaseError;
 
 pub(super) fn routes() -> OpenApiRouter<EmailCodes> {
@@ -57,7 +57,7 @@ async fn send(
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
     let now = codes.backend.now();
-    let Sent { to, ends, resend_at } = sent;
+    let SendReceipt { to, expires_at: ends, resend_at } = sent;
     let body =
         OtpSent { sent_to: to.masked(), expires_in: now.secs_until(ends), retry_after: now.secs_until(resend_at) };
     Ok((StatusCode::ACCEPTED, Json(body)))
@@ -89,7 +89,7 @@ async fn verify(
     // Once a new code can be requested, an exhausted one is reported as missing.
     if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
     {
-        return Err(Refusal::NoCodeAsked.into());
+        return Err(Refusal::NoPendingCode.into());
     }
-    Ok(Json(Status { status: status_of(verified)? }))
+    Ok(Json(Status { status: is_correct(verified)? }))
 }

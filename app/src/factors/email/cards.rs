@@ -6,55 +6,55 @@ use crate::holders::{Delivery, SentCode};
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
-use postern_core::model::{Hint, NextTry, Refusal, Timestamp};
+use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
 
 /// The form that asks for an address.
 #[derive(Clone, Debug, Default)]
 pub struct AddressForm {
     /// The text that was entered before a refusal.
-    pub typed: String,
+    pub value: String,
     pub note: Option<NoteView>,
     /// Whether the address itself was refused.
-    pub is_marked: bool,
+    pub is_invalid: bool,
 }
 
 impl AddressForm {
     /// `flash` is the message of the last form, which may have been another form.
     pub fn new(flash: Option<&FlashMessage>, now: Timestamp, wording: &dyn Wording) -> Self {
-        let (typed, refusal) = (flash.and_then(|flash| flash.typed("address")), flash.and_then(FlashMessage::refusal));
+        let (typed, refusal) = (flash.and_then(|flash| flash.echoed("address")), flash.and_then(FlashMessage::refusal));
         Self {
-            typed: typed.unwrap_or_default().to_owned(),
+            value: typed.unwrap_or_default().to_owned(),
             note: refusal.map(|refusal| describe(refusal, now, wording)),
-            is_marked: typed.is_some() && refusal.is_some_and(Refusal::is_about_input),
+            is_invalid: typed.is_some() && refusal.is_some_and(Refusal::is_about_input),
         }
     }
 }
 
 /// A code that was sent.
 #[derive(Clone, Debug)]
-pub struct Sent {
+pub struct SentCodeView {
     /// The unmasked address, as this browser entered it or is signed in with it.
     pub address: String,
     /// The number of digits of the code.
     pub digits: u8,
-    pub tries_left: u32,
+    pub attempts_left: u32,
     pub expires_in_secs: u64,
     /// Seconds until another code can be sent; 0 if it can be sent immediately.
     pub resend_in_secs: u64,
     pub note: Option<NoteView>,
     /// Whether the entered code was refused.
-    pub is_marked: bool,
+    pub is_invalid: bool,
     /// Whether the code has expired or was answered incorrectly too often.
     pub is_void: bool,
 }
 
-impl Sent {
+impl SentCodeView {
     /// `flash` is the message of the last form.
     pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
-        let is_resent = flash.and_then(FlashMessage::done) == Some(Outcome::CodeSentAnew);
-        let refusal = if now >= code.ends {
-            Some(&Refusal::NoCodeAsked)
-        } else if code.next == NextTry::Never {
+        let is_resent = flash.and_then(FlashMessage::outcome) == Some(Outcome::CodeResent);
+        let refusal = if now >= code.expires_at {
+            Some(&Refusal::NoPendingCode)
+        } else if code.next_attempt == NextAttempt::Never {
             Some(&Refusal::CodeVoid { resend_at: code.resend_at })
         } else {
             flash.and_then(FlashMessage::refusal)
@@ -63,26 +63,26 @@ impl Sent {
         Self {
             address: code.to.to_string(),
             digits: code.digits,
-            tries_left: if let NextTry::Left(left) = code.next { left } else { 0 },
-            expires_in_secs: now.secs_until(code.ends),
+            attempts_left: if let NextAttempt::Left(left) = code.next_attempt { left } else { 0 },
+            expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
             note: note.or_else(|| is_resent.then(|| NoteView::info(message!("email-code-new-code")))),
-            is_marked: refusal.is_some_and(Refusal::is_about_input),
-            is_void: matches!(refusal, Some(Refusal::NoCodeAsked | Refusal::CodeVoid { .. })),
+            is_invalid: refusal.is_some_and(Refusal::is_about_input),
+            is_void: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
         }
     }
 }
 
 /// The field for the address, with its button.
 #[component]
-pub fn AskCard(
+pub fn AddressCard(
     #[prop(into)] send: String,
     form: AddressForm,
     #[prop(default = t!("email-code-address"))] label: String,
     #[prop(into)] hint: String,
     #[prop(default = "email")] autocomplete: &'static str,
 ) -> impl IntoView {
-    let AddressForm { typed, is_marked, .. } = form;
+    let AddressForm { value: typed, is_invalid: is_marked, .. } = form;
     view! {
         <Card>
             <PostForm once=true action=send>
@@ -108,24 +108,24 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let send = request.send_action();
     let (note, form) = match &request.choice.delivery {
         Some(Delivery::Sent(code)) => {
-            let sent = Sent::new(code, request.flash, request.now);
+            let sent = SentCodeView::new(code, request.flash, request.now);
             let intro = view! { <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p> };
-            (sent.note.clone(), view! { {intro}<SentCard sent verify=request.action resend=send /> }.into_any())
+            (sent.note.clone(), view! { {intro}<CodeEntryCard sent verify=request.action resend=send /> }.into_any())
         }
         Some(Delivery::NotSent { to }) => {
             let (intro, label) = (t!("challenge-email-goes-to", address = to), t!("challenge-email-send"));
-            let card = view! { <Card><p>{intro}</p><OneButton once=true action=send label /></Card> };
-            (request.state(&General).note, card.into_any())
+            let card = view! { <Card><p>{intro}</p><ButtonForm once=true action=send label /></Card> };
+            (request.state(&DefaultWording).note, card.into_any())
         }
         None => (None, ().into_any()),
     };
-    ChallengeForm { above: note.map(|note| view! { <Note note /> }).into_any(), form }
+    ChallengeForm { note: note.map(|note| view! { <Note note /> }).into_any(), form }
 }
 
 /// The field for the code or, if the code is void, the button that sends a new one.
 #[component]
-pub fn SentCard(
-    sent: Sent,
+pub fn CodeEntryCard(
+    sent: SentCodeView,
     #[prop(into)] verify: String,
     #[prop(into)] resend: String,
     /// The form that discards the code, if the user may choose another address.
@@ -137,15 +137,16 @@ pub fn SentCard(
     let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };
     let buttons = view! {
         <div class="actions">
-            <OneButton once=true action=resend label=t!("email-code-resend") kind />
-            {another.map(|action| view! { <OneButton action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
+            <ButtonForm once=true action=resend label=t!("email-code-resend") kind />
+            {another.map(|action| view! { <ButtonForm action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
         </div>
     };
     if sent.is_void {
         return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
     }
-    let tries_left = t!("email-code-attempts-left", count = sent.tries_left);
-    let attempts = if sent.is_marked { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
+    let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
+    let attempts =
+        if sent.is_invalid { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
     let hint = view! {
         {t!("email-code-spaces")}
         " "
@@ -156,7 +157,7 @@ pub fn SentCard(
     view! {
         <Card>
             <PostForm once=true action=verify>
-                <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_marked autofocus=true hint=hint.into_any()>
+                <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>
                     <Submit label=t!("email-code-confirm") />
                 </CodeField>
             </PostForm>

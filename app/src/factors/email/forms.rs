@@ -36,7 +36,7 @@ pub async fn resend_code() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, form) = expect_context();
     codes.resend(&context.visit, form).await?;
-    Ok(Reply::done(Outcome::CodeSentAnew, page))
+    Ok(Reply::done(Outcome::CodeResent, page))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/check")]
@@ -44,7 +44,7 @@ pub async fn verify_code(code: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, _) = expect_context();
     codes.verify(&context.visit, &code.code()?).await?;
-    Ok(Reply::done(Outcome::AddressProved, page))
+    Ok(Reply::done(Outcome::AddressVerified, page))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/another")]

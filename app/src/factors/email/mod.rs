@@ -14,24 +14,24 @@ use crate::holders::{
 };
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::{FactorLabel, Page, Routes, SessionPolicy};
-use postern_core::engine::Answer;
-use postern_core::factor::email_code::{Email, Purpose, State};
+use postern_core::engine::Result;
+use postern_core::factor::email_code::{EmailFactor, Purpose, State};
 use postern_core::model::Refusal;
 
 pub(crate) use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
 #[cfg(test)]
 pub(crate) use page::samples;
-pub use service::{EmailCode, EmailCodes, Sent};
+pub use service::{EmailCode, EmailCodes, SendReceipt};
 
 #[async_trait]
-impl FactorMethod for Email {
+impl FactorMethod for EmailFactor {
     fn sender(&self) -> Option<&dyn ChallengeSender> {
         Some(self)
     }
 
-    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         // A mailbox is never the second factor of a sign-in.
-        if request.opens.is_some() {
+        if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
         let code = answer.parse().map_err(|_| Refusal::NotACode)?;
@@ -40,23 +40,23 @@ impl FactorMethod for Email {
 }
 
 #[async_trait]
-impl ChallengeSender for Email {
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()> {
+impl ChallengeSender for EmailFactor {
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()> {
         let address = State::read(&to.factor.state)?.address.to_string();
         EmailCodes::new(holders.clone()).send(to.visit, CodeForm::StepUp, &address).await.map(drop)
     }
 
-    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Answer<Delivery> {
+    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery> {
         Ok(match EmailCodes::new(holders.clone()).pending(to.visit, Purpose::Prove).await? {
-            Some(SentCode { to, digits, ends, resend_at, next }) => {
-                Delivery::Sent(SentCode { to: to.to_string(), digits, ends, resend_at, next })
+            Some(SentCode { to, digits, expires_at: ends, resend_at, next_attempt: next }) => {
+                Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at: ends, resend_at, next_attempt: next })
             }
             None => Delivery::NotSent { to: State::read(&to.factor.state)?.address.to_string() },
         })
     }
 }
 
-impl FactorModule for Email {
+impl FactorModule for EmailFactor {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("factor-email-code-name"),
@@ -74,7 +74,7 @@ impl FactorModule for Email {
     }
 
     /// An account has exactly one address.
-    fn has_room(&self, _count: usize) -> bool {
+    fn can_add(&self, _count: usize) -> bool {
         false
     }
 

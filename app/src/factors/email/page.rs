@@ -1,13 +1,13 @@
 //! `/email-code`: asks for an address, then for the code, then shows the verified address.
 
-use super::cards::{AddressForm, AddressWording, AskCard, Sent, SentCard};
+use super::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use super::forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, forms};
 use super::service::{EmailCode, EmailCodes};
 use crate::email::CodeForm;
 use crate::ui::prelude::*;
-use crate::ui::{beside, next_step};
+use crate::ui::{next_step, with_rail};
 use postern_core::factor::email_code::{KIND, Purpose};
-use postern_core::model::{MailAddress, Refusal, Timestamp};
+use postern_core::model::{EmailAddress, Refusal, Timestamp};
 
 pub(super) const PAGE: Page = Page::EmailCode;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
@@ -19,31 +19,31 @@ pub(super) fn routes() -> Routes {
 
 async fn load() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let pending = codes.pending(&context.visit, Purpose::Prove).await?;
-    let verified = state.address()?.zip(state.only(&KIND).and_then(|factor| factor.last_used_at));
-    let (next, done, now) = (next_step(&context, &state, PAGE), flash.done(), state.now);
+    let verified = state.address()?.zip(state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at));
+    let (next, done, now) = (next_step(&context, &state, PAGE), flash.outcome(), state.now);
     let content = view! { <EmailCodePage pending verified flash next now /> };
-    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&state, PAGE, done, content.into_any())?))
+    Ok(Reply::page(t!("email-code-title"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
 
 #[component]
 fn EmailCodePage(
     pending: Option<EmailCode>,
-    verified: Option<(MailAddress, Timestamp)>,
+    verified: Option<(EmailAddress, Timestamp)>,
     flash: FlashMessage,
     next: Option<Link>,
     now: Timestamp,
 ) -> impl IntoView {
-    let edits_address = flash.done() == Some(Outcome::AnotherAddress) || flash.typed("address").is_some();
+    let edits_address = flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some();
     match (pending, verified, flash.refusal()) {
         (Some(code), ..) if !edits_address => {
-            let sent = Sent::new(&code, Some(&flash), now);
+            let sent = SentCodeView::new(&code, Some(&flash), now);
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
                 {sent.note.clone().map(|note| view! { <Note note /> })}
-                <SentCard
+                <CodeEntryCard
                     sent
                     verify={action::<VerifyCode>(SCOPE)}
                     resend={action::<ResendCode>(SCOPE)}
@@ -53,9 +53,9 @@ fn EmailCodePage(
             .into_any()
         }
         // With a verified address, this refusal means that another tab has already used the code.
-        (None, Some((address, at)), refusal @ (None | Some(Refusal::NoCodeAsked))) if !edits_address => {
-            let note = match flash.done() {
-                Some(Outcome::AddressProved) => Some(NoteView::done(message!("email-code-verified"))),
+        (None, Some((address, at)), refusal @ (None | Some(Refusal::NoPendingCode))) if !edits_address => {
+            let note = match flash.outcome() {
+                Some(Outcome::AddressVerified) => Some(NoteView::done(message!("email-code-verified"))),
                 _ => refusal.map(|_| NoteView::info(message!("email-code-already-used"))),
             };
             verified_address(address.to_string(), at, note, next).into_any()
@@ -65,7 +65,7 @@ fn EmailCodePage(
             view! {
                 <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
                 {form.note.clone().map(|note| view! { <Note note /> })}
-                <AskCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
+                <AddressCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
             }
             .into_any()
         }
@@ -82,13 +82,13 @@ fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next
                     <Address address=address />
                 </Fact>
                 <Fact name=t!("email-code-verified-at")>
-                    <Moment at=at />
+                    <TimeOfDay at=at />
                 </Fact>
             </Facts>
             <div class="actions">
                 {next.map(|next| view! { <ButtonLink label=next.label href=next.path /> })}
-                <OneButton once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
-                <OneButton action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
+                <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
+                <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
             </div>
         </Card>
     }
@@ -96,34 +96,43 @@ fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::factors::samples::{next_of, session, walk};
+    use crate::factors::samples::{factor_cards, next_step_link, session};
     use crate::ui::samples::at;
     use FactorCardState::{Closed, Next, Passed};
-    use postern_core::model::{AddressError, NextTry, SendLimit};
+    use postern_core::model::{AddressError, NextAttempt, SendLimit};
 
     let after = |secs| at() + std::time::Duration::from_secs(secs);
-    let address = || "ada@example.org".parse::<MailAddress>().expect("valid address");
+    let address = || "ada@example.org".parse::<EmailAddress>().expect("valid address");
     let rate_limited = Refusal::TooManySends { until: after(2400), limit: SendLimit::Network };
-    let attempts = NextTry::Left(4);
+    let attempts = NextAttempt::Left(4);
     for (name, attempts, flash) in [
         ("ask", None, FlashMessage::default()),
         ("ask-bad", None, FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@")),
         ("ask-wait", None, FlashMessage::from(rate_limited).with("address", "ada@example.org")),
         ("sent", Some(attempts), FlashMessage::default()),
         ("sent-wrong", Some(attempts), Refusal::Wrong { next: attempts, hint: None }.into()),
-        ("sent-expired", Some(attempts), Refusal::NoCodeAsked.into()),
-        ("sent-void", Some(NextTry::Never), FlashMessage::default()),
-        ("proved", None, Outcome::AddressProved.into()),
+        ("sent-expired", Some(attempts), Refusal::NoPendingCode.into()),
+        ("sent-void", Some(NextAttempt::Never), FlashMessage::default()),
+        ("proved", None, Outcome::AddressVerified.into()),
         ("proved-later", None, FlashMessage::default()),
     ] {
-        let pending =
-            attempts.map(|next| EmailCode { to: address(), digits: 6, ends: after(272), resend_at: after(18), next });
+        let pending = attempts.map(|next| EmailCode {
+            to: address(),
+            digits: 6,
+            expires_at: after(272),
+            resend_at: after(18),
+            next_attempt: next,
+        });
         let verified = name.starts_with("proved").then(|| (address(), at()));
-        let mut cards = if verified.is_some() { walk(Passed(at()), Next, Closed) } else { walk(Next, Closed, Closed) };
+        let mut cards = if verified.is_some() {
+            factor_cards(Passed(at()), Next, Closed)
+        } else {
+            factor_cards(Next, Closed, Closed)
+        };
         cards[0].just_passed = name == "proved";
-        let (next, session) = (next_of(&cards, PAGE.path()), session(verified.is_some().into()));
+        let (next, session) = (next_step_link(&cards, PAGE.path()), session(verified.is_some().into()));
         samples.add(format!("email-code-{name}"), PAGE, || {
-            view! { <Beside cards session here=PAGE.path()><EmailCodePage pending verified flash next now=at() /></Beside> }
+            view! { <RailLayout cards session here=PAGE.path()><EmailCodePage pending verified flash next now=at() /></RailLayout> }
         });
     }
 }

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use crate::backend::Backend;
 use crate::email::{self, CodeForm, EmailQueue, Envelope};
-use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_address, keys, logged, set_address};
-use postern_core::engine::{self, Answer, InternalError, UseCaseError};
-use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, draw};
+use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_address, keys, log_result, set_address};
+use postern_core::engine::{self, InternalError, Result, UseCaseError};
+use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
-    Code, EventKind, FactorId, MailAddress, NextTry, Proof, Refusal, Secret, SessionHandle, Timestamp, Visit,
+    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SessionHandle, Timestamp, Visit,
 };
 use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, SideEffects, Window, Write};
 use postern_core::rules::limits;
@@ -24,14 +24,14 @@ const LONG_DIGITS: u8 = 8;
 
 /// A code that was just sent.
 #[derive(Clone, Debug)]
-pub struct Sent {
-    pub to: MailAddress,
-    pub ends: Timestamp,
+pub struct SendReceipt {
+    pub to: EmailAddress,
+    pub expires_at: Timestamp,
     pub resend_at: Timestamp,
 }
 
 /// An email code that was sent and not accepted yet.
-pub type EmailCode = SentCode<MailAddress>;
+pub type EmailCode = SentCode<EmailAddress>;
 
 /// Sends and verifies email codes.
 #[derive(Clone)]
@@ -51,48 +51,48 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Refuses an invalid address, a foreign one for [`Purpose::Prove`] in an account, and requests over a rate limit.
-    pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Answer<Sent> {
+    pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let outcome = self.try_send(visit, form, address).await;
-        logged(visit, &KIND, AuthEvent::CodeRequested, outcome)
+        log_result(visit, &KIND, AuthEvent::CodeRequested, outcome)
     }
 
-    async fn try_send(&self, visit: &Visit, form: CodeForm, address: &str) -> Answer<Sent> {
+    async fn try_send(&self, visit: &Visit, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let purpose = form.purpose();
-        let to: MailAddress = address.parse().map_err(Refusal::from)?;
+        let to: EmailAddress = address.parse().map_err(Refusal::from)?;
         let now = self.backend.now();
         visit.session.check_live(now)?;
         self.check_may_request_code(visit, purpose, &to, now).await?;
         self.apply_rate_limits(visit, purpose, &to, now).await?;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
-        let code = draw(digits, || self.random_u32());
-        let (handle, ends) = (visit.session.handle, visit.session.ends_at.min(now + limits::EMAIL_CODE_LIFETIME));
+        let code = generate(digits, || self.random_u32());
+        let (handle, ends) = (visit.session.handle, visit.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
-        let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, ends };
+        let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at: ends };
         let key = keys::email_code(handle, purpose);
         let sealed = self.backend.records.seal(&key, &pending)?;
         // The record outlives the code, so that the page can say that the code has expired.
-        let write = Write::new(key, Expect::Anything, sealed, Some(visit.session.ends_at));
+        let write = Write::new(key, Expect::Anything, sealed, Some(visit.session.expires_at));
         let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
         self.backend.store.write(write.effects(effects), now).await?;
-        let envelope = Envelope { to: to.clone(), written_at: now, lasts: now.until(ends), asked_by: Some(handle) };
+        let envelope = Envelope { to: to.clone(), created_at: now, ttl: now.until(ends), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
         self.emails.enqueue(Lane::Urgent, &message).await?;
-        Ok(Sent { to, ends, resend_at: now + RESEND_LIMIT.span })
+        Ok(SendReceipt { to, expires_at: ends, resend_at: now + RESEND_LIMIT.span })
     }
 
     /// Sends a new code to the address that received the last one. If there is none, a code of [`Purpose::Prove`] goes
     /// to the holder's confirmed address.
     ///
     /// # Errors
-    /// [`Refusal::NoCodeAsked`] if there is no such address; otherwise as [`Self::send`].
-    pub async fn resend(&self, visit: &Visit, form: CodeForm) -> Answer<Sent> {
+    /// [`Refusal::NoPendingCode`] if there is no such address; otherwise as [`Self::send`].
+    pub async fn resend(&self, visit: &Visit, form: CodeForm) -> Result<SendReceipt> {
         let address = match self.pending(visit, form.purpose()).await? {
             Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
-                self.holders.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoCodeAsked)?
+                self.holders.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoPendingCode)?
             }
-            None => return Err(Refusal::NoCodeAsked.into()),
+            None => return Err(Refusal::NoPendingCode.into()),
         };
         self.send(visit, form, &address.to_string()).await
     }
@@ -102,7 +102,7 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is corrupt.
-    pub async fn pending(&self, visit: &Visit, purpose: Purpose) -> Answer<Option<EmailCode>> {
+    pub async fn pending(&self, visit: &Visit, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
         let handle = visit.session.handle;
         let pending = self.backend.records.load::<PendingEmailCode>(&keys::email_code(handle, purpose), now).await?;
@@ -110,17 +110,17 @@ impl EmailCodes {
         let failures =
             self.backend.store.throttle_state(&keys::email_code_attempts(handle, purpose), now).await?.failures;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&pending.address), now).await?.failures;
-        let next = if is_too_short(&pending, guesses) { NextTry::Never } else { next_try(failures) };
+        let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { next_try(failures) };
         let resend_at = resend_at(&pending, now);
-        let PendingEmailCode { address: to, digits, ends, .. } = pending;
-        Ok(Some(EmailCode { to, digits, ends, resend_at, next }))
+        let PendingEmailCode { address: to, digits, expires_at: ends, .. } = pending;
+        Ok(Some(EmailCode { to, digits, expires_at: ends, resend_at, next_attempt: next }))
     }
 
     /// Deletes the session's code, so that another address can be entered.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn cancel(&self, visit: &Visit, purpose: Purpose) -> Answer<()> {
+    pub async fn cancel(&self, visit: &Visit, purpose: Purpose) -> Result<()> {
         let now = self.backend.now();
         self.backend.store.delete(&keys::email_code(visit.session.handle, purpose), Expect::Anything, now).await?;
         Ok(())
@@ -130,28 +130,28 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Refuses a wrong, expired or exhausted code, and one for an address that is not the account's.
-    pub async fn verify(&self, visit: &Visit, code: &Code) -> Answer<Passed> {
+    pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
         let outcome = match self.consume(visit, Purpose::Prove, code).await {
             Ok(address) => self.prove_address(visit, address).await,
             Err(error) => Err(error),
         };
-        logged(visit, &KIND, AuthEvent::Verified, outcome)
+        log_result(visit, &KIND, AuthEvent::Verified, outcome)
     }
 
     /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
     /// is refunded if an internal error prevented verifying or consuming it.
-    pub(crate) async fn consume(&self, visit: &Visit, purpose: Purpose, code: &Code) -> Answer<MailAddress> {
+    pub(crate) async fn consume(&self, visit: &Visit, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
         let (now, handle) = (self.backend.now(), visit.session.handle);
         let (key, attempts_key) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
         let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
-        let Attempt::Go(failures) = attempt else {
+        let Attempt::Allowed(failures) = attempt else {
             let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
-            let (pending, _) = exhausted.ok_or(Refusal::NoCodeAsked)?;
+            let (pending, _) = exhausted.ok_or(Refusal::NoPendingCode)?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
-        let stored = stored.ok_or(Refusal::NoCodeAsked)?;
+        let stored = stored.ok_or(Refusal::NoPendingCode)?;
         let verified = self.verify_counted(handle, purpose, code, (failures, stored), now).await;
-        engine::take_back_on_fault(&*self.backend.store, &attempts_key, failures, verified, now).await
+        engine::refund_on_error(&*self.backend.store, &attempts_key, failures, verified, now).await
     }
 
     /// Verifies a code, and consumes it if it is correct.
@@ -167,27 +167,27 @@ impl EmailCodes {
         code: &Code,
         (failures, stored): (u32, LoadedRecord),
         now: Timestamp,
-    ) -> Answer<MailAddress> {
+    ) -> Result<EmailAddress> {
         let (store, key) = (&*self.backend.store, keys::email_code(handle, purpose));
         let (pending, revision) = self.backend.records.open_stored::<PendingEmailCode>(&key, &stored)?;
-        if now >= pending.ends || pending.sent_at > now + limits::CLOCK_SKEW {
-            return Err(Refusal::NoCodeAsked.into());
+        if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
+            return Err(Refusal::NoPendingCode.into());
         }
         let guesses = self.failures_key(&pending.address);
         // There is no record to load at this key, and the policy never refuses an attempt.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
-        let Attempt::Go(guess) = attempt else { return Err(InternalError::Contended.into()) };
+        let Attempt::Allowed(guess) = attempt else { return Err(InternalError::Contended.into()) };
         if is_too_short(&pending, guess - 1) {
-            store.take_back(&guesses, guess, now).await?;
+            store.refund_attempt(&guesses, guess, now).await?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
         if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
             return Err(Refusal::Wrong { next: next_try(failures), hint: None }.into());
         }
         let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
-        if !engine::take_back_on_fault(store, &guesses, guess, deleted, now).await? {
-            store.take_back(&guesses, guess, now).await?;
-            return Err(Refusal::NoCodeAsked.into());
+        if !engine::refund_on_error(store, &guesses, guess, deleted, now).await? {
+            store.refund_attempt(&guesses, guess, now).await?;
+            return Err(Refusal::NoPendingCode.into());
         }
         // The code is consumed, so an error from here on must not refuse it. If the count cannot be reset, codes for
         // the address become longer earlier than they should.
@@ -197,21 +197,21 @@ impl EmailCodes {
         Ok(pending.address)
     }
 
-    async fn prove_address(&self, visit: &Visit, address: MailAddress) -> Answer<Passed> {
+    async fn prove_address(&self, visit: &Visit, address: EmailAddress) -> Result<Passed> {
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         self.holders
             .update(visit, |holder, tx| {
-                let before = Privileges::of(holder, handle, tx.now);
+                let before = Privileges::for_session(holder, handle, tx.now);
                 if holder.account.is_some() && !has_address(holder, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
                 let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
                 holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
-                let after = Privileges::of(holder, handle, tx.now);
+                let after = Privileges::for_session(holder, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
                 tx.log(visit, &KIND, event)?;
-                Ok(Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) })
+                Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
             })
             .await
     }
@@ -221,9 +221,9 @@ impl EmailCodes {
         &self,
         visit: &Visit,
         purpose: Purpose,
-        to: &MailAddress,
+        to: &EmailAddress,
         now: Timestamp,
-    ) -> Answer<()> {
+    ) -> Result<()> {
         if purpose != Purpose::Prove || !visit.is_signed_in() {
             return Ok(());
         }
@@ -232,7 +232,13 @@ impl EmailCodes {
     }
 
     /// Counts an email with a code against all limits that apply.
-    async fn apply_rate_limits(&self, visit: &Visit, purpose: Purpose, to: &MailAddress, now: Timestamp) -> Answer<()> {
+    async fn apply_rate_limits(
+        &self,
+        visit: &Visit,
+        purpose: Purpose,
+        to: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<()> {
         let sends_key = keys::email_code_sends(visit.session.handle);
         if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
@@ -246,13 +252,13 @@ impl EmailCodes {
         };
         match device {
             // A browser that signed in to this account before has its own limit, so that others cannot use it up.
-            Some(device) => self.emails.count_send_of_device(to, device, now).await,
+            Some(device) => self.emails.count_device_send(to, device, now).await,
             None => self.emails.count_send(to, visit.network, now).await,
         }
     }
 
     /// Returns the key that counts wrong codes for an address since the last right one.
-    pub(crate) fn failures_key(&self, address: &MailAddress) -> Key {
+    pub(crate) fn failures_key(&self, address: &EmailAddress) -> Key {
         Key::new(self.backend.lookup.name("address", &address.lookup_form()), "guesses")
     }
 
@@ -281,9 +287,9 @@ fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
 }
 
 /// Returns how many attempts a code has left after this many failures. Without any left it is void.
-fn next_try(failures: u32) -> NextTry {
+fn next_try(failures: u32) -> NextAttempt {
     match limits::EMAIL_CODE.blocked_at.saturating_sub(failures) {
-        0 => NextTry::Never,
-        left => NextTry::Left(left),
+        0 => NextAttempt::Never,
+        left => NextAttempt::Left(left),
     }
 }

@@ -5,9 +5,9 @@ use postern_core::model::Visit;
 
 use super::service::HotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, status_of};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct};
 use crate::holders::Passed;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 
 pub fn routes() -> OpenApiRouter<HotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
@@ -21,15 +21,15 @@ struct BeginHotp {
     algorithm: Option<String>,
     /// The digits of a code, 6 or 8. The default is 6.
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     digits: Option<u8>,
     /// The first counter. The default is 0.
     #[schema(minimum = 0, maximum = 9_223_372_036_854_775_807_i64, example = 0)]
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     initial_count: Option<u64>,
     /// How many codes can be skipped (RFC 4226, 7.4). The default is 5.
     #[schema(minimum = 5, maximum = 10, example = 5)]
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     resync_threshold: Option<u64>,
     /// The account name that the app shows: 1 to 128 characters, without control characters or bidirectional overrides.
     /// The default is the verified email address.
@@ -73,7 +73,7 @@ async fn begin(
     Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
     let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = request;
-    let setting = Setting::choose(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
+    let setting = Setting::validate(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
     let enrolment = service.begin_enrolment(&visit, setting, account.as_deref()).await?;
     let body = HotpEnrolmentResponse {
         enrolment: EnrolmentResponse::from(&enrolment.provisioning),
@@ -158,8 +158,8 @@ struct Status {
 type HotpResult = ApiResult<Json<Status>>;
 
 /// Responds with 200 for correct and wrong codes alike, with the next expected counter.
-async fn respond(verified: Answer<Passed>, service: &HotpService, visit: &Visit) -> HotpResult {
-    let status = status_of(verified)?;
+async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit) -> HotpResult {
+    let status = is_correct(verified)?;
     Ok(Json(Status { status, counter: service.counter(visit).await? }))
 }
 

@@ -24,7 +24,7 @@ impl OathPage for Setting {
         Some(match outcome {
             Outcome::FactorConfirmed => message!("hotp-confirmed"),
             Outcome::FactorVerified => message!("hotp-verified"),
-            Outcome::FactorInStep => message!("hotp-in-sync"),
+            Outcome::FactorResynced => message!("hotp-in-sync"),
             Outcome::Renamed => message!("oath-renamed"),
             Outcome::Removed => message!("hotp-removed"),
             _ => return None,
@@ -40,7 +40,7 @@ impl OathPage for Setting {
 async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
     let (context, service) = context::<HotpService>()?;
     let (digits, counter) = (digits.number("digits")?, counter.number(INITIAL_COUNT)?);
-    let setting = Setting::choose(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
+    let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
     service.begin_enrolment(&context.visit, setting, None).await?;
     Ok(Reply::redirect(Page::Hotp))
 }
@@ -49,7 +49,7 @@ async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Inpu
 async fn resync(code: Input, next_code: Input) -> UiResult {
     let (context, service) = context::<HotpService>()?;
     let passed = service.resync(&context.visit, &code.code()?, &next_code.code()?).await?;
-    after_verification(passed, Outcome::FactorInStep).await
+    after_verification(passed, Outcome::FactorResynced).await
 }
 
 #[component]
@@ -121,7 +121,7 @@ fn Settings(page: PageState) -> impl IntoView {
 /// The form for two consecutive codes (RFC 4226 §7.4).
 #[component]
 fn ResyncForm(answer: AnswerState, open: bool, autofocus: bool) -> impl IntoView {
-    let (refused, hint) = (answer.is_marked, code_hint(&answer, Some(t!("hotp-resync-try").into_any())));
+    let (refused, hint) = (answer.is_invalid, code_hint(&answer, Some(t!("hotp-resync-try").into_any())));
     view! {
         <Disclosure summary=t!("hotp-resync") open>
             <p class="quiet">{t!("hotp-resync-text")}</p>
@@ -152,7 +152,7 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         ("scan-not-in-step", from_resync(wrong(2, None))),
         ("scan-counter", counter(0)),
         ("confirmed-spent", replayed(None)),
-        ("confirmed-in-step", Outcome::FactorInStep.into()),
+        ("confirmed-in-step", Outcome::FactorResynced.into()),
         ("confirmed-not-in-step", from_resync(wrong(2, None))),
         ("confirmed-pair-spent", from_resync(replayed(None))),
     ]) {

@@ -2,7 +2,7 @@
 
 use crate::factors::oath::{CodeFormat, Enrolment, OathService, OathSetting, Status};
 use crate::holders::Passed;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::Submission;
 use postern_core::factor::hotp::{KIND, Setting, State};
 use postern_core::factor::otpauth::Provisioning;
@@ -28,9 +28,9 @@ impl OathSetting for Setting {
         State::new(self, secret, account).write()
     }
 
-    fn read(state: &FactorState, issuer: &str) -> Answer<(Self, Provisioning)> {
+    fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)> {
         let state = State::read(state)?;
-        Ok((state.setting(), Provisioning::of_hotp(&state, issuer)))
+        Ok((state.setting(), Provisioning::for_hotp(&state, issuer)))
     }
 }
 
@@ -40,7 +40,7 @@ impl HotpService {
     /// # Errors
     ///
     /// Refuses as [`verify`](Self::verify) does.
-    pub async fn resync(&self, visit: &Visit, code: &Code, next: &Code) -> Answer<Passed> {
+    pub async fn resync(&self, visit: &Visit, code: &Code, next: &Code) -> Result<Passed> {
         self.holders.verify(visit.into(), &KIND, &Submission::Pair(code, next)).await
     }
 
@@ -49,9 +49,9 @@ impl HotpService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if there is no token.
-    pub async fn counter(&self, visit: &Visit) -> Answer<u64> {
+    pub async fn counter(&self, visit: &Visit) -> Result<u64> {
         let state = self.holders.load_visit_state(visit).await?;
-        let record = state.only(&KIND).ok_or(Refusal::NotEnrolled)?;
+        let record = state.factor_by_kind(&KIND).ok_or(Refusal::NotEnrolled)?;
         Ok(State::read(&record.state)?.counter)
     }
 }

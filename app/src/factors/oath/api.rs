@@ -5,7 +5,7 @@ use postern_core::model::{Code, Refusal};
 
 use crate::api::prelude::*;
 use crate::holders::Passed;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 
 /// A one-time code.
 #[derive(Deserialize, ToSchema)]
@@ -17,12 +17,12 @@ pub struct Otp {
 }
 
 impl Otp {
-    pub fn code(&self) -> Answer<Code> {
+    pub fn code(&self) -> Result<Code> {
         code(&self.otp)
     }
 }
 
-pub fn code(input: &str) -> Answer<Code> {
+pub fn code(input: &str) -> Result<Code> {
     input.parse().map_err(|_| Refusal::NotACode.into())
 }
 
@@ -77,7 +77,7 @@ impl From<&Provisioning> for EnrolmentResponse {
 }
 
 /// Returns whether the code was correct.
-pub fn status_of(verified: Answer<Passed>) -> Answer<bool> {
+pub fn is_correct(verified: Result<Passed>) -> Result<bool> {
     match verified {
         Ok(_) => Ok(true),
         Err(UseCaseError::Refused(Refusal::Wrong { .. } | Refusal::Replayed { .. })) => Ok(false),

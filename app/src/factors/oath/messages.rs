@@ -1,7 +1,7 @@
 //! Messages for refused TOTP and HOTP codes.
 
 use super::service::CodeFormat;
-use crate::i18n::{Message, Pause, time};
+use crate::i18n::{CountdownMessage, Message, time};
 use crate::ui::components::NoteText;
 use crate::ui::refusals::Wording;
 use postern_core::model::Hint;
@@ -54,13 +54,13 @@ impl Wording for CodeWording {
 
     fn used(&self, fresh_in_secs: Option<u64>) -> NoteText {
         match fresh_in_secs {
-            Some(secs) => Pause { title: t!("oath-used"), text: countdown!("oath-used-wait"), secs }.into(),
+            Some(secs) => CountdownMessage { title: t!("oath-used"), text: countdown!("oath-used-wait"), secs }.into(),
             None => message!("oath-used-or-skipped").into(),
         }
     }
 
     fn throttled(&self, secs: u64) -> NoteText {
-        Pause { title: t!("oath-throttled"), text: countdown!("oath-throttled-wait"), secs }.into()
+        CountdownMessage { title: t!("oath-throttled"), text: countdown!("oath-throttled-wait"), secs }.into()
     }
 
     fn gone(&self) -> Message {

@@ -7,7 +7,7 @@ use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
 use postern_core::factor::Submission;
-use postern_core::model::{FactorKind, Hint, NextTry, Refusal, Timestamp};
+use postern_core::model::{FactorKind, Hint, NextAttempt, Refusal, Timestamp};
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
 
@@ -46,7 +46,7 @@ pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
 pub struct PageState {
     pub kind: FactorKind,
     pub flash: FlashMessage,
-    pub next_attempt: NextTry,
+    pub next_attempt: NextAttempt,
     pub now: Timestamp,
     pub is_account: bool,
     pub next_step: Option<Link>,
@@ -55,7 +55,7 @@ pub struct PageState {
 impl PageState {
     /// Returns what was entered in a field of the refused form, or the default.
     pub fn value(&self, field: &str, default: impl ToString) -> String {
-        self.flash.typed(field).map_or_else(|| default.to_string(), str::to_owned)
+        self.flash.echoed(field).map_or_else(|| default.to_string(), str::to_owned)
     }
 
     /// Returns the name of the setting that was refused.
@@ -78,14 +78,14 @@ impl PageState {
             Status::None => self.flash.refusal().map(|refusal| describe(refusal, self.now, wording)),
             _ => self.answer(wording).note,
         };
-        refusal.or_else(|| self.flash.done().and_then(S::success_message).map(NoteView::done))
+        refusal.or_else(|| self.flash.outcome().and_then(S::success_message).map(NoteView::done))
     }
 }
 
 async fn load<S: OathPage>() -> UiResult {
     let (context, service) = context::<OathService<S>>()?;
-    let flash = context.message(S::PAGE).await?.unwrap_or_default();
-    let (state, outcome) = (context.state().await?, flash.done());
+    let flash = context.flash(S::PAGE).await?.unwrap_or_default();
+    let (state, outcome) = (context.state().await?, flash.outcome());
     let page = PageState {
         next_attempt: service.holders.next_attempt(&context.visit, &S::KIND).await?,
         kind: S::KIND,
@@ -95,7 +95,7 @@ async fn load<S: OathPage>() -> UiResult {
         next_step: crate::ui::next_step(&context, &state, S::PAGE),
     };
     let content = S::view(service.status(&state)?, page);
-    Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::beside(&state, S::PAGE, outcome, content)?))
+    Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::with_rail(&state, S::PAGE, outcome, content)?))
 }
 
 #[server(prefix = "/forms", endpoint = "{kind}/check")]
@@ -130,7 +130,7 @@ pub(super) async fn start_over() -> UiResult {
 #[server(prefix = "/forms", endpoint = "{kind}/rename")]
 pub(super) async fn rename(name: Input) -> UiResult {
     let (context, scope) = context::<FormScope>()?;
-    let factor = context.state().await?.only(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
+    let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
     scope.holders.rename_factor(&context.visit, factor, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, scope.page))
 }
@@ -139,7 +139,7 @@ pub(super) async fn rename(name: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "{kind}/remove")]
 pub(super) async fn remove() -> UiResult {
     let (context, scope) = context::<FormScope>()?;
-    let factor = context.state().await?.only(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
+    let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
     if context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::RemoveFactor).with("factor", factor.to_string()));
     }

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use super::page::{OathPage, PageState};
 use super::service::{Enrolment, Status};
-use crate::factors::samples::{account_session, next_of, session, walk};
+use crate::factors::samples::{account_session, factor_cards, next_step_link, session};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
-use postern_core::model::{FactorRecord, Hint, NextTry, Refusal, Secret, Timestamp};
+use postern_core::model::{FactorRecord, Hint, NextAttempt, Refusal, Secret, Timestamp};
 
 /// Returns a time `secs` after the page is rendered, which is 17 seconds before the next TOTP code.
 fn after(secs: u64) -> Timestamp {
@@ -15,11 +15,11 @@ fn after(secs: u64) -> Timestamp {
 }
 
 pub fn wrong(attempts_left: u32, hint: Option<Hint>) -> FlashMessage {
-    Refusal::Wrong { next: NextTry::Left(attempts_left), hint }.into()
+    Refusal::Wrong { next: NextAttempt::Left(attempts_left), hint }.into()
 }
 
 pub fn replayed(fresh_in_secs: Option<u64>) -> FlashMessage {
-    Refusal::Replayed { fresh_at: fresh_in_secs.map(after), next: NextTry::Left(5) }.into()
+    Refusal::Replayed { fresh_at: fresh_in_secs.map(after), next: NextAttempt::Left(5) }.into()
 }
 
 pub fn bad_setting(name: &str) -> FlashMessage {
@@ -67,18 +67,19 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
     };
     let (is_account, is_enrolled) = (name.starts_with("account"), matches!(status, Status::Enrolled(_)));
     let (here, step) = (S::PAGE.path(), if S::PAGE == Page::Totp { 1 } else { 2 });
-    let mut cards = walk(if name == "totp-confirmed-verified" { Next } else { Passed(at()) }, Passed(at()), Closed);
+    let mut cards =
+        factor_cards(if name == "totp-confirmed-verified" { Next } else { Passed(at()) }, Passed(at()), Closed);
     cards[step].state = if is_enrolled && !is_account { Passed(at()) } else { Next };
-    cards[step].just_passed = flash.done() == Some(Outcome::FactorConfirmed);
+    cards[step].just_passed = flash.outcome() == Some(Outcome::FactorConfirmed);
     let level = if is_enrolled || step == 2 || name.ends_with("other-app") { 2 } else { 1 };
     let session = if is_account { account_session(level) } else { session(level) };
     let next_attempt = match flash.refusal() {
         Some(Refusal::Wrong { next, .. }) => *next,
-        Some(Refusal::Throttled { until }) => NextTry::At(*until),
-        Some(Refusal::Blocked) => NextTry::Never,
-        _ => NextTry::Left(5),
+        Some(Refusal::Throttled { until }) => NextAttempt::At(*until),
+        Some(Refusal::Blocked) => NextAttempt::Never,
+        _ => NextAttempt::Left(5),
     };
-    let next_step = next_of(&cards, here);
+    let next_step = next_step_link(&cards, here);
     let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), is_account, next_step };
-    samples.add(name, here, || view! { <Beside cards session here>{S::view(status, page)}</Beside> });
+    samples.add(name, here, || view! { <RailLayout cards session here>{S::view(status, page)}</RailLayout> });
 }

@@ -3,7 +3,7 @@
 use std::marker::PhantomData;
 
 use crate::holders::{Holders, Passed, VisitState, checked_name};
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
 use postern_core::factor::{Submission, email_code};
@@ -29,7 +29,7 @@ pub trait OathSetting: Copy + Default + Send + Sync + 'static {
     /// # Errors
     ///
     /// Fails if the state cannot be decoded.
-    fn read(state: &FactorState, issuer: &str) -> Answer<(Self, Provisioning)>;
+    fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)>;
 }
 
 /// The settings that an app has to support.
@@ -87,7 +87,7 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Refuses an invalid label, a session that may not add factors, and a holder who has such a factor already.
-    pub async fn begin_enrolment(&self, visit: &Visit, setting: S, account: Option<&str>) -> Answer<Enrolment<S>> {
+    pub async fn begin_enrolment(&self, visit: &Visit, setting: S, account: Option<&str>) -> Result<Enrolment<S>> {
         self.begin_named_enrolment(visit, setting, account, None).await
     }
 
@@ -102,7 +102,7 @@ impl<S: OathSetting> OathService<S> {
         setting: S,
         account: Option<&str>,
         name: Option<&str>,
-    ) -> Answer<Enrolment<S>> {
+    ) -> Result<Enrolment<S>> {
         let limit = if visit.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
@@ -119,7 +119,7 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Refuses a wrong or used code, and any code if the factor is missing, rate-limited or locked.
-    pub async fn verify(&self, visit: &Visit, code: &Code) -> Answer<Passed> {
+    pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
         self.holders.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
     }
 
@@ -128,7 +128,7 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Refuses if there is none, or if the session needs a step-up.
-    pub async fn remove(&self, visit: &Visit) -> Answer<()> {
+    pub async fn remove(&self, visit: &Visit) -> Result<()> {
         let state = self.holders.load_visit_state(visit).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
         self.holders.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
@@ -139,7 +139,7 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Fails if a stored factor cannot be decoded.
-    pub fn status(&self, state: &VisitState) -> Answer<Status<S>> {
+    pub fn status(&self, state: &VisitState) -> Result<Status<S>> {
         let mut confirmed = Vec::new();
         for record in state.factors().filter(|factor| factor.kind == S::KIND) {
             let enrolment = self.read(record)?;
@@ -151,13 +151,13 @@ impl<S: OathSetting> OathService<S> {
         Ok(if confirmed.is_empty() { Status::None } else { Status::Enrolled(confirmed) })
     }
 
-    fn read(&self, record: &FactorRecord) -> Answer<Enrolment<S>> {
+    fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
         let (setting, provisioning) = S::read(&record.state, self.holders.backend.name())?;
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
     }
 }
 
-fn default_account(holder: &Holder) -> Answer<String> {
-    let Some(email) = holder.only(&email_code::KIND) else { return Ok("visitor".to_owned()) };
+fn default_account(holder: &Holder) -> Result<String> {
+    let Some(email) = holder.find_by_kind(&email_code::KIND) else { return Ok("visitor".to_owned()) };
     Ok(email_code::State::read(&email.state)?.address.to_string())
 }

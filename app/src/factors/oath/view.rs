@@ -21,10 +21,11 @@ pub fn SettingsCard(
     is_customized: bool,
     children: Children,
 ) -> impl IntoView {
-    let algorithm = page.flash.typed("algorithm").and_then(Algorithm::named).unwrap_or_default();
-    let digits = page.flash.typed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
+    let algorithm = page.flash.echoed("algorithm").and_then(Algorithm::from_name).unwrap_or_default();
+    let digits = page.flash.echoed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
     let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
-    let algorithms = Algorithm::ALL.map(|option| radio("algorithm", option.name().to_owned(), option == algorithm)).collect_view();
+    let algorithms =
+        Algorithm::ALL.map(|option| radio("algorithm", option.name().to_owned(), option == algorithm)).collect_view();
     let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
     view! {
         <Card>
@@ -72,7 +73,7 @@ pub fn EnrolmentCard<S: OathSetting>(
 ) -> impl IntoView {
     let (uri, key) = (enrolment.provisioning.uri.expose().clone(), enrolment.provisioning.key.expose().clone());
     let (digits, expires_in_secs) = (enrolment.setting.format().digits, page.now.secs_until(enrolment.expires_at));
-    let (refused, has_error, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
+    let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
     // The app ignores a setting, so the user has to start over with the default.
     let needs_new_setting = match page.hint() {
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
@@ -106,7 +107,7 @@ pub fn EnrolmentCard<S: OathSetting>(
             <Disclosure summary=t!("oath-restart") open=needs_new_setting>
                 <p class="quiet"><Countdown text=countdown!("oath-key-expires") secs=expires_in_secs /></p>
                 <p class="quiet">{t!("oath-restart-text")}</p>
-                <OneButton action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
+                <ButtonForm action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
             </Disclosure>
         </Card>
     }
@@ -127,12 +128,12 @@ pub fn ConfirmedCard(
 ) -> impl IntoView {
     // A page has at most one primary button: the next step, or else the code form.
     let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
-    let (refused, has_error, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
+    let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
     let check = action::<Check>(&page.kind);
     let manage = match name {
         Some(name) => {
             let field = field!(Rename.name);
-            let (value, refused) = (page.value(field, name), page.flash.typed(field).is_some());
+            let (value, refused) = (page.value(field, name), page.flash.echoed(field).is_some());
             view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
         }
         // The account page lists each factor with its own forms.
@@ -160,7 +161,7 @@ pub fn FactorFacts(
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let last_used = match record.last_used_at.filter(|at| Some(*at) != record.confirmed_at) {
-        Some(at) => view! { <Moment at /> }.into_any(),
+        Some(at) => view! { <TimeOfDay at /> }.into_any(),
         None => t!("oath-not-used").into_any(),
     };
     view! {
@@ -168,7 +169,7 @@ pub fn FactorFacts(
             <Fact name=t!("oath-name")>{record.name}</Fact>
             <Fact name=t!("oath-setting")>{setting}</Fact>
             {children.map(|children| children())}
-            <Fact name=t!("oath-added")><Moment at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
+            <Fact name=t!("oath-added")><TimeOfDay at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
             <Fact name=t!("oath-last-used")>{last_used}</Fact>
         </Facts>
     }
@@ -188,7 +189,7 @@ fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: Str
         </Disclosure>
         <Disclosure summary=t!("oath-remove")>
             <p class="quiet">{t!("oath-remove-text")}</p>
-            <OneButton once=true action=remove label=remove_label kind=Kind::Danger />
+            <ButtonForm once=true action=remove label=remove_label kind=Kind::Danger />
         </Disclosure>
     }
 }
@@ -202,11 +203,11 @@ pub fn challenge(request: ChallengeRequest<'_>, label: String, wrong: Message) -
     let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
     let form = view! {
         <PostForm once=true action=request.action>
-            <CodeField label=label digits=digits refused=answer.is_marked autofocus=true hint=hint>
+            <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
                 <Submit label=t!("challenge-confirm") />
             </CodeField>
             <TrustBrowser days=request.trust_days />
         </PostForm>
     };
-    ChallengeForm { above: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+    ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
 }

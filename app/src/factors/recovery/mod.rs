@@ -11,7 +11,7 @@ use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::model::{Hint, Refusal};
 
@@ -43,7 +43,7 @@ impl Wording for RecoveryWording {
 
 #[async_trait]
 impl FactorMethod for RecoveryCodes {
-    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
         RecoveryCodeService::new(holders.clone()).verify(request, &code).await
     }
@@ -63,7 +63,7 @@ impl FactorModule for RecoveryCodes {
     }
 
     /// Returns `false`, because recovery codes are created on the account page.
-    fn has_room(&self, _count: usize) -> bool {
+    fn can_add(&self, _count: usize) -> bool {
         false
     }
 
@@ -82,7 +82,7 @@ impl FactorModule for RecoveryCodes {
                     maxlength=64
                     mono=true
                     hint=t!("recovery-codes-code-hint")
-                    refused=answer.is_marked
+                    refused=answer.is_invalid
                     autofocus=true
                 >
                     <Submit label=t!("challenge-confirm") />
@@ -90,7 +90,7 @@ impl FactorModule for RecoveryCodes {
                 {attempts_hint}
             </PostForm>
         };
-        ChallengeForm { above: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+        ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
     }
 
     fn routes(&self, holders: &Holders) -> Routes {

@@ -4,7 +4,7 @@
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
 use crate::holders::Holders;
 use crate::ui::prelude::*;
-use postern_core::figures;
+use postern_core::metrics;
 use postern_core::model::{FactorId, Refusal};
 
 pub fn routes(holders: &Holders) -> Routes {
@@ -34,12 +34,12 @@ pub(crate) async fn after_setup(context: &RequestContext, holders: &Holders, fac
     let state = holders.load_visit_state(&context.visit).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
-    figures::follow_up("message", context.leave_message(Page::Account, &flash).await);
+    metrics::best_effort("message", context.set_flash(Page::Account, &flash).await);
     if state.recovery_codes_left()?.is_none() {
         // The factor stays added if this fails. The account page offers to create the codes later.
         match show_new_codes(context, &RecoveryCodeService::new(holders.clone()), Some(name.to_owned())).await {
             Ok(page) => return Ok(page),
-            Err(UiError::Internal(error)) => _ = figures::follow_up("recovery codes", Err::<(), _>(error)),
+            Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}
         }
     }
@@ -71,11 +71,11 @@ fn RecoveryCodesPage(
     let (copied, not_copied) = (t!("recovery-codes-copied"), t!("recovery-codes-not-copied"));
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
-        Some(hidden) => view! { <OneButton once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
+        Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
         None => view! { <p class="next-step"><ButtonLink label href=Page::Account.path() /></p> }.into_any(),
     };
     view! {
-        <Plain class="codes-page">
+        <SingleColumn class="codes-page">
             <Heading title=t!("recovery-codes-heading") lede=lede />
             {pending_set.map(|_| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> })}
             <Card class="sheet">
@@ -103,7 +103,7 @@ fn RecoveryCodesPage(
                 </div>
             </Card>
             {next}
-        </Plain>
+        </SingleColumn>
     }
 }
 

@@ -4,15 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log, logged};
+use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log, log_result};
 use postern_core::assurance::{self, AccountAction};
-use postern_core::engine::{self, Answer};
+use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
 use postern_core::factor::{self, Submission};
 use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
 use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
-use postern_core::seal::stretch;
+use postern_core::seal::hash_secret;
 
 /// The maximum number of new sets for one account. A set takes ten times the work of verifying a code.
 const RENEWAL_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
@@ -43,7 +43,7 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// Refuses if the account has no other second factor, needs a step-up, or has created too many sets.
-    pub async fn generate(&self, visit: &Visit) -> Answer<NewRecoveryCodes> {
+    pub async fn generate(&self, visit: &Visit) -> Result<NewRecoveryCodes> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Checked here too, before the expensive work.
@@ -56,20 +56,20 @@ impl RecoveryCodeService {
         let work = move || {
             let generated = draw(|bytes| entropy.fill(bytes));
             let codes = generated.codes().map(RecoveryCode::grouped).collect();
-            generated.state(stretch, now).map(|state| (codes, state))
+            generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.holders.backend.heavy.answer(work_order(visit, WorkPriority::Creation), work).await??;
+            self.holders.backend.blocking_pool.execute(work_order(visit, WorkPriority::Creation), work).await??;
         let set_id: FactorId = self.holders.backend.entropy.id();
         let pending_set = self.holders.update(visit, |holder, tx| {
             let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
             if holder.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
-            if !factor::has_second(holder) {
+            if !factor::has_second_factor(holder) {
                 return Err(Refusal::SecondFactorNeeded.into());
             }
-            if let Some(record) = holder.only_mut(&KIND) {
+            if let Some(record) = holder.find_by_kind_mut(&KIND) {
                 let mut current = State::read(&record.state)?;
                 let next = NextSet { id: set_id, shown_to: visit.session.handle, set: state.clone() };
                 current.next = Some(Box::new(next));
@@ -90,13 +90,13 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
-    pub async fn activate(&self, visit: &Visit, set: FactorId) -> Answer<()> {
+    pub async fn activate(&self, visit: &Visit, set: FactorId) -> Result<()> {
         self.holders
             .update(visit, |holder, tx| {
-                let current = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
+                let current = holder.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
                     let matches = next.id == set && next.shown_to == visit.session.handle;
-                    matches && tx.now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
+                    matches && tx.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // The record keeps its id, so that a session that was opened with an old code stays valid.
@@ -110,7 +110,7 @@ impl RecoveryCodeService {
         Ok(())
     }
 
-    async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Answer<()> {
+    async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Result<()> {
         let key = keys::recovery_renewals(visit.session.holder);
         match self.holders.backend.store.count(&key, &RENEWAL_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
@@ -120,25 +120,26 @@ impl RecoveryCodeService {
 
     /// Verifies a code: counts the attempt, hashes the entered code with the salt of the stored code that it names,
     /// compares it and consumes it.
-    pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Answer<Passed> {
+    pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        logged(request.visit, &KIND, AuthEvent::Verified, outcome)
+        log_result(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Answer<Passed> {
+    async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let now = self.holders.backend.now();
         // Reserved before the attempt is counted, so that a full queue does not count as a failed attempt.
-        let permit = self.holders.backend.heavy.reserve(work_order(request.visit, WorkPriority::Verification))?;
+        let permit =
+            self.holders.backend.blocking_pool.reserve(work_order(request.visit, WorkPriority::Verification))?;
         let context = self.holders.verification(request);
-        let counted = engine::count(&context, &KIND, now).await?;
+        let counted = engine::count_attempt(&context, &KIND, now).await?;
         let hashing = async {
             let holder = counted.holder(&context)?;
-            let record = holder.as_ref().and_then(|holder| holder.only(&KIND));
+            let record = holder.as_ref().and_then(|holder| holder.find_by_kind(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
-            let unhashed = state.unstretched(code);
-            Ok(Some(permit.answer(move || unhashed.stretched(stretch)).await??))
+            let unhashed = state.hash_input(code);
+            Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
         };
-        let hashed = engine::take_back_if_unjudged(&context, &KIND, &counted, hashing.await, now).await?;
+        let hashed = engine::refund_if_unverified(&context, &KIND, &counted, hashing.await, now).await?;
         let Some(hashed) = hashed else {
             return engine::refuse_not_enrolled(&context, &KIND).await;
         };

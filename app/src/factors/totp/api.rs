@@ -5,7 +5,7 @@ use postern_core::model::Visit;
 
 use super::service::TotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, status_of};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct};
 
 pub fn routes() -> OpenApiRouter<TotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
@@ -19,11 +19,11 @@ struct BeginTotp {
     algorithm: Option<String>,
     /// The digits of a code, 6 or 8. The default is 6.
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     digits: Option<u8>,
     /// The seconds of a time step. The default is 30.
     #[schema(minimum = 30, maximum = 60, example = 30)]
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     interval: Option<u64>,
     /// The account name that the app shows: 1 to 128 characters, without control characters or bidirectional overrides.
     /// The default is the verified email address.
@@ -62,7 +62,7 @@ async fn begin(
     Extension(visit): Extension<Visit>,
     Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
-    let setting = Setting::choose(request.algorithm.as_deref(), request.digits, request.interval)?;
+    let setting = Setting::validate(request.algorithm.as_deref(), request.digits, request.interval)?;
     let enrolment =
         service.begin_named_enrolment(&visit, setting, request.account.as_deref(), request.name.as_deref()).await?;
     Ok((StatusCode::CREATED, Json(EnrolmentResponse::from(&enrolment.provisioning))))
@@ -91,7 +91,7 @@ async fn verify(
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = service.verify(&visit, &otp.code()?).await;
-    Ok(Json(Status { status: status_of(verified)? }))
+    Ok(Json(Status { status: is_correct(verified)? }))
 }
 
 /// Remove the authenticator app

@@ -34,7 +34,7 @@ impl FactorModule for Totp {
         Some(Page::Totp)
     }
 
-    fn has_room(&self, count: usize) -> bool {
+    fn can_add(&self, count: usize) -> bool {
         count < limits::MAX_APPS
     }
 

@@ -38,7 +38,7 @@ impl OathPage for Setting {
 #[server(prefix = "/forms", endpoint = "totp/begin")]
 async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
     let (context, service) = context::<TotpService>()?;
-    let setting = Setting::choose(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
+    let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_named_enrolment(&context.visit, setting, None, app.optional()).await?;
     Ok(Reply::redirect(Page::Totp))
 }
@@ -50,7 +50,7 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
     let (wrong, bad_setting) = (message!("totp-wrong"), message!("totp-bad-setting"));
     let wording = CodeWording { format: setting.format(), wrong, bad_setting };
     let (answer, note) = (page.answer(&wording), page.note(&status, &wording));
-    let (secs, at_end) = (setting.period - page.now.unix_secs() % setting.period, AtEnd::Again(setting.period));
+    let (secs, at_end) = (setting.period - page.now.unix_secs() % setting.period, OnExpiry::Restart(setting.period));
     let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
     let (title, lede, card) = match status {
         TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
@@ -99,7 +99,7 @@ fn Settings(page: PageState) -> impl IntoView {
 fn AddApp(page: PageState, number: usize) -> impl IntoView {
     let (label, name) = (t!("totp-another-name"), field!(Begin.app));
     let value = page.value(name, format!("{} {number}", t!("totp-label-name")));
-    let refused = page.flash.typed(name).is_some();
+    let refused = page.flash.echoed(name).is_some();
     view! {
         <Disclosure summary=t!("totp-another") open=refused>
             <p class="quiet">{t!("totp-another-text")}</p>
@@ -121,7 +121,8 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     use crate::factors::oath::samples::{add, bad_setting, common, replayed, wrong};
     use postern_core::model::Hint;
 
-    let totp_cases = [("scan-replayed", replayed(Some(12))), ("scan-clock", wrong(3, Some(Hint::Clock { ahead_secs: 120 })))];
+    let totp_cases =
+        [("scan-replayed", replayed(Some(12))), ("scan-clock", wrong(3, Some(Hint::Clock { ahead_secs: 120 })))];
     for (name, flash) in common().into_iter().chain(totp_cases) {
         add(samples, &format!("totp-{name}"), Setting::default(), flash);
     }

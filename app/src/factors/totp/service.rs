@@ -1,7 +1,7 @@
 //! TOTP as an instance of the shared OATH service.
 
 use crate::factors::oath::{CodeFormat, Enrolment, OathService, OathSetting, Status};
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::otpauth::Provisioning;
 use postern_core::factor::totp::{KIND, Setting, State};
 use postern_core::model::{FactorKind, FactorState, Secret};
@@ -27,8 +27,8 @@ impl OathSetting for Setting {
         State::new(self, secret, account).write()
     }
 
-    fn read(state: &FactorState, issuer: &str) -> Answer<(Self, Provisioning)> {
+    fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)> {
         let state = State::read(state)?;
-        Ok((state.setting(), Provisioning::of_totp(&state, issuer)))
+        Ok((state.setting(), Provisioning::for_totp(&state, issuer)))
     }
 }

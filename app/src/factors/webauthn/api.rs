@@ -1,6 +1,6 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
-use postern_core::factor::security_key::{AssertionAnswer, Bytes, RegistrationAnswer};
+use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
 use postern_core::model::{Refusal, Visit};
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
@@ -81,7 +81,7 @@ struct KeySummary {
 async fn finish_registration(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
-    Json(response): Json<RegistrationAnswer>,
+    Json(response): Json<RegistrationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &response, None).await?;
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
@@ -140,7 +140,7 @@ pub struct Verified {
 async fn finish_authentication(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
-    Json(response): Json<AssertionAnswer>,
+    Json(response): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let passed = keys.finish_authentication(&visit, &response).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))

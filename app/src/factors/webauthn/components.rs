@@ -22,7 +22,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
             <TrustBrowser days=request.trust_days />
         </CeremonyForm>
     };
-    ChallengeForm { above: above.into_any(), form: form.into_any() }
+    ChallengeForm { note: above.into_any(), form: form.into_any() }
 }
 
 /// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that
@@ -37,7 +37,7 @@ pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static s
             <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
         </CeremonyForm>
     };
-    ChallengeForm { above: above.into_any(), form: form.into_any() }
+    ChallengeForm { note: above.into_any(), form: form.into_any() }
 }
 
 /// The script that reads [`Passkeys`].

@@ -11,8 +11,8 @@ use async_trait::async_trait;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::{FactorLabel, Page, Routes, SessionPolicy};
-use postern_core::engine::Answer;
-use postern_core::factor::security_key::{AssertionAnswer, SecurityKey};
+use postern_core::engine::Result;
+use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 
@@ -24,8 +24,8 @@ pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
 #[async_trait]
 impl FactorMethod for SecurityKey {
     /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
-    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
-        let answer = AssertionAnswer::read(answer).map_err(Refusal::BadAssertion)?;
+    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+        let answer = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
         SecurityKeys::new(holders.clone()).verify_key(request, &answer).await
     }
 }
@@ -47,7 +47,7 @@ impl FactorModule for SecurityKey {
         Some(page::PAGE)
     }
 
-    fn has_room(&self, count: usize) -> bool {
+    fn can_add(&self, count: usize) -> bool {
         count < limits::MAX_KEYS
     }
 

@@ -7,9 +7,9 @@ use crate::holders::{Holders, checked_name};
 use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
-use crate::ui::{beside, next_step};
-use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnswer};
-use postern_core::model::{NextTry, Refusal, Timestamp};
+use crate::ui::{next_step, with_rail};
+use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
+use postern_core::model::{NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
 
 pub(super) const PAGE: Page = Page::SecurityKeys;
@@ -26,10 +26,10 @@ pub(super) fn routes() -> Routes {
 
 async fn load() -> UiResult {
     let (context, service) = context::<SecurityKeys>()?;
-    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let next_attempt = expect_context::<Holders>().next_attempt(&context.visit, &KIND).await?;
-    let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.done());
+    let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.outcome());
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
     let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
@@ -37,7 +37,7 @@ async fn load() -> UiResult {
         <SecurityKeysPage keys max_keys flash note next origin overview />
         <Passkeys details />
     };
-    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&state, PAGE, done, content.into_any())?))
+    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/register")]
@@ -47,7 +47,7 @@ async fn register(name: Input, answer: Input) -> UiResult {
     let name = checked_name(name.text())?;
     // Comes first, because the script submits the form without a response if a step-up is needed.
     holders.check_may_add(&context.visit, &*context.state().await?)?;
-    let answer = RegistrationAnswer::read(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
+    let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
     if context.visit.is_signed_in() {
         return after_setup(&context, &holders, key.id).await;
@@ -58,9 +58,9 @@ async fn register(name: Input, answer: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "security-keys/authenticate")]
 async fn authenticate(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
-    let answer = AssertionAnswer::read(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
+    let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
     keys.finish_authentication(&context.visit, &answer).await?;
-    Ok(Reply::done(Outcome::KeyPassed, PAGE))
+    Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/rename")]
@@ -82,12 +82,12 @@ async fn remove(key: Input) -> UiResult {
 }
 
 /// Returns the note for the result of the last form or, without one, for a back-off or lockout.
-fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextTry, now: Timestamp) -> Option<NoteView> {
-    let success = match flash.done() {
+fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, now: Timestamp) -> Option<NoteView> {
+    let success = match flash.outcome() {
         Some(Outcome::KeyAdded) => keys.iter().max_by_key(|key| key.record.added_at).map(|key| {
             Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
         }),
-        Some(Outcome::KeyPassed) => keys.iter().max_by_key(|key| key.record.last_used_at).map(|key| {
+        Some(Outcome::KeyVerified) => keys.iter().max_by_key(|key| key.record.last_used_at).map(|key| {
             let text = if key.state.verified {
                 t!("webauthn-verified", "user-verified")
             } else {
@@ -106,8 +106,8 @@ fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextTry, now: Timestamp)
 
 /// Returns the name that was rejected for the key with this id, or for a new key.
 fn rejected_name(flash: &FlashMessage, id: Option<&str>) -> Option<String> {
-    let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.typed(field!(Rename.key)) == id;
-    flash.typed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
+    let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.echoed(field!(Rename.key)) == id;
+    flash.echoed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
 }
 
 #[component]
@@ -195,7 +195,7 @@ fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoVi
 fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView + use<> {
     let (id, name, added) = (record.id, record.name, record.added_at);
     let used = match record.last_used_at {
-        Some(at) => view! { <Moment at /> }.into_any(),
+        Some(at) => view! { <TimeOfDay at /> }.into_any(),
         None => t!("webauthn-not-used").into_any(),
     };
     let user_check = if state.verified { t!("webauthn-user-verified") } else { t!("webauthn-touched") };
@@ -213,7 +213,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
                 <Facts>
                     <Fact name=t!("webauthn-connection")>{describe_transports(&state.transports)}</Fact>
                     <Fact name=t!("webauthn-added")>
-                        <Moment at=added />
+                        <TimeOfDay at=added />
                     </Fact>
                     <Fact name=t!("webauthn-last-used")>{used}</Fact>
                     <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
@@ -238,7 +238,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
                 </Disclosure>
                 <Disclosure summary=t!("webauthn-remove")>
                     <p class="quiet">{t!("webauthn-remove-text")}</p>
-                    <OneButton
+                    <ButtonForm
                         once=true
                         action=Remove::PATH
                         label=t!("webauthn-remove-now")
@@ -270,7 +270,7 @@ fn describe_transports(transports: &[String]) -> String {
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::factors::samples::{next_of, session, walk};
+    use crate::factors::samples::{factor_cards, next_step_link, session};
     use crate::ui::samples::at;
     use FactorCardState::{Closed, Next, Passed};
     use postern_core::factor::security_key::State;
@@ -283,7 +283,7 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         ("empty-name", 0, 0, invalid_name()),
         ("empty-already", 0, 0, Refusal::AlreadyEnrolled.into()),
         ("registered", 1, 0, Outcome::KeyAdded.into()),
-        ("passed", 1, 1, Outcome::KeyPassed.into()),
+        ("passed", 1, 1, Outcome::KeyVerified.into()),
         ("two", 2, 1, Outcome::Removed.into()),
         ("cloned", 2, 1, Refusal::Cloned { factor: id(1) }.into()),
         ("throttled", 1, 1, FlashMessage::default()),
@@ -298,17 +298,17 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
             Key { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
         };
         let keys: Vec<Key> = (1..=count).map(key).collect();
-        let mut cards = walk(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
+        let mut cards = factor_cards(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
         (cards[3].state, cards[3].just_passed) = (if used > 0 { Passed(at()) } else { Next }, name == "passed");
-        let back_off = NextTry::At(at() + std::time::Duration::from_secs(30));
-        let note = flash_note(&flash, &keys, if name == "throttled" { back_off } else { NextTry::Left(5) }, at());
-        let (next, origin) = (next_of(&cards, PAGE.path()), "http://localhost:3000".to_owned());
+        let back_off = NextAttempt::At(at() + std::time::Duration::from_secs(30));
+        let note = flash_note(&flash, &keys, if name == "throttled" { back_off } else { NextAttempt::Left(5) }, at());
+        let (next, origin) = (next_step_link(&cards, PAGE.path()), "http://localhost:3000".to_owned());
         let session = session(if used > 0 { 3 } else { 2 });
         samples.add(format!("security-keys-{name}"), PAGE, || {
             view! {
-                <Beside cards session here=PAGE.path()>
+                <RailLayout cards session here=PAGE.path()>
                     <SecurityKeysPage keys max_keys=20 flash note next origin overview=Page::Overview />
-                </Beside>
+                </RailLayout>
             }
         });
     }

@@ -9,17 +9,20 @@ use crate::backend::Backend;
 use crate::email::AccountChange;
 use crate::holders::{
     AuthEvent, FoundAccount, Holders, Passed, Privileges, SignedIn, UniqueKey, VerificationRequest, VisitState,
-    checked_name, logged,
+    checked_name, log_result,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
-use postern_core::engine::{self, Answer, InternalError, UseCaseError};
+use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
-    self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, KIND, KeyForm, RegistrationAnswer,
-    RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity, WrappedVaultId, all_keys_of,
+    self, AuthenticationCeremony, AuthenticationResponse, CreationChallengeResponse, KIND, KeyForm,
+    RegistrationCeremony, RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity,
+    WrappedVaultId, all_credentials,
 };
-use postern_core::model::{FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, Timestamp, Visit};
+use postern_core::model::{
+    FactorId, FactorRecord, Holder, HolderId, KeyResponseError, Proof, Refusal, Timestamp, Visit,
+};
 use postern_core::rules::limits;
 
 /// A security key of a holder, with its decoded state.
@@ -35,7 +38,7 @@ pub struct KeyAdded {
     pub id: FactorId,
     pub name: String,
     /// Whether the level of the session rose, so that the session needs a new id.
-    pub rose: bool,
+    pub elevated: bool,
 }
 
 /// A registration ceremony, and the name that was given when it began.
@@ -72,12 +75,12 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an invalid name, a session that needs a step-up, and too many keys or challenges.
-    pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Answer<CreationChallengeResponse> {
+    pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
         let state = self.holders.load_visit_state(visit).await?;
         self.holders.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
-        let keys = all_keys_of(state.holder())?;
+        let keys = all_credentials(state.holder())?;
         if keys.len() >= limits::max_keys(visit.is_signed_in()) {
             return Err(Refusal::TooManyKeys.into());
         }
@@ -107,14 +110,14 @@ impl SecurityKeys {
     pub async fn finish_registration(
         &self,
         visit: &Visit,
-        response: &RegistrationAnswer,
+        response: &RegistrationResponse,
         name: Option<&str>,
-    ) -> Answer<KeyAdded> {
+    ) -> Result<KeyAdded> {
         let outcome = self.register(visit, response, name).await;
-        logged(visit, &KIND, AuthEvent::Enrolled, outcome)
+        log_result(visit, &KIND, AuthEvent::Enrolled, outcome)
     }
 
-    async fn register(&self, visit: &Visit, response: &RegistrationAnswer, name: Option<&str>) -> Answer<KeyAdded> {
+    async fn register(&self, visit: &Visit, response: &RegistrationResponse, name: Option<&str>) -> Result<KeyAdded> {
         // Checked before the ceremony is used up: a name can be corrected, but a new ceremony needs another touch.
         let name = name.map(checked_name).transpose()?;
         let now = self.backend.now();
@@ -122,9 +125,9 @@ impl SecurityKeys {
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
         let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let NamedRegistration { ceremony, name: initial_name } =
-            stored.ok_or(Refusal::BadRegistration(KeyFlaw::NoCeremony))?;
+            stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, response)
-            .map_err(|error| UseCaseError::of_key_answer(error, Refusal::BadRegistration))?;
+            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
         if visit.is_signed_in() {
             self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
         }
@@ -133,15 +136,15 @@ impl SecurityKeys {
             let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
             let name = check_new_key(holder, &state, name.as_deref())?;
             let handle = visit.session.handle;
-            let before = Privileges::of(holder, handle, tx.now);
+            let before = Privileges::for_session(holder, handle, tx.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
             let grade = assurance::add_factor(holder, key, authorized_by, handle, tx.now);
             if holder.account.is_some() {
                 holder.record_proof(handle, Proof::new(id, grade, tx.now));
             }
-            let rose = Privileges::of(holder, handle, tx.now).exceed(before);
+            let rose = Privileges::for_session(holder, handle, tx.now).exceed(before);
             tx.record(holder, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
-            Ok(KeyAdded { id, name, rose })
+            Ok(KeyAdded { id, name, elevated: rose })
         });
         let added = added.await?;
         self.holders.index.protect_addresses(visit).await;
@@ -152,7 +155,7 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
-    pub async fn begin_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
+    pub async fn begin_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
         self.challenge_keys(visit, self.holders.load_visit_state(visit).await?.holder()).await
     }
 
@@ -160,13 +163,13 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
-    pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
+    pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
         let (holder, _) = self.holders.account_of_pending_sign_in(visit).await?;
         self.challenge_keys(visit, &holder).await
     }
 
-    async fn challenge_keys(&self, visit: &Visit, holder: &Holder) -> Answer<RequestChallengeResponse> {
-        let keys = security_key::keys_of(holder)?;
+    async fn challenge_keys(&self, visit: &Visit, holder: &Holder) -> Result<RequestChallengeResponse> {
+        let keys = security_key::usable_credentials(holder)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
@@ -175,7 +178,7 @@ impl SecurityKeys {
         Ok(options)
     }
 
-    async fn store_authentication(&self, visit: &Visit, ceremony: &AuthenticationCeremony) -> Answer<()> {
+    async fn store_authentication(&self, visit: &Visit, ceremony: &AuthenticationCeremony) -> Result<()> {
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
     }
@@ -184,31 +187,35 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an invalid assertion, a cloned key, and attempts during a back-off or lockout.
-    pub async fn finish_authentication(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<Passed> {
+    pub async fn finish_authentication(&self, visit: &Visit, response: &AuthenticationResponse) -> Result<Passed> {
         self.verify_key(visit.into(), response).await
     }
 
     pub(super) async fn verify_key(
         &self,
         request: VerificationRequest<'_>,
-        response: &AssertionAnswer,
-    ) -> Answer<Passed> {
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
         let outcome = self.authenticate(request, response).await;
-        logged(request.visit, &KIND, AuthEvent::Verified, outcome)
+        log_result(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn authenticate(&self, request: VerificationRequest<'_>, response: &AssertionAnswer) -> Answer<Passed> {
+    async fn authenticate(
+        &self,
+        request: VerificationRequest<'_>,
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
         let (visit, now) = (request.visit, self.backend.now());
         let refuse = Refusal::BadAssertion;
         let hash = response.challenge_hash().map_err(refuse)?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
             ceremony::begin_key_attempt(&self.holders.verification(request), scope, &hash, |_| true, now).await?;
-        let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } = attempt;
+        let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
         let key = keys.iter().find(|key| key.credential_id == response.credential_id());
-        let key = key.ok_or(refuse(KeyFlaw::UnknownKey))?;
+        let key = key.ok_or(refuse(KeyResponseError::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, response)
-            .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
+            .map_err(|error| UseCaseError::from_key_error(error, refuse))?;
         self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
@@ -216,7 +223,7 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::TooManyChallenges`] if the session has reached its limit.
-    pub async fn begin_passkey_sign_in(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
+    pub async fn begin_passkey_sign_in(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
         let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
         self.store_authentication(visit, &ceremony).await?;
         Ok(options)
@@ -226,34 +233,45 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an invalid assertion, an unknown, suspended or cloned key, and a missing user verification.
-    pub async fn sign_in_with_passkey(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
+    pub async fn sign_in_with_passkey(
+        &self,
+        visit: &Visit,
+        response: &AuthenticationResponse,
+    ) -> Result<(FactorId, SignedIn)> {
         match self.verify_passkey(visit, response).await {
             Ok((account_visit, factor, signed_in)) => {
-                logged(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
+                log_result(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
             }
-            Err(error) => logged(visit, &KIND, AuthEvent::Verified, Err(error)),
+            Err(error) => log_result(visit, &KIND, AuthEvent::Verified, Err(error)),
         }
     }
 
     /// Anybody can send an assertion, so nothing is counted or written for the account before the signature is
     /// verified.
-    async fn verify_passkey(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
+    async fn verify_passkey(
+        &self,
+        visit: &Visit,
+        response: &AuthenticationResponse,
+    ) -> Result<(Visit, FactorId, SignedIn)> {
         let (refuse, now) = (Refusal::BadAssertion, self.backend.now());
         let hash = response.challenge_hash().map_err(refuse)?;
         let (found, key) = self.find_passkey(response, now).await?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
-        let assertion =
-            security_key::verify_assertion(&ceremony.ok_or(refuse(KeyFlaw::NoCeremony))?, &key.state, response)
-                .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
+        let assertion = security_key::verify_assertion(
+            &ceremony.ok_or(refuse(KeyResponseError::NoCeremony))?,
+            &key.state,
+            response,
+        )
+        .map_err(|error| UseCaseError::from_key_error(error, refuse))?;
         if found.holder.factor(key.record.id).is_none() {
             return Err(Refusal::Suspended.into());
         }
         if !assertion.verified || !assurance::can_sign_in_alone(&key.record)? {
-            return Err(refuse(KeyFlaw::Unverified).into());
+            return Err(refuse(KeyResponseError::UserNotVerified).into());
         }
         let (account_visit, opening) = self.holders.prepare_passkey_session(visit, &found, now).await?;
-        let request = VerificationRequest::opening(&account_visit, &opening);
+        let request = VerificationRequest::for_sign_in(&account_visit, &opening);
         let loaded = engine::load_uncounted(&self.holders.verification(request), now).await?;
         let passed =
             self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
@@ -262,22 +280,26 @@ impl SecurityKeys {
     }
 
     /// Returns the credential of an assertion and its account, which the user handle must name (7.2, step 6).
-    async fn find_passkey(&self, response: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
+    async fn find_passkey(&self, response: &AuthenticationResponse, now: Timestamp) -> Result<(FoundAccount, Key)> {
         let refuse = Refusal::BadAssertion;
-        let (id, user) = (response.credential_id(), response.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
-        let found =
-            self.holders.index.find(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
+        let (id, user) = (response.credential_id(), response.user_handle().ok_or(refuse(KeyResponseError::NoUser))?);
+        let found = self
+            .holders
+            .index
+            .find(UniqueKey::Credential(id), now)
+            .await?
+            .ok_or(refuse(KeyResponseError::UnknownKey))?;
         let mut keys = keys_of(found.holder.all_factors())?.into_iter();
         let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
-        Ok((found, key.ok_or(refuse(KeyFlaw::OtherUser))?))
+        Ok((found, key.ok_or(refuse(KeyResponseError::UserHandleMismatch))?))
     }
 
     /// Returns the security keys of an account. A visitor's keys are left out, because they end with the session.
-    pub(super) async fn vault_keys(&self, visit: &Visit) -> Answer<Vec<State>> {
+    pub(super) async fn vault_keys(&self, visit: &Visit) -> Result<Vec<State>> {
         if !visit.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(security_key::keys_of(self.holders.load_visit_state(visit).await?.holder())?)
+        Ok(security_key::usable_credentials(self.holders.load_visit_state(visit).await?.holder())?)
     }
 
     /// Stores a vault ID that the browser encrypted with a key's PRF output (§10.1.4). Refuses with
@@ -287,7 +309,7 @@ impl SecurityKeys {
         visit: &Visit,
         credential_id: &[u8],
         wrapped: WrappedVaultId,
-    ) -> Answer<()> {
+    ) -> Result<()> {
         self.holders
             .update(visit, |holder, _| {
                 let is_account = holder.account.is_some();
@@ -307,10 +329,10 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an unknown key, an invalid name, and a session that needs a step-up.
-    pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
+    pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
         let state = self.holders.load_visit_state(visit).await?;
         // Checked first, so that a factor with a fixed name is refused for that reason, even if it is not a key.
-        if state.factors().any(|factor| factor.id == id && !self.holders.has_own_name(&factor.kind)) {
+        if state.factors().any(|factor| factor.id == id && !self.holders.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         ensure_key_exists(&state, id)?;
@@ -321,7 +343,7 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an unknown key and a session that needs a step-up.
-    pub async fn remove(&self, visit: &Visit, id: FactorId) -> Answer<()> {
+    pub async fn remove(&self, visit: &Visit, id: FactorId) -> Result<()> {
         ensure_key_exists(&self.holders.load_visit_state(visit).await?, id)?;
         self.holders.remove_factor(visit, id).await
     }
@@ -330,13 +352,13 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Fails if a stored key is corrupt.
-    pub fn list(&self, state: &VisitState) -> Answer<Vec<Key>> {
+    pub fn list(&self, state: &VisitState) -> Result<Vec<Key>> {
         Ok(keys_of(state.factors())?)
     }
 
     /// Returns the portal as a relying party, at its own origin.
     fn relying_party(&self) -> RelyingParty {
-        RelyingParty::of_origin(self.backend.name(), &self.backend.settings.origin)
+        RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin)
     }
 
     /// Returns the details of an account's passkeys; `None` for a visitor.
@@ -346,7 +368,7 @@ impl SecurityKeys {
     pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
         let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
         // Password managers delete the passkeys that are not listed, but a suspended one may still be kept.
-        let keys = all_keys_of(state.holder())?;
+        let keys = all_credentials(state.holder())?;
         Ok(Some(PasskeyDetails {
             user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
             name: address.to_string(),
@@ -376,7 +398,7 @@ fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Ve
 /// Returns the name of a new key, or fails if the holder already has the key or too many keys. The reservation of the
 /// credential id ensures that no other account has the key. Visitors' keys are not compared with each other, as they
 /// expire within an hour.
-fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Answer<String> {
+fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Result<String> {
     let keys = keys_of(holder.all_factors())?;
     if keys.iter().any(|key| key.state.credential_id == new.credential_id) {
         return Err(Refusal::AlreadyEnrolled.into());

@@ -18,12 +18,12 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         if media_type::is(request.headers(), media_type::FORM) {
             let body = Bytes::from_request(request, state).await;
-            let body = body.map_err(|rejection| Problem::of_status(rejection.into_response().status()))?;
+            let body = body.map_err(|rejection| Problem::from_status(rejection.into_response().status()))?;
             return parse_form(&body).map(Self).map_err(|problem| *problem);
         }
         match Json::from_request(request, state).await {
             Ok(Json(value)) => Ok(Self(value)),
-            Err(problem) if problem.is_of(StatusCode::UNSUPPORTED_MEDIA_TYPE) => Err(Problem::new(
+            Err(problem) if problem.has_status(StatusCode::UNSUPPORTED_MEDIA_TYPE) => Err(Problem::new(
                 problem_kind::MEDIA_TYPE,
                 "Send application/json or application/x-www-form-urlencoded.",
             )),
@@ -33,7 +33,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
 }
 
 fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
-    percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::no_text()))?;
+    percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::invalid_utf8()))?;
     serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
         // The message can quote secrets. Only member names, which the API defines, are taken from it.
         let (path, message) = (error.path().to_string(), error.inner().to_string());
@@ -56,7 +56,7 @@ mod tests {
     #[derive(Debug, Deserialize, PartialEq)]
     struct TestForm {
         name: String,
-        #[serde(default, deserialize_with = "crate::api::prelude::whole")]
+        #[serde(default, deserialize_with = "crate::api::prelude::optional_integer")]
         number: Option<u64>,
         #[serde(default)]
         list: Vec<String>,

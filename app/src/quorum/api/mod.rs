@@ -7,7 +7,7 @@ use postern_core::model::typed_text::display_name;
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
 
 use self::body::JsonOrForm;
-use super::deal::{Deal, Dealt};
+use super::deal::{Deal, ShareSet};
 use super::drill::{Drill, DrillCustodian};
 use super::error::QuorumRefusal;
 use super::service::{Code, Quorum, SessionRequest, ShareStatus, SubmittedShare};
@@ -37,11 +37,11 @@ struct DealShares {
     #[serde(alias = "totp_secret_key")]
     secret_key: Secret<String>,
     /// How many shares to make: 2 to the limit of this portal, which is 32 unless its operator sets another one.
-    #[serde(deserialize_with = "needed")]
+    #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 5)]
     shares: u64,
     /// How many shares are needed for a code: 2 to `shares`.
-    #[serde(deserialize_with = "needed")]
+    #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 3)]
     threshold: u64,
     /// A public key for each share, in the order of the shares, or none. A form repeats the member.
@@ -112,7 +112,7 @@ async fn deal(
         return Err(QuorumRefusal::InvalidNote.into());
     }
     let recipients = recipients.unwrap_or_default();
-    let Dealt { prefix, shares, public_keys } =
+    let ShareSet { prefix, shares, public_keys } =
         quorum.deal(network, Deal { secret, size, threshold, recipients }).await?;
     Ok(Json(DealtShares { prefix, shares: shares.into_iter().map(QuorumShare).collect(), public_keys }))
 }
@@ -124,7 +124,7 @@ struct CreateDrill {
     #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
     prefix: String,
     /// How many shares are needed for a code: 2 to the number of custodians.
-    #[serde(deserialize_with = "needed")]
+    #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 2)]
     threshold: u64,
     /// For each custodian the public key of their share, which `POST /shares` returns, a space, and a name of up to 60
@@ -182,7 +182,7 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
         id: id.to_string(),
         prefix: drill.prefix,
         threshold: drill.threshold,
-        started_at: drill.began_at.rfc3339(),
+        started_at: drill.started_at.rfc3339(),
         challenge: drill.challenge,
         custodians: drill.custodians.into_iter().map(custodian).collect(),
     })
@@ -311,15 +311,15 @@ struct AskTogether {
     #[schema(value_type = String, format = "quorum-share", example = "XMHPQ3YK$1$AbsO-G8KpWdRTTSICU6ISagDBQH4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009sEiv6fK6F09fB8iSLsTS30eeix5jgEtWBz5VDIHCRLC4Q5Rnmwb43Mc5QQ")]
     first_share: Secret<String>,
     /// How long the session lasts, in seconds. The default is 3600.
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 60, maximum = 86400, example = 3600)]
     ttl: Option<u64>,
     /// The number of shares in the group. If given, it has to match the share.
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 2, maximum = 255, example = 5)]
     shares: Option<u64>,
     /// The number of shares that are needed. If given, it has to match the share.
-    #[serde(default, deserialize_with = "whole")]
+    #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 2, maximum = 255, example = 3)]
     threshold: Option<u64>,
 }
@@ -372,15 +372,15 @@ async fn start_session(
     JsonOrForm(AskTogether { first_share, ttl, shares, threshold }): JsonOrForm<AskTogether>,
 ) -> ApiResult<Json<QuorumSession>> {
     let (share, secs) = (first_share.expose(), ttl.unwrap_or(DEFAULT_TTL_SECS));
-    let request = SessionRequest { share, secs, reason: "", numbers: (threshold, shares) };
+    let request = SessionRequest { share, ttl_secs: secs, reason: "", threshold_and_size: (threshold, shares) };
     let session = quorum.begin_session(network, request).await?;
     Ok(Json(QuorumSession {
         id: session.id.to_string(),
-        private: session.private,
+        private: session.private_key,
         prefix: session.group.prefix(),
-        tek: session.tek,
+        tek: session.public_key,
         threshold: session.group.threshold,
-        expires_at: session.ends_at.rfc3339(),
+        expires_at: session.expires_at.rfc3339(),
     }))
 }
 
@@ -422,7 +422,7 @@ async fn get_session(State(quorum): State<Quorum>, Path(id): Path<String>) -> Ap
         provided: progress.provided,
         waiting: progress.waiting,
         threshold: progress.threshold,
-        expires_at: progress.ends_at.rfc3339(),
+        expires_at: progress.expires_at.rfc3339(),
         prefix: progress.prefix,
     }))
 }
@@ -533,7 +533,7 @@ pub struct QuorumCode {
     ),
     responses(
         (status = OK, description = "A code.", body = QuorumCode),
-        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateHalf, QuorumResult)>,
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateKeyAuth, QuorumResult)>,
     ),
 )]
 async fn create_code(
@@ -562,7 +562,7 @@ async fn create_code(
     ),
     responses(
         (status = NO_CONTENT, description = "The session has ended."),
-        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateHalf)>,
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateKeyAuth)>,
     ),
 )]
 async fn end_session(
@@ -597,25 +597,25 @@ impl ToProblem for QuorumRefusal {
             | Self::InvalidCustodian(_)
             | Self::InvalidNote => problem_kind::BAD_SETTING,
             Self::InvalidShare(_) | Self::NotEncrypted => problem_kind::NOT_A_SHARE,
-            Self::OtherNumbers { .. } => problem_kind::OTHER_NUMBERS,
+            Self::ParameterMismatch { .. } => problem_kind::SHARE_PARAMETER_MISMATCH,
             Self::NoSession => problem_kind::NO_QUORUM_SESSION,
-            Self::SessionEnded => problem_kind::QUORUM_OVER,
+            Self::SessionEnded => problem_kind::QUORUM_SESSION_ENDED,
             Self::OtherGroup => problem_kind::OTHER_GROUP,
             Self::Retired => problem_kind::SHARES_REPLACED,
             Self::ReplacesShares => problem_kind::NOT_POSSIBLE,
-            Self::DuplicateShare(_) => problem_kind::SHARE_TWICE,
-            Self::TooManyWaiting | Self::TooManyWaitingOfNetwork => problem_kind::WAITING_FULL,
+            Self::DuplicateShare(_) => problem_kind::DUPLICATE_SHARE,
+            Self::TooManyWaiting | Self::TooManyWaitingFromNetwork => problem_kind::TOO_MANY_ENCRYPTED_SHARES,
             Self::NoDrill => problem_kind::NO_DRILL,
             Self::WrongPrivateKey | Self::WrongSignature => problem_kind::WRONG,
             Self::Incomplete { .. } => problem_kind::INCOMPLETE,
             Self::Forged | Self::ForgedShare(_) => problem_kind::FORGED,
             Self::TooManyRequests { until } => {
-                return Problem::about(problem_kind::TOO_MANY_REQUESTS, self).retry_at(*until);
+                return Problem::from_error(problem_kind::TOO_MANY_REQUESTS, self).retry_at(*until);
             }
             Self::TooManyWrongKeys { until } => {
-                return Problem::about(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until);
+                return Problem::from_error(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until);
             }
         };
-        Problem::about(kind, self)
+        Problem::from_error(kind, self)
     }
 }

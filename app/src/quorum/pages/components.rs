@@ -99,11 +99,11 @@ pub fn MissingPage(missing: Missing) -> impl IntoView {
         Missing::UnknownDrill => message!("quorum-no-drill"),
     };
     view! {
-        <Plain class="message">
+        <SingleColumn class="message">
             <Door state=FactorCardState::Closed />
             <h1>{message.title}</h1>
             <p class="lede">{message.text}</p>
             <p><ButtonLink label=t!("quorum-to-quorum") href=Page::Quorum.path() /></p>
-        </Plain>
+        </SingleColumn>
     }
 }

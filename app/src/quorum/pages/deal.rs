@@ -90,7 +90,7 @@ pub fn DealPage(
         }
     });
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
             {error.map(|error| view! { <Note note=error.note /> })}
             <section data-stage="deal" data-now=now data-most=max_size>
@@ -149,7 +149,7 @@ pub fn DealPage(
             <section class="section" aria-labelledby="ask-title">
                 <h2 id="ask-title">{t!("quorum-ask-instead")}</h2>
                 <div class="actions">
-                    <ButtonLink label=t!("quorum-ask-link") href=Page::AskTogether.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("quorum-ask-link") href=Page::QuorumRequest.path() kind=Kind::Outlined />
                 </div>
             </section>
             <section class="section" aria-labelledby="redeal-title">
@@ -159,7 +159,7 @@ pub fn DealPage(
                 </div>
             </section>
             <ScriptTemplates site max_size scripts />
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -209,8 +209,8 @@ fn CodePreview(code: Secret<String>, children: Children) -> impl IntoView {
 #[component]
 fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoView {
     let refusals = [
-        ("secret", SecretError::Form.into()),
-        ("scheme", SecretError::Form.into()),
+        ("secret", SecretError::Malformed.into()),
+        ("scheme", SecretError::Malformed.into()),
         ("length", SecretError::Length.into()),
         ("counter", SecretError::Counter.into()),
         ("type", SecretError::Type.into()),
@@ -221,7 +221,7 @@ fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoVi
         ("digits", SecretError::Digits.into()),
         ("period", SecretError::Period.into()),
         ("numbers", QuorumRefusal::InvalidNumbers),
-        ("too-many", QuorumRefusal::TooManyShares { most: max_size }),
+        ("too-many", QuorumRefusal::TooManyShares { limit: max_size }),
     ];
     let notes = refusals.map(|(when, refusal)| (when, FormError::new(&refusal, site.now).note));
     view! {

@@ -86,7 +86,8 @@ async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
 
 #[component]
 pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteInfo) -> impl IntoView {
-    let (Drill { prefix, threshold, custodians, challenge, began_at }, SiteInfo { origin, now, .. }) = (drill, site);
+    let (Drill { prefix, threshold, custodians, challenge, started_at: began_at }, SiteInfo { origin, now, .. }) =
+        (drill, site);
     let link = format!("{origin}{}", path(id));
     let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
     let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
@@ -94,14 +95,14 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
     let rows = rows.collect_view();
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
                 <Facts>
                     <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
                     <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
-                    <Fact name=t!("quorum-drill-began")><When at=began_at now=now /></Fact>
+                    <Fact name=t!("quorum-drill-began")><RelativeTime at=began_at now=now /></Fact>
                     <Fact name=t!("quorum-drill-answered")>{t!("quorum-drill-count", answered = answered, size = size)}</Fact>
                 </Facts>
             </Card>
@@ -133,13 +134,13 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
             </section>
             <InviteLink link />
             <div class="actions">
-                <OneButton once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
+                <ButtonForm once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
                 <span class="quiet">{t!("quorum-restart-drill-text")}</span>
             </div>
             <NoteTemplate when="share" note=FormError::new(&ShareError::Damaged.into(), now).note />
             <NoteTemplate when="other-group" note=FormError::new(&QuorumRefusal::OtherGroup, now).note />
             <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -147,7 +148,7 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
 fn AnswerRow(index: usize, custodian: DrillCustodian, now: Timestamp) -> impl IntoView {
     let DrillCustodian { name, has_answered, answered_at, .. } = custodian;
     let answer = match answered_at {
-        Some(at) if has_answered => view! { <When at=at now=now /> }.into_any(),
+        Some(at) if has_answered => view! { <RelativeTime at=at now=now /> }.into_any(),
         Some(at) => t!("quorum-last-answer", day = time::day(at)).into_any(),
         None => t!("quorum-waits-for-answer").into_any(),
     };
@@ -157,9 +158,9 @@ fn AnswerRow(index: usize, custodian: DrillCustodian, now: Timestamp) -> impl In
 #[component]
 pub fn DrillRefusedPage(note: NoteView) -> impl IntoView {
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title=t!("quorum-drill-title") />
             <Note note=note />
-        </Plain>
+        </SingleColumn>
     }
 }

@@ -8,7 +8,7 @@ use axum::extract::Path;
 use http::StatusCode;
 use postern_core::model::{Network, Timestamp};
 
-use crate::i18n::{Message, Pause};
+use crate::i18n::{CountdownMessage, Message};
 use crate::quorum::deal::{MAX_NAME_CHARS, parse_label};
 use crate::quorum::error::{QuorumRefusal, UseCaseError};
 use crate::quorum::service::Quorum;
@@ -86,12 +86,12 @@ impl FormError {
         let (message, field) = match *refusal {
             R::TooManyRequests { until } | R::TooManyWrongKeys { until } => {
                 let (title, text) = (t!("quorum-too-many-title"), countdown!("quorum-too-many"));
-                let note = NoteView::wait(Pause { title, text, secs: now.secs_until(until) });
+                let note = NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
                 return Self { note, field: None, status: StatusCode::TOO_MANY_REQUESTS };
             }
             R::InvalidSecret(error) => (Message::new(t!("quorum-secret-refused"), secret_error(error)), Some(Secret)),
             R::InvalidNumbers => (message!("quorum-invalid-numbers"), Some(Numbers)),
-            R::TooManyShares { most: max } => (message_with!("quorum-too-many-shares", max), Some(Numbers)),
+            R::TooManyShares { limit: max } => (message_with!("quorum-too-many-shares", max), Some(Numbers)),
             R::InvalidRecipient(line) => (message_with!("quorum-invalid-recipient", line), Some(Recipients)),
             R::UnsupportedAgeKey(line) => (message_with!("quorum-unsupported-age-key", line), Some(Recipients)),
             R::DuplicateRecipient(line) => (message_with!("quorum-duplicate-recipient", line), Some(Recipients)),
@@ -105,9 +105,9 @@ impl FormError {
             R::NotEncrypted => (message!("quorum-not-encrypted"), Some(Share)),
             R::WrongSignature => (message!("quorum-wrong-signature"), Some(Share)),
             R::Retired => (message!("quorum-retired"), Some(Share)),
-            R::OtherNumbers { .. } => (message!("quorum-invalid-numbers"), None),
+            R::ParameterMismatch { .. } => (message!("quorum-invalid-numbers"), None),
             R::InvalidDuration => (message!("quorum-invalid-duration"), None),
-            R::TooManyWaiting | R::TooManyWaitingOfNetwork => (message!("quorum-too-many-waiting"), None),
+            R::TooManyWaiting | R::TooManyWaitingFromNetwork => (message!("quorum-too-many-waiting"), None),
             R::ReplacesShares => (message!("quorum-replaces-shares"), None),
             R::Forged => (message!("quorum-forged"), None),
             R::NoSession
@@ -132,7 +132,7 @@ impl FormError {
 
 fn secret_error(error: SecretError) -> String {
     match error {
-        SecretError::Form => t!("quorum-secret-form"),
+        SecretError::Malformed => t!("quorum-secret-form"),
         SecretError::Length => t!("quorum-secret-length"),
         SecretError::Counter => t!("quorum-secret-counter"),
         SecretError::Type => t!("quorum-secret-type"),
@@ -146,10 +146,10 @@ fn secret_error(error: SecretError) -> String {
 
 fn share_error(error: ShareError) -> Message {
     match error {
-        ShareError::Form => message!("quorum-share-form"),
+        ShareError::Malformed => message!("quorum-share-form"),
         ShareError::Index => message!("quorum-share-index"),
-        ShareError::Cut => message!("quorum-share-cut"),
-        ShareError::Damaged | ShareError::Contradiction => message!("quorum-share-damaged"),
+        ShareError::Truncated => message!("quorum-share-cut"),
+        ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
         ShareError::Version => message!("quorum-share-version"),
     }
 }

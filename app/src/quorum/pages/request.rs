@@ -11,7 +11,7 @@ use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page(Page::AskTogether, || async { Ok(ask_reply(RequestForm::initial("3600"), None)) })
+        .public_page(Page::QuorumRequest, || async { Ok(ask_reply(RequestForm::initial("3600"), None)) })
         .public_page(Page::Redeal, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
         .public_form::<RequestCodes>()
         .public_form::<RequestRedeal>()
@@ -37,7 +37,12 @@ impl RequestForm {
 
     fn session(&self) -> SessionRequest<'_> {
         let secs = parse_number(&self.lasts);
-        SessionRequest { share: self.share.text(), secs, reason: self.why.text(), numbers: (None, None) }
+        SessionRequest {
+            share: self.share.text(),
+            ttl_secs: secs,
+            reason: self.why.text(),
+            threshold_and_size: (None, None),
+        }
     }
 }
 
@@ -79,7 +84,7 @@ fn redeal_reply(form: RequestForm, error: Option<FormError>) -> Reply {
 pub fn AskPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<String>) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title=t!("quorum-ask-heading") lede=t!("quorum-ask-intro") />
             {error.map(|error| view! { <Note note=error.note /> })}
             <Card>
@@ -99,7 +104,7 @@ pub fn AskPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<St
                     <Submit label=t!("quorum-ask") />
                 </PostForm>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }
 
@@ -107,7 +112,7 @@ pub fn AskPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<St
 pub fn RedealPage(form: RequestForm, error: Option<FormError>) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title=t!("quorum-redeal-heading") lede=t!("quorum-redeal-intro") />
             {error.map(|error| view! { <Note note=error.note /> })}
             <Card>
@@ -153,7 +158,7 @@ pub fn RedealPage(form: RequestForm, error: Option<FormError>) -> impl IntoView 
                     <Submit label=t!("quorum-redeal-ask") />
                 </PostForm>
             </Card>
-        </Plain>
+        </SingleColumn>
     }
 }
 

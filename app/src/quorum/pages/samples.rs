@@ -9,7 +9,7 @@ use super::form::FormError;
 use super::request::{AskPage, RedealPage, RequestForm};
 use super::session::{SessionPage, Viewer};
 use super::shares::{SharesPage, SharesView};
-use crate::quorum::deal::Dealt;
+use crate::quorum::deal::ShareSet;
 use crate::quorum::drill::{Drill, DrillCustodian};
 use crate::quorum::error::QuorumRefusal;
 use crate::quorum::records::{NewCustodian, Redeal};
@@ -46,20 +46,27 @@ fn deals(samples: &mut Samples) {
     for (name, form, error, preview) in [
         ("deal", DealForm::initial(), None, None),
         ("deal-checked", form(KEY), None, Some((Secret::new("482913".to_owned()), 17))),
-        ("deal-bad-key", form("not a key"), Some(error(SecretError::Form)), None),
+        ("deal-bad-key", form("not a key"), Some(error(SecretError::Malformed)), None),
         ("deal-bad-numbers", form(KEY), Some(error(QuorumRefusal::InvalidNumbers)), None),
-        ("deal-too-many-shares", form(KEY), Some(error(QuorumRefusal::TooManyShares { most: 32 })), None),
+        ("deal-too-many-shares", form(KEY), Some(error(QuorumRefusal::TooManyShares { limit: 32 })), None),
         ("deal-bad-names", form(KEY), Some(FormError::invalid_names()), None),
-        ("deal-bad-ages", DealForm { ages: AGE_RECIPIENT.into(), ..form(KEY) }, Some(error(QuorumRefusal::RecipientCount)), None),
+        (
+            "deal-bad-ages",
+            DealForm { ages: AGE_RECIPIENT.into(), ..form(KEY) },
+            Some(error(QuorumRefusal::RecipientCount)),
+            None,
+        ),
         ("deal-too-many", form(KEY), Some(error(RATE_LIMITED)), None),
     ] {
         let page =
             || view! { <DealPage form error preview max_size=32 scripts="/assets/copy.js".into() site=site() /> };
         samples.add(format!("quorum-{name}"), Page::Quorum, page);
     }
-    for (name, text, expires_at) in [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))] {
+    for (name, text, expires_at) in
+        [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))]
+    {
         let shares = vec![text.to_owned().into(); 3];
-        let dealt = Dealt { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
+        let dealt = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
         let view = SharesView::new(dealt, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
         samples.add(name, Page::Quorum, || view! { <SharesPage view site=site() /> });
     }
@@ -68,11 +75,11 @@ fn deals(samples: &mut Samples) {
 fn requests(samples: &mut Samples) {
     for (name, share, error) in [
         ("quorum-ask", "", None),
-        ("quorum-ask-bad-share", &PLAIN_SHARE[..40], Some(error(ShareError::Cut))),
+        ("quorum-ask-bad-share", &PLAIN_SHARE[..40], Some(error(ShareError::Truncated))),
         ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
     ] {
         let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
-        samples.add(name, Page::AskTogether, || view! { <AskPage form error qr_reader=site().qr_reader /> });
+        samples.add(name, Page::QuorumRequest, || view! { <AskPage form error qr_reader=site().qr_reader /> });
     }
     for (name, error) in [
         ("quorum-redeal", None),
@@ -107,7 +114,7 @@ fn drills(samples: &mut Samples) {
             threshold: 2,
             custodians: custodians.clone(),
             challenge: "Zx0bTqj3Q4uYV5n2mJcE1g".to_owned(),
-            began_at: Timestamp::from_secs(1_789_990_000),
+            started_at: Timestamp::from_secs(1_789_990_000),
         };
         let id = ID.parse().expect("valid id");
         samples.add(format!("quorum-{name}"), "", || view! { <DrillPage id drill note site=site() /> });
@@ -123,8 +130,8 @@ fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Pro
         waiting,
         threshold: 3,
         size: 5,
-        tek: AGE_RECIPIENT.to_owned(),
-        ends_at: Timestamp::from_secs(1_790_002_000),
+        public_key: AGE_RECIPIENT.to_owned(),
+        expires_at: Timestamp::from_secs(1_790_002_000),
         dropped,
         redeal: None,
     }
@@ -140,7 +147,10 @@ fn sessions(samples: &mut Samples) {
     let redeal = |provided| {
         let custodian = |name: &str| NewCustodian { name: name.to_owned(), recipient: AGE_RECIPIENT.to_owned() };
         let custodians = vec![custodian("Dora"), custodian("")];
-        Progress { redeal: Some(Redeal { threshold: 2, custodians, dealt: None }), ..progress(provided, 0, vec![]) }
+        Progress {
+            redeal: Some(Redeal { threshold: 2, custodians, new_shares: None }),
+            ..progress(provided, 0, vec![])
+        }
     };
     for (name, progress, note, viewer) in [
         ("redeal-agree", redeal(1), None, custodian("")),

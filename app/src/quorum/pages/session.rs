@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::components::{InviteLink, Missing, QrUpload, SiteInfo, custodian_name};
 use super::form::{FormError, into_refusal, path_id, quorum_context};
 use super::shares::SharesView;
-use crate::i18n::{Message, Pause, time};
+use crate::i18n::{CountdownMessage, Message, time};
 use crate::quorum::error::{QuorumRefusal, UseCaseError};
 use crate::quorum::pasted::is_armored;
 use crate::quorum::recipient::fingerprint;
@@ -53,8 +53,8 @@ fn private_key() -> Option<Secret<String>> {
 }
 
 pub fn redirect_to_new_session(session: &NewSession) -> Reply {
-    let (path, max_age) = (path(session.id), Duration::from_secs(site().now().secs_until(session.ends_at)));
-    Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private.expose(), &path, max_age)
+    let (path, max_age) = (path(session.id), Duration::from_secs(site().now().secs_until(session.expires_at)));
+    Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age)
 }
 
 async fn load() -> UiResult {
@@ -68,7 +68,11 @@ async fn load() -> UiResult {
     });
     let reply = match expect_context::<Quorum>().progress(&id).await {
         // Everybody with the link sees the new shares. Only their custodians can decrypt them.
-        Ok(Progress { redeal: Some(Redeal { threshold, custodians, dealt: Some(dealt) }), ends_at, .. }) => {
+        Ok(Progress {
+            redeal: Some(Redeal { threshold, custodians, new_shares: Some(dealt) }),
+            expires_at: ends_at,
+            ..
+        }) => {
             let names = custodians.into_iter().map(|custodian| custodian.name).collect();
             SharesView::new(dealt, threshold.into(), names, Some(ends_at)).reply()
         }
@@ -173,7 +177,7 @@ pub fn SessionPage(
             view! { <p class="complete">{text}</p> }.into_any()
         }
         Viewer::Custodian(share) => {
-            let (tek, refused) = (progress.tek.clone(), note.as_ref().is_some_and(NoteView::is_alert));
+            let (tek, refused) = (progress.public_key.clone(), note.as_ref().is_some_and(NoteView::is_alert));
             view! { <ShareForm id share=share.clone() refused tek qr_reader=site.qr_reader /> }.into_any()
         }
         _ => view! { <RequesterActions id progress=progress.clone() site /> }.into_any(),
@@ -184,7 +188,7 @@ pub fn SessionPage(
         Viewer::Custodian(_) | Viewer::RequesterWaiting => None,
     };
     view! {
-        <Plain class="quorum">
+        <SingleColumn class="quorum">
             <Heading title lede />
             {note.map(|note| view! { <Note note /> })}
             {result}
@@ -194,14 +198,14 @@ pub fn SessionPage(
             {progress.redeal.map(|redeal| view! { <NewCustodians redeal /> })}
             {actions}
             <p class="quiet">{t!("quorum-live")}" "<a href=path(id)>{t!("quorum-refresh")}</a></p>
-        </Plain>
+        </SingleColumn>
     }
 }
 
 /// The state of the session, which `public/quorum.js` keeps up to date.
 #[component]
 fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl IntoView {
-    let Progress { prefix, reason, provided, waiting, threshold, ends_at, .. } = progress;
+    let Progress { prefix, reason, provided, waiting, threshold, expires_at: ends_at, .. } = progress;
     let requester = (!is_requester).then(|| {
         view! {
             <Fact name=t!("quorum-who")>
@@ -220,7 +224,7 @@ fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl 
                     <span role="status">{t!("quorum-agreed-count", waiting = waiting, provided = provided, threshold = threshold)}</span>
                 </Fact>
                 <Fact name=t!("quorum-until")>
-                    <Moment at=ends_at />
+                    <TimeOfDay at=ends_at />
                     {format!(" {}", t!("quorum-expires-in", duration = time::rounded_duration(now.secs_until(ends_at))))}
                 </Fact>
             </Facts>
@@ -289,7 +293,9 @@ fn ShareForm(id: QuorumId, share: Input, refused: bool, tek: String, qr_reader: 
 fn RequesterActions(id: QuorumId, progress: Progress, site: SiteInfo) -> impl IntoView {
     let dropped = (!progress.dropped.is_empty()).then(|| {
         let title = |refusal| match FormError::new(refusal, site.now).note.text {
-            NoteText::Message(Message { title, .. }) | NoteText::Pause(Pause { title, .. }) => title,
+            NoteText::Message(Message { title, .. }) | NoteText::CountdownMessage(CountdownMessage { title, .. }) => {
+                title
+            }
         };
         let items = progress.dropped.iter().map(|refusal| view! { <li>{title(refusal)}</li> }).collect_view();
         view! {
@@ -304,7 +310,7 @@ fn RequesterActions(id: QuorumId, progress: Progress, site: SiteInfo) -> impl In
         {link.map(|link| view! { <InviteLink link /> })}
         {dropped}
         <div class="actions">
-            <OneButton once=true action={action::<EndSession>(id)} label=t!("quorum-end") kind=Kind::Danger />
+            <ButtonForm once=true action={action::<EndSession>(id)} label=t!("quorum-end") kind=Kind::Danger />
             <span class="quiet">{t!("quorum-end-text")}</span>
         </div>
     }
@@ -315,7 +321,7 @@ fn RedealCard(id: QuorumId) -> impl IntoView {
     view! {
         <Card>
             <p>{t!("quorum-redeal-text")}</p>
-            <OneButton once=true action={action::<ReplaceShares>(id)} label=t!("quorum-redeal") />
+            <ButtonForm once=true action={action::<ReplaceShares>(id)} label=t!("quorum-redeal") />
         </Card>
     }
 }
@@ -330,7 +336,7 @@ fn CodeCard(id: QuorumId, code: Code) -> impl IntoView {
                 <TimeRing left=code.expires_in period=code.period />
             </p>
             <p class="quiet" aria-live="off">
-                <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=AtEnd::Reload />
+                <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=OnExpiry::Reload />
             </p>
             <p>
                 <ButtonLink label=t!("quorum-new-code") href=path(id) kind=Kind::Outlined />

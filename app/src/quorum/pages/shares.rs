@@ -5,7 +5,7 @@ use postern_core::model::{Secret, Timestamp};
 use super::components::{SiteInfo, custodian_name};
 use super::drill::CreateDrill;
 use crate::i18n::{Message, time};
-use crate::quorum::deal::{Dealt, share_file_name};
+use crate::quorum::deal::{ShareSet, share_file_name};
 use crate::quorum::pasted::is_armored;
 use crate::ui::prelude::*;
 
@@ -36,7 +36,7 @@ struct ShareView {
 }
 
 impl SharesView {
-    pub fn new(dealt: Dealt, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
+    pub fn new(dealt: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
         names.resize(dealt.shares.len(), String::new());
         let lines: Vec<_> = dealt.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
         let group = GroupView { prefix: dealt.prefix, threshold: threshold.to_string(), size: names.len().to_string() };
@@ -64,10 +64,10 @@ impl SharesView {
 pub fn SharesPage(view: SharesView, site: SiteInfo) -> impl IntoView {
     let title = if view.expires_at.is_some() { t!("quorum-new-shares-heading") } else { t!("quorum-shares-heading") };
     view! {
-        <Plain class="quorum shares-page">
+        <SingleColumn class="quorum shares-page">
             <Heading title />
             <ShareCards view site by_browser=false />
-        </Plain>
+        </SingleColumn>
     }
 }
 

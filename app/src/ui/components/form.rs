@@ -87,7 +87,7 @@ pub fn submission_token() -> Option<AnyView> {
 
 /// A form that consists of one button and hidden fields.
 #[component]
-pub fn OneButton(
+pub fn ButtonForm(
     #[prop(into)] action: String,
     #[prop(into)] label: String,
     #[prop(optional)] kind: Kind,

@@ -23,7 +23,7 @@ pub fn Heading(
 
 /// A page with one column.
 #[component]
-pub fn Plain(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+pub fn SingleColumn(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
     view! {
         <main id="page" tabindex="-1" class=format!("plain {class}").trim_end().to_owned()>
             {children()}

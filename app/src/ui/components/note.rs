@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use leptos::prelude::*;
 
 use super::time::Countdown;
-use crate::i18n::{Message, Pause};
+use crate::i18n::{CountdownMessage, Message};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteKind {
@@ -21,7 +21,7 @@ pub enum NoteKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteText {
     Message(Message),
-    Pause(Pause),
+    CountdownMessage(CountdownMessage),
 }
 
 impl From<Message> for NoteText {
@@ -30,9 +30,9 @@ impl From<Message> for NoteText {
     }
 }
 
-impl From<Pause> for NoteText {
-    fn from(pause: Pause) -> Self {
-        Self::Pause(pause)
+impl From<CountdownMessage> for NoteText {
+    fn from(pause: CountdownMessage) -> Self {
+        Self::CountdownMessage(pause)
     }
 }
 
@@ -117,7 +117,7 @@ fn text(text: NoteText) -> AnyView {
         }
         .into_any(),
         // Screen readers announce the text once instead of every second.
-        NoteText::Pause(Pause { title, text, secs }) => view! {
+        NoteText::CountdownMessage(CountdownMessage { title, text, secs }) => view! {
             <p class="note-title">{title}</p>
             <p aria-live="off"><Countdown text=text secs=secs /></p>
         }

@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 
-use super::form::{Kind, OneButton};
+use super::form::{ButtonForm, Kind};
 use super::layout::{Disclosure, Link};
 use super::text::embed;
-use super::time::{Countdown, Moment};
+use super::time::{Countdown, TimeOfDay};
 use crate::i18n::SLOT;
 use crate::ui::path::{END_SESSION, Page, SIGN_OUT};
 use postern_core::model::Timestamp;
@@ -92,7 +92,7 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
     let status = match state {
         FactorCardState::Closed => t!("factor-not-set-up").into_any(),
         FactorCardState::Next => t!("factor-next").into_any(),
-        FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <Moment at=at /> }),
+        FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <TimeOfDay at=at /> }),
     };
     view! {
         <li class=format!("door-card {}", state.class())>
@@ -126,7 +126,9 @@ fn Step(card: CardView, here: &'static str) -> impl IntoView {
     let caption = match state {
         FactorCardState::Closed => label.technical.into_any(),
         FactorCardState::Next => view! { {label.technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
-        FactorCardState::Passed(at) => embed(&t!("factor-short-verified-at", time = SLOT), view! { <Moment at=at /> }),
+        FactorCardState::Passed(at) => {
+            embed(&t!("factor-short-verified-at", time = SLOT), view! { <TimeOfDay at=at /> })
+        }
     };
     let content = view! {
         <Door state=state just_passed=just_passed />
@@ -176,7 +178,7 @@ fn SessionPanel(session: SessionView) -> impl IntoView {
 
 /// The session in one line. `start_over` is the target of a form that replaces a visitor's session with a new one.
 #[component]
-pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
+pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
     if let Some(address) = session.account {
         return account_session_view("session-foot", address, session.level);
     }
@@ -199,7 +201,7 @@ fn account_session_view(class: &'static str, address: String, level: u8) -> AnyV
             <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
             // During a recovery, the session has no level yet.
             {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
-            <OneButton action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
+            <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
         </section>
     }
     .into_any()
@@ -209,7 +211,7 @@ fn end_button(has_factors: bool) -> AnyView {
     if has_factors {
         return confirm_deletion(END_SESSION, t!("session-end"), t!("walkthrough-end-deleting"));
     }
-    view! { <OneButton action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
 }
 
 /// Puts a button that deletes a visitor's factors into a disclosure with a warning.
@@ -217,7 +219,7 @@ fn confirm_deletion(action: &'static str, summary: String, label: String) -> Any
     view! {
         <Disclosure summary>
             <p>{t!("walkthrough-deletes")}</p>
-            <OneButton action label kind=Kind::Danger />
+            <ButtonForm action label kind=Kind::Danger />
         </Disclosure>
     }
     .into_any()
@@ -235,7 +237,7 @@ pub fn level_text(level: u8) -> String {
 
 /// A page with the rail of factors and the session beside the content, or below it on a phone.
 #[component]
-pub fn Beside(cards: Vec<CardView>, session: SessionView, here: &'static str, children: Children) -> impl IntoView {
+pub fn RailLayout(cards: Vec<CardView>, session: SessionView, here: &'static str, children: Children) -> impl IntoView {
     view! {
         <div class="beside">
             <main id="page" tabindex="-1">{children()}</main>

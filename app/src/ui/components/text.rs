@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 
 use crate::i18n::split_at_slot;
-use postern_core::factor::otpauth::{Drawing, draw};
+use postern_core::factor::otpauth::{QrPath, draw};
 
-/// Renders `sentence` with `content` in place of [`SLOT`](crate::i18n::SLOT).
+/// Renders `sentence` with `content` in place of `SLOT`.
 pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
     // Leptos renders an empty string as a space.
     let [before, after] = split_at_slot(sentence).map(|text| (!text.is_empty()).then_some(text));
@@ -151,7 +151,7 @@ const MIN_WIDTH: usize = 240;
 /// Draws `text`. Renders nothing if the text is too long for a QR code, which no `otpauth:` URI is.
 #[component]
 pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
-    let Drawing { path, side } = draw(&text)?;
+    let QrPath { path, side } = draw(&text)?;
     let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
     Some(view! {
         <svg

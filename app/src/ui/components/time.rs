@@ -7,13 +7,13 @@ use postern_core::model::Timestamp;
 
 /// A time of day, for recent events.
 #[component]
-pub fn Moment(at: Timestamp) -> impl IntoView {
+pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
     view! { <time datetime=at.rfc3339() data-local="">{format!("{}\u{a0}UTC", at.time_of_day())}</time> }
 }
 
 /// The time since an event, or the date and time if that is a day or more.
 #[component]
-pub fn When(at: Timestamp, now: Timestamp) -> impl IntoView {
+pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
     match time::ago(at, now) {
         Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
         None => view! { <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time> }.into_any(),
@@ -34,12 +34,12 @@ pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
 
 /// What happens at the end of the countdown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum AtEnd {
+pub enum OnExpiry {
     /// The closing sentence replaces the countdown.
     #[default]
-    Say,
+    ShowText,
     /// The countdown restarts with this number of seconds.
-    Again(u64),
+    Restart(u64),
     /// The script reloads the page.
     Reload,
 }
@@ -49,18 +49,18 @@ pub enum AtEnd {
 pub fn Countdown(
     text: CountdownText,
     secs: u64,
-    #[prop(optional)] at_end: AtEnd,
+    #[prop(optional)] at_end: OnExpiry,
     /// Shows `41 min` in bold instead of `41 minutes`.
     #[prop(optional)]
     short: bool,
 ) -> impl IntoView {
-    if secs == 0 && at_end == AtEnd::Say {
+    if secs == 0 && at_end == OnExpiry::ShowText {
         return view! { <span>{text.elapsed}</span> }.into_any();
     }
     let units = if short { time::Units::Short } else { time::Units::Long };
     let restart_secs = match at_end {
-        AtEnd::Again(period) => Some(period.to_string()),
-        AtEnd::Say | AtEnd::Reload => None,
+        OnExpiry::Restart(period) => Some(period.to_string()),
+        OnExpiry::ShowText | OnExpiry::Reload => None,
     };
     let left = units.format(secs);
     view! {
@@ -70,7 +70,7 @@ pub fn Countdown(
             data-forms=units.script_patterns()
             data-over=text.elapsed
             data-again=restart_secs
-            data-reload=at_end == AtEnd::Reload
+            data-reload=at_end == OnExpiry::Reload
         >
             {text.before}
             <span class="left" class:strong=short data-n="">

@@ -38,7 +38,7 @@ fn VaultPage(
     unused_days: Option<u64>,
 ) -> impl IntoView {
     view! {
-        <Plain class="vault">
+        <SingleColumn class="vault">
             <h1>{t!("vault-heading")}</h1>
             <div class="stack" data-stage="closed">
                 <p class="lede">{t!("vault-intro")}</p>
@@ -55,7 +55,7 @@ fn VaultPage(
             <CameraDialog />
             <NoteTemplates />
             <RowTemplate />
-        </Plain>
+        </SingleColumn>
     }
 }
 

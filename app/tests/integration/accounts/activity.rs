@@ -2,16 +2,16 @@
 
 use postern_app::backend::Settings;
 use postern_core::factor::{email_code, recovery_codes, totp as app};
-use postern_core::model::{ActivityPart, EventKind, FactorKind, Refusal};
+use postern_core::model::{ActivityCategory, EventKind, FactorKind, Refusal};
 use postern_core::port::{Key, LogEntry, Store as _};
 
-use crate::accounts::setup::{BOB, HOUR, MINUTE, MILLISECOND, plain_codes, recovery, totp, email_account, with_totp};
+use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, plain_codes, recovery, totp, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 async fn activity(ada: &Visitor) -> Vec<(EventKind, FactorKind)> {
     let events = ada.app.portal.accounts.activity(&ada.visit).await.done();
     assert!(events.is_sorted_by(|newer, older| newer.at >= older.at));
-    events.into_iter().map(|event| (event.what, event.factor)).collect()
+    events.into_iter().map(|event| (event.kind, event.factor)).collect()
 }
 
 #[tokio::test]
@@ -66,7 +66,7 @@ async fn event_records_time_and_network() {
 
 #[tokio::test]
 async fn events_past_retention_are_hidden() {
-    let app = TestApp::with(Settings { activity_lasts: HOUR * 48, ..Settings::default() }).await;
+    let app = TestApp::with(Settings { activity_retention: HOUR * 48, ..Settings::default() }).await;
     let start = app.now();
     email_account(&app).await;
     app.advance(HOUR * 24);
@@ -126,8 +126,8 @@ async fn unreadable_event_is_skipped() {
     let ada = email_account(&app).await;
     let before = activity(&ada).await;
     // Simulates an entry written by a newer version.
-    let log = Key::new(ada.visit.session.holder, ActivityPart::Account.name());
-    let entry = LogEntry { log, value: b"something else".to_vec(), most: 10, ends: None };
+    let log = Key::new(ada.visit.session.holder, ActivityCategory::Account.name());
+    let entry = LogEntry { log, value: b"something else".to_vec(), capacity: 10, expires_at: None };
     app.store.append(entry, app.now()).await.expect("a store");
     assert_eq!(activity(&ada).await, before);
     app.portal.accounts.export(&ada.visit).await.done();

@@ -3,8 +3,8 @@
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::Refusal;
 
-use crate::accounts::setup::{BOB, FRESH, MINUTE, MILLISECOND, email_account, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently, code};
+use crate::accounts::setup::{BOB, FRESH, MILLISECOND, MINUTE, email_account, with_totp};
+use crate::harness::{ADA, ExpectAnswer, TestApp, code, concurrently};
 
 const NEW: &str = "new@example.net";
 

@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use postern_app::backend::Settings;
 use postern_app::gate::{
-    Gate, GateRefusal, GateRequest, GateSettings, Identity, ProgramAccess, ProgramRefusal, RemoteUser, UseCaseError,
+    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, GateSettings, Identity, RemoteUser,
+    UseCaseError,
 };
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::totp as app;
 use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
 use postern_core::rules::gate::{
@@ -14,7 +15,7 @@ use postern_core::rules::gate::{
 };
 use postern_core::rules::sign_up::AllowListEntry;
 
-use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_key, email_account, with_totp};
+use crate::accounts::setup::{FRESH, HOUR, MINUTE, email_account, ticket, with_key, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 pub const WIKI: &str = "https://wiki.example.org/";
@@ -23,12 +24,12 @@ const DAY: Duration = Duration::from_hours(24);
 
 fn gate(app: &TestApp) -> Gate {
     let rule = |host: &str, path: Option<&str>, level, fresh, who: &str| {
-        let who = who.split_whitespace().map(|who| Member::Listed(AllowListEntry::read(who).expect(who)));
+        let who = who.split_whitespace().map(|who| Member::Listed(AllowListEntry::parse(who).expect(who)));
         Rule {
-            hosts: vec![HostPattern::read(host).expect(host)],
-            paths: path.into_iter().map(|path| PathPrefix::read(path).expect(path)).collect(),
+            hosts: vec![HostPattern::parse(host).expect(host)],
+            paths: path.into_iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
             methods: Vec::new(),
-            access: Access::Restricted(Requirement { level, fresh, who: who.collect() }),
+            access: Access::Restricted(Requirement { level, max_age: fresh, members: who.collect() }),
         }
     };
     let rules = Rules::new(vec![
@@ -45,14 +46,14 @@ fn gate(app: &TestApp) -> Gate {
     Gate::new(app.portal.holders.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
-pub const CALENDAR: ProgramAccess<'_> =
-    ProgramAccess { name: "Calendar", hosts: &[], has_highest_level: false, lasts: None };
+pub const CALENDAR: AppPasswordRequest<'_> =
+    AppPasswordRequest { name: "Calendar", hosts: &[], has_highest_level: false, ttl: None };
 
 impl Visitor {
-    pub async fn try_create_password(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
+    pub async fn try_create_password(&self, access: AppPasswordRequest<'_>, hosts: &[&str]) -> Result<String> {
         let state = self.app.portal.holders.load_visit_state(&self.visit).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
-        let access = ProgramAccess { hosts: &hosts, ..access };
+        let access = AppPasswordRequest { hosts: &hosts, ..access };
         Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
     }
 
@@ -66,10 +67,10 @@ impl Visitor {
     }
 }
 
-pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, ProgramRefusal> {
+pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, AppPasswordRefusal> {
     let (target, method) = (address.parse::<Target>().expect(address), Method::get());
     let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
-    match gate(app).check_program(request, password).await {
+    match gate(app).check_app_password(request, password).await {
         Ok(identity) => Ok(identity),
         Err(UseCaseError::Refused(refusal)) => Err(refusal),
         Err(UseCaseError::InternalError(error)) => panic!("{error}"),
@@ -97,7 +98,7 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     for address in [CODE, "https://apps.example.org/", "https://books.example.org/"] {
         let refused = send(&app, address, &password).await;
         let is_unknown = address.contains("//apps.");
-        assert_eq!(refused.is_err_and(|refusal| refusal == ProgramRefusal::Wrong), !is_unknown, "{address}");
+        assert_eq!(refused.is_err_and(|refusal| refusal == AppPasswordRefusal::Wrong), !is_unknown, "{address}");
     }
 }
 
@@ -106,9 +107,9 @@ async fn app_password_satisfies_its_level_but_no_freshness_rule() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let low = ada.create_password(&["wiki.example.org"]).await;
-    let both = ProgramAccess { has_highest_level: true, ..CALENDAR };
+    let both = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
     let high = ada.try_create_password(both, &["wiki.example.org"]).await.done();
-    let unmet = |shortfall| Err(ProgramRefusal::Gate(GateRefusal::Session(shortfall)));
+    let unmet = |shortfall| Err(AppPasswordRefusal::Gate(GateRefusal::Session(shortfall)));
     assert_eq!(send(&app, WIKI, &low).await.map(|identity| identity.level), Ok(1));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &low).await, unmet(Shortfall::Level(2)));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &high).await.map(|identity| identity.level), Ok(2));
@@ -130,7 +131,7 @@ async fn only_hosts_that_the_session_can_open_are_offered() {
     for hosts in [&[][..], &["root.example.org"], &["wiki.example.org", "books.example.org"], &["a.apps.example.org"]] {
         assert_eq!(ada.try_create_password(CALENDAR, hosts).await.refusal(), bad, "{hosts:?}");
     }
-    let unnamed = ProgramAccess { name: " ", ..CALENDAR };
+    let unnamed = AppPasswordRequest { name: " ", ..CALENDAR };
     let refusal = ada.try_create_password(unnamed, &["wiki.example.org"]).await.refusal();
     assert_eq!(refusal, Refusal::BadSetting("name".to_owned()));
 }
@@ -152,10 +153,12 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
     app.advance(FRESH + MINUTE);
     assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
     ada.pass_totp(&phone).await.done();
-    let emails = app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    let emails =
+        app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(emails[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
-    let emails = app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    let emails =
+        app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(emails.is_empty(), "it was removed already");
 }
 
@@ -163,7 +166,7 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
 async fn account_is_limited_to_20_unexpired_app_passwords() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let day = ProgramAccess { lasts: Some(DAY), ..CALENDAR };
+    let day = AppPasswordRequest { ttl: Some(DAY), ..CALENDAR };
     let first = ada.try_create_password(day, &["wiki.example.org"]).await.done();
     for _ in 1..20 {
         ada.create_password(&["wiki.example.org"]).await;
@@ -172,7 +175,7 @@ async fn account_is_limited_to_20_unexpired_app_passwords() {
     app.advance_almost(DAY);
     assert!(send(&app, WIKI, &first).await.is_ok());
     app.advance(MINUTE);
-    assert_eq!(send(&app, WIKI, &first).await, Err(ProgramRefusal::Wrong));
+    assert_eq!(send(&app, WIKI, &first).await, Err(AppPasswordRefusal::Wrong));
     let ada = ada.new_session().await.sign_in(ADA).await;
     ada.create_password(&["wiki.example.org"]).await;
     assert_eq!(ada.app_passwords().await.len(), 20);
@@ -222,24 +225,27 @@ async fn rate_limit_applies_only_to_wrong_app_passwords() {
     let right = ada.create_password(&["wiki.example.org"]).await;
     let wrong = format!("{}{}", &right[..right.len() - 2], if right.ends_with("AA") { "BB" } else { "AA" });
     for _ in 0..20 {
-        assert_eq!(send(&app, WIKI, &wrong).await, Err(ProgramRefusal::Wrong));
+        assert_eq!(send(&app, WIKI, &wrong).await, Err(AppPasswordRefusal::Wrong));
     }
     let until = app.now() + MINUTE * 10;
-    assert_eq!(send(&app, WIKI, &wrong).await, Err(ProgramRefusal::TooMany { until }));
+    assert_eq!(send(&app, WIKI, &wrong).await, Err(AppPasswordRefusal::TooMany { until }));
     assert!(send(&app, WIKI, &right).await.is_ok());
     for number in 0..200 {
         let refused = send(&app, WIKI, &format!("postern_{number}")).await;
         assert!(refused.is_err(), "{number}");
     }
     let other = ada.create_password(&["wiki.example.org"]).await;
-    assert!(matches!(send(&app, CODE, &other).await, Err(ProgramRefusal::TooMany { .. })), "the network has to wait");
+    assert!(
+        matches!(send(&app, CODE, &other).await, Err(AppPasswordRefusal::TooMany { .. })),
+        "the network has to wait"
+    );
     assert!(send(&app, WIKI, &other).await.is_ok());
 }
 
 #[tokio::test]
 async fn app_password_use_prevents_account_expiry() {
     let month = DAY * 30;
-    let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
     let ada = email_account(&app).await;
     let password = ada.create_password(&["wiki.example.org"]).await;
     for _ in 0..4 {

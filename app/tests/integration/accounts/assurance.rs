@@ -4,16 +4,16 @@ use postern_app::backend::Settings;
 use postern_app::factors::totp::TotpStatus;
 use postern_app::holders::SignedIn;
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
-use postern_core::model::{FactorId, KeyFlaw, MailAddress, Refusal};
+use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
 use postern_core::testing::Authenticator;
 
 use super::reports::report_latest;
-use super::setup::{BOB, FRESH, HOUR, MINUTE, ticket, ticket_of, totp, with_key, email_account, with_totp};
+use super::setup::{BOB, FRESH, HOUR, MINUTE, email_account, ticket, ticket_of, totp, with_key, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
-fn ada_address() -> MailAddress {
+fn ada_address() -> EmailAddress {
     ADA.parse().expect("an address")
 }
 
@@ -27,11 +27,11 @@ impl TestApp {
 
 impl Visitor {
     /// Redeems a recovery link with the emailed code.
-    pub async fn redeem(&self, ticket: &str) -> Answer<SignedIn> {
+    pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
         self.app.portal.sign_in.begin_recovery(&self.visit, ticket).await?;
         match self.submit_sign_in_code(&self.mailed_code().await).await? {
-            SignInOutcome::In(signed_in) => Ok(signed_in),
-            SignInOutcome::Second(_) => panic!("the recovery link was ignored"),
+            SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
+            SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
         }
     }
 
@@ -79,7 +79,7 @@ async fn step_up_of_a_stale_session_rotates_its_id() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(FRESH);
-    assert!(ada.pass_totp(&phone).await.done().rose);
+    assert!(ada.pass_totp(&phone).await.done().elevated);
 }
 
 #[tokio::test]
@@ -110,12 +110,12 @@ async fn forged_passkey_assertions_do_not_lock_the_key() {
 #[tokio::test]
 async fn key_that_gets_a_pin_later_signs_in_alone_only_after_use_with_an_email_code() {
     let app = TestApp::open().await;
-    let (ada, mut key) = (email_account(&app).await, Authenticator { verifies: false, ..Authenticator::new(1) });
+    let (ada, mut key) = (email_account(&app).await, Authenticator { verifies_user: false, ..Authenticator::new(1) });
     ada.register(&mut key).await;
-    key.verifies = true;
+    key.verifies_user = true;
     let thief = app.visitor().await;
     let answer = thief.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(thief.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(KeyFlaw::Unverified));
+    assert_eq!(thief.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(KeyResponseError::UserNotVerified));
     ada.step_up_with(&mut key).await;
     app.visitor().await.sign_in_with_passkey(&mut key).await;
 }
@@ -136,8 +136,8 @@ async fn recovery_link_survives_a_report_and_enrols_an_approved_key_once() {
     let emails = app.notifications_of(ada.register(&mut Authenticator::new(2))).await;
     assert!(ticket_of(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
-    assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::TicketOver);
-    assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::LinkExpired);
     assert!(app.emails().await.iter().all(|email| !email.text.expose().contains(&link)));
 }
 
@@ -146,12 +146,12 @@ async fn recovery_link_is_voided_by_a_newer_one_by_time_and_by_a_new_address() {
     let app = TestApp::open().await;
     with_totp(&app).await;
     let (replaced, expired) = (app.recovery_ticket(ADA).await, app.recovery_ticket(ADA).await);
-    assert_eq!(app.portal.sign_in.read_recovery_link(&replaced).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.sign_in.read_recovery_link(&replaced).await.refusal(), Refusal::LinkExpired);
     app.advance(HOUR * 24);
-    assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::LinkExpired);
     let voided = app.recovery_ticket(ADA).await;
     app.portal.admin.set_address(&ada_address(), &BOB.parse().expect("an address")).await.done();
-    assert_eq!(app.portal.sign_in.read_recovery_link(&voided).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.sign_in.read_recovery_link(&voided).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -166,7 +166,7 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
 
 #[tokio::test]
 async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases_it() {
-    let app = TestApp::with(Settings { unused_lasts: Some(HOUR * 24), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24), ..Settings::default() }).await;
     with_totp(&app).await;
     assert_eq!(app.portal.admin.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved);
     app.advance(HOUR * 24 * 400);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use postern_core::model::Refusal;
 use postern_core::testing::Authenticator;
 
-use crate::accounts::setup::{BOB, MINUTE, totp, email_account, with_recovery_codes, with_totp};
+use crate::accounts::setup::{BOB, MINUTE, email_account, totp, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp};
 
 /// Drains the email queue and returns all keys in the store.
@@ -42,7 +42,8 @@ async fn deletion_leaves_only_rate_limits_and_tombstone() {
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
     // Rate limits (an hour at most) remain so that deletion cannot bypass them. The guess counter belongs to the
     // address, not the account.
-    let (notifications, remaining): (BTreeSet<_>, BTreeSet<_>) = remaining.into_iter().partition(|name| name.starts_with("news/"));
+    let (notifications, remaining): (BTreeSet<_>, BTreeSet<_>) =
+        remaining.into_iter().partition(|name| name.starts_with("news/"));
     // `deletions` has the account's random id, so that no backup brings the account back.
     let limits = ["beginnings", "challenges", "deletions", "guesses", "recovery-renewals", "sends"].map(str::to_owned);
     assert_eq!(remaining, BTreeSet::from(limits));

@@ -1,6 +1,6 @@
 //! Races between two sessions of one account.
 
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::model::Refusal;
 
 use crate::accounts::setup::{BOB, MINUTE, email_account};
@@ -9,7 +9,7 @@ use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, after, code};
 /// Races a deletion against another operation at various offsets, and asserts that exactly one succeeds.
 async fn race_deletion<F>(operation: impl Fn(Visitor, Visitor) -> F, expected_refusals: &[Refusal])
 where
-    F: Future<Output = Answer<()>> + Send + 'static,
+    F: Future<Output = Result<()>> + Send + 'static,
 {
     let (mut deleted, mut survived) = (0, 0);
     for (delete_delay, other_delay) in (0..8).map(|calls| (0, calls)).chain((1..32).map(|calls| (calls, 0))) {

@@ -1,7 +1,7 @@
 //! Notifications are rate limited: repeated events are combined into a digest.
 
 use postern_core::factor::totp as app;
-use postern_core::model::Letter;
+use postern_core::model::Email;
 
 use crate::accounts::setup::{BOB, FRESH, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
@@ -13,7 +13,7 @@ async fn rename_repeatedly(ada: &Visitor, times: u32) {
     }
 }
 
-fn with_subject<'a>(emails: &'a [Letter], subject: &str) -> Vec<&'a Letter> {
+fn with_subject<'a>(emails: &'a [Email], subject: &str) -> Vec<&'a Email> {
     emails.iter().filter(|email| email.subject.expose().contains(subject)).collect()
 }
 

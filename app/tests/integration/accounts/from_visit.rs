@@ -2,12 +2,12 @@
 
 use postern_app::backend::Settings;
 use postern_app::holders::SignedIn;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
 use postern_core::rules::sign_up::SignUp;
 
-use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, totp, email_account};
+use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, email_account, totp};
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
 
 /// A visitor who has proved an address and enrolled an app.
@@ -19,7 +19,7 @@ async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
     (visitor, phone, id)
 }
 
-async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Answer<SignedIn> {
+async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<SignedIn> {
     visitor.app.portal.accounts.create_from_visit(&visitor.visit, selected).await
 }
 
@@ -58,7 +58,10 @@ async fn transferred_totp_factor_signs_in_and_keeps_replay_state() {
     let again = returning.submit_factor(&totp(&used)).await.refusal();
     assert!(matches!(again, Refusal::Replayed { .. }), "the code stays consumed");
     app.advance(MINUTE);
-    assert_eq!(returning.with_session(returning.submit_factor(&totp(&phone.code(app.now()))).await.done()).level().await, 2);
+    assert_eq!(
+        returning.with_session(returning.submit_factor(&totp(&phone.code(app.now()))).await.done()).level().await,
+        2
+    );
 }
 
 #[tokio::test]
@@ -79,10 +82,10 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     // Enrolment advanced the clock 30 seconds past the email verification.
     app.advance_almost(FRESH);
-    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotRecentlyVerified);
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
-    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotRecentlyVerified);
     let state = app.portal.holders.load_visit_state(&visitor.visit).await.done();
     let freshness: Vec<_> =
         postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
@@ -97,14 +100,14 @@ async fn unverified_factor_cannot_be_selected() {
     let (visitor, _, _) = enrolled_visitor(&app).await;
     visitor.start_hotp().await;
     let unconfirmed = visitor.factor(&token::KIND).await.expect("a token");
-    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotPassedLately);
-    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotRecentlyVerified);
     // Registration does not count as verification.
     let key = visitor.register(&mut postern_core::testing::Authenticator::new(1)).await;
-    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotRecentlyVerified);
     let unverified = app.visitor().await;
     unverified.enrol_totp().await;
-    assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotRecentlyVerified);
 }
 
 #[tokio::test]
@@ -139,8 +142,12 @@ async fn concurrent_requests_of_one_visit_create_one_account() {
         !answers.iter().any(|answer| matches!(answer, Err(postern_core::engine::UseCaseError::InternalError(_)))),
         "{answers:?}"
     );
-    let created =
-        app.notifications().await.iter().filter(|email| email.subject.expose().contains("Your account was created")).count();
+    let created = app
+        .notifications()
+        .await
+        .iter()
+        .filter(|email| email.subject.expose().contains("Your account was created"))
+        .count();
     assert_eq!(created, 1);
 }
 
@@ -149,7 +156,8 @@ async fn concurrent_visits_with_same_address_create_one_account() {
     let app = TestApp::open().await;
     let ((first, _, one), (second, _, other)) = (enrolled_visitor(&app).await, enrolled_visitor(&app).await);
     let answers =
-        concurrently([(first, one), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await })).await;
+        concurrently([(first, one), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await }))
+            .await;
     assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
 }
 
@@ -175,7 +183,7 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
             assert_eq!(returning.visit.session.holder, ada.visit.session.holder, "after {delay} calls");
         } else {
             proved.done();
-            assert_eq!(claimed.refusal(), Refusal::NotPassedLately);
+            assert_eq!(claimed.refusal(), Refusal::NotRecentlyVerified);
         }
     }
 }

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use postern_app::gate::{
-    Answer, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, UseCaseError,
+    Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
 };
 use postern_core::model::{Grade, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 
-use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, with_key, email_account, with_totp};
+use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, email_account, with_key, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 const WIKI: &str = "https://wiki.example.org/";
@@ -19,10 +19,10 @@ const CODE: &str = "https://code.example.org/";
 /// Returns a gate with one application for each level. Level 3 also needs a fresh proof.
 fn gate(app: &TestApp) -> Gate {
     let rule = |host: &str, level: u8| Rule {
-        hosts: vec![HostPattern::read(host).expect(host)],
+        hosts: vec![HostPattern::parse(host).expect(host)],
         paths: Vec::new(),
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, fresh: (level == 3).then_some(FRESH), who: Vec::new() }),
+        access: Access::Restricted(Requirement { level, max_age: (level == 3).then_some(FRESH), members: Vec::new() }),
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
     let cookie_domains = vec!["example.org".to_owned()];
@@ -36,13 +36,13 @@ fn target(address: &str) -> Target {
 /// The pass that a session gets for an application.
 async fn pass(gate: &Gate, session: &Visitor, address: &str) -> String {
     let state = session.app.portal.holders.load_visit_state(&session.visit).await.done();
-    match gate.enter(&target(address), &state) {
+    match gate.issue_pass(&target(address), &state) {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
     }
 }
 
-async fn check(gate: &Gate, address: &str, passes: &[&str]) -> Answer<Identity> {
+async fn check(gate: &Gate, address: &str, passes: &[&str]) -> Result<Identity> {
     let (target, method) = (target(address), Method::get());
     gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
 }
@@ -62,10 +62,10 @@ async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
     assert!(check(&gate, address, &[&pass]).await.is_ok());
     app.advance(MINUTE * 2);
     let rule = |path: &str, level, fresh, who| Rule {
-        hosts: vec![HostPattern::read("wiki.example.org").expect("a host")],
-        paths: vec![PathPrefix::read(path).expect(path)],
+        hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
+        paths: vec![PathPrefix::parse(path).expect(path)],
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, fresh, who }),
+        access: Access::Restricted(Requirement { level, max_age: fresh, members: who }),
     };
     let mut rules = vec![rule("/", 1, None, Vec::new())];
     for (added, reason) in [
@@ -148,7 +148,7 @@ async fn account_without_a_required_second_factor_is_refused() {
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    let entered = gate(&app).enter(&target(WIKI), &state);
+    let entered = gate(&app).issue_pass(&target(WIKI), &state);
     assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
 }
 

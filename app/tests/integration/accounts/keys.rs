@@ -55,7 +55,7 @@ async fn first_key_raises_current_session_to_level_3_and_ends_others() {
     ada.verify_address(ADA).await;
     ada.try_register(&mut cloned_key()).await.done();
     assert_eq!(ada.level().await, 3);
-    app.portal.holders.admit(&ada.visit).await.done();
+    app.portal.holders.touch_session(&ada.visit).await.done();
     // Email-only sessions are revoked.
-    assert_eq!(app.portal.holders.admit(&elsewhere.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.touch_session(&elsewhere.visit).await.refusal(), Refusal::NoSession);
 }

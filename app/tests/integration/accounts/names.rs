@@ -23,7 +23,7 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
         assert!(emails.is_empty());
     }
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    assert_eq!(state.only(&email_code::KIND).expect("a factor").name, ADA);
+    assert_eq!(state.factor_by_kind(&email_code::KIND).expect("a factor").name, ADA);
     let id = ada.factor(&totp::KIND).await.expect("an app");
     assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, " Work phone ").await.done(), "Work phone");
 }

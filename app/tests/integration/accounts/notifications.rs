@@ -4,20 +4,20 @@ use std::fmt::Debug;
 
 use postern_app::email::CodeForm;
 use postern_app::ui::path::Page;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
-use postern_core::model::{BrowserName, Language, Letter, Refusal};
+use postern_core::model::{BrowserName, Email, Language, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
-    BOB, FRESH, MINUTE, plain_codes, recovery, totp, with_key, email_account, with_recovery_codes, with_totp,
+    BOB, FRESH, MINUTE, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
 };
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
 use postern_app::i18n;
 use postern_app::i18n::Locale;
 
 /// Asserts that the action sends the owner one email with `parts`, the time and the origin.
-async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Answer<T>>, parts: &[&str]) -> Letter {
+async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Result<T>>, parts: &[&str]) -> Email {
     let app = &ada.app;
     let mut emails = app.notifications_of(async { action.await.done() }).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
@@ -27,7 +27,7 @@ async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = A
     email
 }
 
-fn assert_mentions(ada: &Visitor, email: &Letter, parts: &[&str]) {
+fn assert_mentions(ada: &Visitor, email: &Email, parts: &[&str]) {
     let (when, network) = (ada.app.now().human_readable(), ada.visit.network.to_string());
     for part in parts.iter().copied().chain([when.as_str(), network.as_str(), "Firefox on Linux"]) {
         let has_part = |text: &str| text.contains(part);
@@ -57,7 +57,8 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let phone = ada.start_totp().await;
     let right = phone.code(app.now());
     let email =
-        assert_notifies(&ada, ada.submit_totp(&right), &["A factor was added to your account", "Authenticator app"]).await;
+        assert_notifies(&ada, ada.submit_totp(&right), &["A factor was added to your account", "Authenticator app"])
+            .await;
     assert!(!email.text.expose().contains(&right));
     let id = ada.factor(&app::KIND).await.expect("an app");
     assert_notifies(
@@ -66,10 +67,15 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
         &["A factor of your account was renamed", "Old phone"],
     )
     .await;
-    assert_notifies(&ada, portal.holders.remove_factor(&ada.visit, id), &["A factor was removed from your account", "Old phone"])
-        .await;
+    assert_notifies(
+        &ada,
+        portal.holders.remove_factor(&ada.visit, id),
+        &["A factor was removed from your account", "Old phone"],
+    )
+    .await;
     let mut token = ada.start_hotp().await;
-    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Counter token"]).await;
+    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Counter token"])
+        .await;
     assert_notifies(
         &ada,
         ada.try_register(&mut Authenticator::new(1)),
@@ -109,7 +115,8 @@ async fn session_revocation_export_and_deletion_notify_owner() {
     .await;
     assert!(app.notifications_of(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
     email_account(&app).await;
-    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"]).await;
+    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"])
+        .await;
     assert_notifies(&ada, portal.accounts.export(&ada.visit), &["The data of your account was exported"]).await;
     let deletion_notifications =
         assert_notifies(&ada, portal.accounts.delete(&ada.visit, ADA, true), &["Your account was deleted"]).await;
@@ -210,7 +217,11 @@ async fn cloned_key_at_sign_in_notifies_owner() {
     assert_eq!(visitor.submit_factor(&assertion).await.refusal(), Refusal::Cloned { factor });
     let emails = app.notifications().await.split_off(before);
     assert_eq!(emails.len(), 1);
-    assert_mentions(&visitor, &emails[0], &["A security key of your account may have been copied", "Security key 1", "ticket="]);
+    assert_mentions(
+        &visitor,
+        &emails[0],
+        &["A security key of your account may have been copied", "Security key 1", "ticket="],
+    );
 }
 
 #[tokio::test]

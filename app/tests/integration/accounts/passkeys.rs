@@ -2,9 +2,9 @@
 
 use postern_app::factors::webauthn::PasskeyDetails;
 use postern_app::holders::SignedIn;
-use postern_core::engine::Answer;
-use postern_core::factor::security_key::{AssertionAnswer, KIND};
-use postern_core::model::{KeyFlaw, Refusal};
+use postern_core::engine::Result;
+use postern_core::factor::security_key::{AuthenticationResponse, KIND};
+use postern_core::model::{KeyResponseError, Refusal};
 use postern_core::testing::{AssertionDraft, Authenticator, VERIFIED};
 
 use crate::accounts::setup::{FRESH, MILLISECOND, with_key, with_totp};
@@ -15,15 +15,15 @@ impl Visitor {
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
-    ) -> AssertionAnswer {
+    ) -> AuthenticationResponse {
         let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.visit).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
         assert_eq!(options["publicKey"]["userVerification"], "required");
-        AssertionAnswer::read(&key.get(&options, ORIGIN, change).to_string()).expect("an answer")
+        AuthenticationResponse::parse(&key.get(&options, ORIGIN, change).to_string()).expect("an answer")
     }
 
-    pub async fn submit_passkey(&self, answer: &AssertionAnswer) -> Answer<SignedIn> {
+    pub async fn submit_passkey(&self, answer: &AuthenticationResponse) -> Result<SignedIn> {
         self.app.portal.security_keys.sign_in_with_passkey(&self.visit, answer).await.map(|(_, signed_in)| signed_in)
     }
 
@@ -38,8 +38,8 @@ impl Visitor {
     }
 }
 
-fn refused(flaw: KeyFlaw) -> Refusal {
-    Refusal::BadAssertion(flaw)
+fn refused(key_error: KeyResponseError) -> Refusal {
+    Refusal::BadAssertion(key_error)
 }
 
 #[tokio::test]
@@ -55,7 +55,7 @@ async fn passkey_opens_a_session_of_level_3_that_can_change_the_account() {
     assert!(matches!(app.portal.recovery_codes.generate(&ada.visit).await.refusal(), Refusal::StepUp { .. }));
 
     // Step-up needs only user presence, and the session keeps its level.
-    key.verifies = false;
+    key.verifies_user = false;
     ada.step_up_with(&mut key).await;
     app.portal.recovery_codes.generate(&ada.visit).await.done();
     assert_eq!(ada.level().await, 3);
@@ -67,15 +67,19 @@ async fn passkey_requires_user_verification_and_matching_user_handle() {
     let (_, mut key) = with_key(&app).await;
     let eve = app.visitor().await;
     let answer = eve.passkey_assertion(&mut key, |draft| draft.flags &= !VERIFIED).await;
-    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::Unverified));
-    for (handle, flaw) in [(None, KeyFlaw::NoUser), (Some(""), KeyFlaw::NoUser), (Some("AAAA"), KeyFlaw::OtherUser)] {
-        let named = |draft: &mut AssertionDraft| draft.outer["response"]["userHandle"] = handle.into();
+    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::UserNotVerified));
+    for (handle, key_error) in [
+        (None, KeyResponseError::NoUser),
+        (Some(""), KeyResponseError::NoUser),
+        (Some("AAAA"), KeyResponseError::UserHandleMismatch),
+    ] {
+        let named = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = handle.into();
         let answer = eve.passkey_assertion(&mut key, named).await;
-        assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(flaw), "{handle:?}");
+        assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(key_error), "{handle:?}");
     }
     let mut unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
     let answer = eve.passkey_assertion(&mut unknown, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::UnknownKey));
+    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::UnknownKey));
     assert!(!eve.visit.is_signed_in());
 }
 
@@ -85,9 +89,9 @@ async fn passkey_assertion_is_single_use_and_bound_to_session() {
     let (_, mut key) = with_key(&app).await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let answer = ada.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::NoCeremony));
+    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::NoCeremony));
     ada.submit_passkey(&answer).await.done();
-    assert_eq!(ada.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::NoCeremony));
+    assert_eq!(ada.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::NoCeremony));
 }
 
 #[tokio::test]
@@ -102,10 +106,10 @@ async fn removed_and_visitor_passkeys_cannot_sign_in() {
     assert_eq!((details.credentials.len(), details.name), (0, crate::harness::ADA.to_owned()));
     let eve = app.visitor().await;
     let answer = eve.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::UnknownKey));
+    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::UnknownKey));
 
     let mut own = Authenticator::new(3);
     eve.register(&mut own).await;
     let answer = eve.passkey_assertion(&mut own, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyFlaw::UnknownKey));
+    assert_eq!(eve.submit_passkey(&answer).await.refusal(), refused(KeyResponseError::UnknownKey));
 }

@@ -1,10 +1,12 @@
 //! Codes are bound to their purpose and session, and are single-use across all entry points.
 
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
 
-use crate::accounts::setup::{BOB, MINUTE, hotp, recovery, totp, with_hotp, email_account, with_recovery_codes, with_totp};
+use crate::accounts::setup::{
+    BOB, MINUTE, email_account, hotp, recovery, totp, with_hotp, with_recovery_codes, with_totp,
+};
 use crate::harness::{ADA, ExpectAnswer, TestApp, code};
 
 #[tokio::test]
@@ -13,7 +15,7 @@ async fn code_that_proves_an_address_does_not_sign_in() {
     let visitor = app.visitor().await;
     visitor.request_code(ADA).await.done();
     let digits = visitor.mailed_code().await;
-    assert_eq!(visitor.submit_sign_in_code(&digits).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(visitor.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     app.advance(MINUTE);
     visitor.request_sign_in(ADA).await.done();
     assert!(matches!(visitor.submit_sign_in_code(&digits).await.refusal(), Refusal::Wrong { .. }));
@@ -26,7 +28,7 @@ async fn code_that_signs_in_does_not_prove_an_address() {
     let visitor = app.visitor().await;
     visitor.request_sign_in(ADA).await.done();
     let digits = visitor.mailed_code().await;
-    assert_eq!(visitor.submit_email_code(&digits).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(visitor.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
     visitor.submit_sign_in_code(&digits).await.done();
 }
 
@@ -37,8 +39,8 @@ async fn address_change_code_is_rejected_for_other_purposes() {
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
     let digits = ada.mailed_code().await;
-    assert_eq!(ada.submit_email_code(&digits).await.refusal(), Refusal::NoCodeAsked);
-    assert_eq!(ada.submit_sign_in_code(&digits).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(ada.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
+    assert_eq!(ada.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     app.portal.accounts.finish_address_change(&ada.visit, &code(&digits)).await.done();
 }
 
@@ -48,13 +50,13 @@ async fn code_asked_for_in_one_browser_is_refused_in_another() {
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     ada.request_sign_in(ADA).await.done();
     let digits = ada.mailed_code().await;
-    assert_eq!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     eve.request_sign_in(ADA).await.done();
     assert!(matches!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_sign_in_code(&digits).await.done();
 }
 
-fn is_replayed<T>(answer: Answer<T>) -> bool {
+fn is_replayed<T>(answer: Result<T>) -> bool {
     matches!(answer.refusal(), Refusal::Replayed { .. })
 }
 

@@ -8,11 +8,13 @@ use postern_app::factors;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::InternalError;
 use postern_core::factor::{hotp as token, recovery_codes, totp as app};
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::WorkError;
 use postern_core::testing::{BusyQueue, SeededEntropy};
 
-use crate::accounts::setup::{BOB, HOUR, MINUTE, plain_codes, recovery, totp, email_account, with_recovery_codes, with_totp};
+use crate::accounts::setup::{
+    BOB, HOUR, MINUTE, email_account, plain_codes, recovery, totp, with_recovery_codes, with_totp,
+};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, masters};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
@@ -64,7 +66,8 @@ async fn new_set_activates_once_in_same_session_within_an_hour() {
     let (ada, phone, old) = with_recovery_codes(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let (portal, renew) = (&app.portal, async || app.portal.recovery_codes.generate(&ada.visit).await.done());
-    let (first, second) = (renew().await.pending_set.expect("a pending set"), renew().await.pending_set.expect("a pending set"));
+    let (first, second) =
+        (renew().await.pending_set.expect("a pending set"), renew().await.pending_set.expect("a pending set"));
     for (visit, set) in [(&other.visit, second), (&ada.visit, first)] {
         assert_eq!(portal.recovery_codes.activate(visit, set).await.refusal(), Refusal::NotConfirmed);
     }
@@ -104,7 +107,7 @@ async fn recovery_codes_are_removed_with_last_second_factor() {
     assert_eq!(codes_left(&ada).await, Some((10, 10)));
     ada.remove(&token::KIND).await.done();
     assert_eq!(codes_left(&ada).await, None);
-    assert!(matches!(app.visitor().await.try_sign_in(ADA).await.done(), SignInOutcome::In(_)));
+    assert!(matches!(app.visitor().await.try_sign_in(ADA).await.done(), SignInOutcome::SignedIn(_)));
 }
 
 #[tokio::test]
@@ -126,7 +129,7 @@ async fn five_wrong_recovery_codes_throttle_correct_one() {
     let visitor = visitor.begin_sign_in(ADA).await;
     let wrong = format!("{}{}", &codes[0][..4], "-0000-0000-0000-0000");
     for left in [4, 3, 2, 1] {
-        let next = NextTry::Left(left);
+        let next = NextAttempt::Left(left);
         assert_eq!(visitor.submit_factor(&recovery(&wrong)).await.refusal(), Refusal::Wrong { next, hint: None });
     }
     visitor.submit_factor(&recovery(&wrong)).await.refusal();
@@ -197,12 +200,12 @@ async fn required_second_factor_prevents_removing_last_one() {
 }
 
 /// Starts a second instance on the same store with the given work queue.
-async fn with_queue(app: &TestApp, heavy: Arc<BusyQueue>) -> Services {
+async fn with_queue(app: &TestApp, blocking_pool: Arc<BusyQueue>) -> Services {
     let adapters = Adapters {
         store: app.store.clone(),
         clock: app.clock.clone(),
         entropy: Arc::new(SeededEntropy::new(3)),
-        heavy,
+        blocking_pool,
         on_email_queued: Arc::new(|| {}),
     };
     Services::open(adapters, &masters(&[1]), Settings::default(), factors::built_in(1).methods())
@@ -220,7 +223,8 @@ async fn full_work_queue_refuses_codes_without_counting_an_attempt() {
         let ada = app.visitor().await;
         let ada = ada.begin_sign_in(ADA).await;
         for _ in 0..10 {
-            let fault = busy.sign_in.verify_second_factor(&ada.visit, &recovery(&codes[0]), false).await.fault();
+            let fault =
+                busy.sign_in.verify_second_factor(&ada.visit, &recovery(&codes[0]), false).await.internal_error();
             assert!(matches!(fault, InternalError::Work(refused) if refused == error), "{fault:?}");
         }
         assert_eq!(queue.refused(), 10);

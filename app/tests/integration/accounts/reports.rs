@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use postern_app::account::RestoreRequirement;
 use postern_app::email::ReportEffects;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use super::setup::{BOB, HOUR, MINUTE, MILLISECOND, hotp, ticket, ticket_of, ticket_to, totp, email_account, with_totp};
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently, code};
+use super::setup::{
+    BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, ticket, ticket_of, ticket_to, totp, with_totp,
+};
+use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, code, concurrently};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
     app.portal.reports.report(&app.visitor().await.visit, link).await.done()
@@ -28,7 +30,7 @@ async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
 }
 
 /// Returns a browser that has presented a link and must now pass an older factor.
-async fn begin_restore(app: &TestApp, link: &str) -> Answer<Visitor> {
+async fn begin_restore(app: &TestApp, link: &str) -> Result<Visitor> {
     let mut browser = app.visitor().await;
     browser.visit.session =
         app.portal.reports.begin_address_restore(&browser.visit, link).await?.expect("a pending sign-in");
@@ -105,7 +107,10 @@ async fn link_describes_its_event() {
     let ada = email_account(&app).await;
     let reader = app.visitor().await;
     let preview = app.portal.reports.preview(&reader.visit, &ticket(&app).await).await.done();
-    assert_eq!((preview.what, preview.at, preview.network), (EventKind::AccountMade, app.now(), ada.visit.network.to_string()));
+    assert_eq!(
+        (preview.kind, preview.at, preview.network),
+        (EventKind::AccountMade, app.now(), ada.visit.network.to_string())
+    );
 }
 
 #[tokio::test]
@@ -156,8 +161,8 @@ async fn link_works_once() {
     app.portal.reports.report(&reader.visit, &link).await.done();
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     for _ in 0..5 {
-        assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
-        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
+        assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::LinkUsed);
+        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::LinkUsed);
         app.advance(MINUTE);
     }
     assert!(ada.is_admitted().await);
@@ -175,8 +180,8 @@ async fn link_expires_after_seven_days() {
     let reader = app.visitor().await;
     app.portal.reports.preview(&reader.visit, &link).await.done();
     app.advance(MILLISECOND);
-    assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketOver);
-    assert_eq!(app.portal.reports.report(&app.visitor().await.visit, &link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&app.visitor().await.visit, &link).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -195,7 +200,11 @@ async fn forged_link_is_refused() {
     tampered.extend([String::new(), "A".repeat(100_000), format!("{link}A"), link[..link.len() - 4].to_owned()]);
     tampered.push(ticket(&elsewhere).await);
     for link in tampered {
-        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::TicketOver, "{link:.300}");
+        assert_eq!(
+            app.portal.reports.report(&reader.visit, &link).await.refusal(),
+            Refusal::LinkExpired,
+            "{link:.300}"
+        );
     }
     assert!(ada.is_admitted().await);
 }
@@ -206,7 +215,7 @@ async fn link_of_a_deleted_account_is_refused() {
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
     app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
-    assert_eq!(app.portal.reports.report(&ada.visit, &link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.reports.report(&ada.visit, &link).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -218,7 +227,7 @@ async fn report_is_emailed_and_logged() {
     assert!(emails[0].subject.expose().contains("Everyone was signed out of your account"));
     let ada = app.visitor().await.sign_in(ADA).await;
     assert!(
-        app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.what == EventKind::Disowned)
+        app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.kind == EventKind::Disowned)
     );
 }
 
@@ -242,10 +251,7 @@ async fn passkey_reported_days_later_is_suspended_until_the_owner_keeps_it() {
     app.advance(HOUR * 24 * 6);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
     let eve = app.visitor().await;
-    assert_eq!(
-        eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(),
-        Refusal::Suspended
-    );
+    assert_eq!(eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(), Refusal::Suspended);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     assert_eq!(ada.passkeys().await.credentials.len(), 1, "password managers must not delete it");
     assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
@@ -306,7 +312,7 @@ async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
     let account = app.portal.admin.account(&ADA.parse().expect("an address")).await.done();
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
-        assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::TicketOver);
+        assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::LinkExpired);
         assert!(app.portal.reports.report(&ada.visit, &link).await.is_err());
     }
 }
@@ -335,10 +341,7 @@ async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_f
         report(&app, &link).await;
         assert_eq!(app.portal.reports.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
         let is_restored = app.portal.reports.begin_address_restore(&ada.visit, &link).await.is_ok();
-        assert_eq!(
-            [is_restored, ada.try_sign_in(ADA).await.is_ok()],
-            [requirement == RestoreRequirement::Link; 2]
-        );
+        assert_eq!([is_restored, ada.try_sign_in(ADA).await.is_ok()], [requirement == RestoreRequirement::Link; 2]);
     }
 }
 

@@ -7,7 +7,7 @@ use postern_core::factor::totp::Setting;
 use postern_core::factor::{hotp, recovery_codes};
 use postern_core::model::{FactorId, Refusal, SessionHandle};
 
-use crate::accounts::setup::{BOB, HOUR, MINUTE, MILLISECOND, totp, with_key, email_account, with_totp};
+use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 /// Asserts that every use case that needs a session returns `NoSession`.
@@ -75,7 +75,7 @@ async fn active_session_expires_after_12_hours() {
     let mut ada = email_account(&app).await;
     let start = app.now();
     // The expiry in the account record overrides the one in the session.
-    ada.visit.session.ends_at = start + HOUR * 100;
+    ada.visit.session.expires_at = start + HOUR * 100;
     while app.now() < start + HOUR * 12 - MINUTE * 30 {
         app.advance(MINUTE * 30);
         assert!(ada.is_admitted().await);

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use postern_app::email::CodeForm;
-use postern_app::factors::email::Sent;
+use postern_app::factors::email::SendReceipt;
 use postern_app::factors::recovery::NewRecoveryCodes;
 use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::Answer;
-use postern_core::factor::security_key::RegistrationAnswer;
+use postern_core::engine::Result;
+use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
-use postern_core::model::{FactorId, FactorKind, Letter, Refusal};
+use postern_core::model::{Email, FactorId, FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
@@ -73,7 +73,7 @@ pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>)
 }
 
 /// Extracts the ticket from an email's "This wasn't me" link.
-pub fn ticket_of(email: &Letter) -> Option<String> {
+pub fn ticket_of(email: &Email) -> Option<String> {
     let text = email.text.expose();
     text.lines().find_map(|line| line.strip_prefix("https://door.example.org/not-me?ticket=")).map(str::to_owned)
 }
@@ -97,13 +97,13 @@ impl TestApp {
     }
 
     /// Returns all notification emails, oldest first.
-    pub async fn notifications(&self) -> Vec<Letter> {
-        let notifications = |email: &Letter| !email.subject.expose().contains("is your code");
+    pub async fn notifications(&self) -> Vec<Email> {
+        let notifications = |email: &Email| !email.subject.expose().contains("is your code");
         self.emails().await.into_iter().filter(notifications).collect()
     }
 
     /// Returns the notification emails that the action causes.
-    pub async fn notifications_of<T>(&self, action: impl Future<Output = T>) -> Vec<Letter> {
+    pub async fn notifications_of<T>(&self, action: impl Future<Output = T>) -> Vec<Email> {
         let before = self.notifications().await.len();
         action.await;
         self.notifications().await.split_off(before)
@@ -118,16 +118,16 @@ impl Visitor {
         next
     }
 
-    pub async fn request_sign_in(&self, address: &str) -> Answer<Sent> {
+    pub async fn request_sign_in(&self, address: &str) -> Result<SendReceipt> {
         self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await
     }
 
-    pub async fn submit_sign_in_code(&self, digits: &str) -> Answer<SignInOutcome> {
+    pub async fn submit_sign_in_code(&self, digits: &str) -> Result<SignInOutcome> {
         self.app.portal.sign_in.verify_email_code(&self.visit, &code(digits)).await
     }
 
     /// Requests a sign-in code and submits it.
-    pub async fn try_sign_in(&self, address: &str) -> Answer<SignInOutcome> {
+    pub async fn try_sign_in(&self, address: &str) -> Result<SignInOutcome> {
         self.request_sign_in(address).await.done();
         self.submit_sign_in_code(&self.mailed_code().await).await
     }
@@ -143,14 +143,14 @@ impl Visitor {
     /// Signs in with an email code alone.
     pub async fn sign_in(&self, address: &str) -> Self {
         match self.try_sign_in(address).await.done() {
-            SignInOutcome::In(signed_in) => self.with_session(signed_in),
-            SignInOutcome::Second(_) => panic!("a second factor is asked for"),
+            SignInOutcome::SignedIn(signed_in) => self.with_session(signed_in),
+            SignInOutcome::SecondFactorRequired(_) => panic!("a second factor is asked for"),
         }
     }
 
     /// Passes the email step and returns the browser with its pending sign-in.
     pub async fn begin_sign_in(&self, address: &str) -> Self {
-        let SignInOutcome::Second(session) = self.try_sign_in(address).await.done() else {
+        let SignInOutcome::SecondFactorRequired(session) = self.try_sign_in(address).await.done() else {
             panic!("no second factor was required")
         };
         let mut waiting = self.clone();
@@ -158,7 +158,7 @@ impl Visitor {
         waiting
     }
 
-    pub async fn submit_factor(&self, answer: &FactorAnswer) -> Answer<SignedIn> {
+    pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<SignedIn> {
         self.app.portal.sign_in.verify_second_factor(&self.visit, answer, false).await
     }
 
@@ -187,11 +187,11 @@ impl Visitor {
         self.app.portal.sign_in.step_up(&self.visit, &assertion(key, &options)).await.done();
     }
 
-    pub async fn try_register(&self, key: &mut Authenticator) -> Answer<FactorId> {
+    pub async fn try_register(&self, key: &mut Authenticator) -> Result<FactorId> {
         let options = self.app.portal.security_keys.begin_registration(&self.visit, None).await?;
         let options = serde_json::to_value(options).expect("JSON");
         let answer = key.create(&options, ORIGIN, |_| {}).to_string();
-        let answer = RegistrationAnswer::read(&answer).map_err(Refusal::BadRegistration)?;
+        let answer = RegistrationResponse::parse(&answer).map_err(Refusal::BadRegistration)?;
         Ok(self.app.portal.security_keys.finish_registration(&self.visit, &answer, None).await?.id)
     }
 
@@ -213,14 +213,14 @@ impl Visitor {
         self.app.portal.accounts.finish_address_change(&self.visit, &digits).await.done();
     }
 
-    pub async fn remove(&self, kind: &FactorKind) -> Answer<()> {
+    pub async fn remove(&self, kind: &FactorKind) -> Result<()> {
         let id = self.factor(kind).await.expect("a factor");
         self.app.portal.holders.remove_factor(&self.visit, id).await
     }
 
     /// Returns whether the session is still valid.
     pub async fn is_admitted(&self) -> bool {
-        match self.app.portal.holders.admit(&self.visit).await {
+        match self.app.portal.holders.touch_session(&self.visit).await {
             Ok(_) => true,
             refused => {
                 assert_eq!(refused.refusal(), Refusal::NoSession);

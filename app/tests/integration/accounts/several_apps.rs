@@ -1,7 +1,7 @@
 //! Several authenticator apps of one account, each with a name.
 
 use postern_app::factors::totp::TotpEnrolment;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::{Hint, Refusal};
 
@@ -9,7 +9,7 @@ use crate::accounts::setup::{MINUTE, with_totp};
 use crate::harness::{ExpectAnswer, Phone, TestApp, Visitor};
 
 impl Visitor {
-    async fn start_named_totp(&self, name: &str) -> Answer<TotpEnrolment> {
+    async fn start_named_totp(&self, name: &str) -> Result<TotpEnrolment> {
         self.app.portal.totp.begin_named_enrolment(&self.visit, Setting::default(), None, Some(name)).await
     }
 

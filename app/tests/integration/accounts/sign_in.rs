@@ -6,11 +6,12 @@ use postern_app::holders::FactorAnswer;
 use postern_core::factor;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::Setting;
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::Store;
 
 use crate::accounts::setup::{
-    BOB, FRESH, MINUTE, MILLISECOND, hotp, recovery, totp, with_hotp, with_key, email_account, with_recovery_codes, with_totp,
+    BOB, FRESH, MILLISECOND, MINUTE, email_account, hotp, recovery, totp, with_hotp, with_key, with_recovery_codes,
+    with_totp,
 };
 use crate::harness::{ADA, ExpectAnswer, TestApp};
 
@@ -61,7 +62,7 @@ async fn strongest_factor_is_offered_first_and_recovery_codes_last() {
     let pending = app.portal.sign_in.pending(&visitor.visit).await.done().expect("a pending sign-in");
     let kinds: Vec<_> = pending.choices.into_iter().map(|choice| choice.kind).collect();
     assert_eq!(kinds, [factor::security_key::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
-    assert_eq!(pending.ends_at, app.now() + FRESH);
+    assert_eq!(pending.expires_at, app.now() + FRESH);
 }
 
 #[tokio::test]
@@ -106,7 +107,7 @@ async fn pending_sign_in_expires_with_its_visit() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let visitor = app.visitor().await;
-    app.clock.set(visitor.visit.session.ends_at - MINUTE);
+    app.clock.set(visitor.visit.session.expires_at - MINUTE);
     let visitor = visitor.begin_sign_in(ADA).await;
     app.advance(MINUTE);
     let right = totp(&phone.code(app.now()));
@@ -147,8 +148,8 @@ async fn failed_attempts_are_counted_per_account_across_sessions() {
         let eve = app.visitor().await;
         let eve = eve.begin_sign_in(ADA).await;
         match eve.submit_factor(&wrong).await.refusal() {
-            Refusal::Wrong { next: NextTry::Left(left), .. } => assert_eq!(left, 5 - tries),
-            Refusal::Wrong { next: NextTry::At(_), hint } => assert_eq!((tries, hint), (5, None)),
+            Refusal::Wrong { next: NextAttempt::Left(left), .. } => assert_eq!(left, 5 - tries),
+            Refusal::Wrong { next: NextAttempt::At(_), hint } => assert_eq!((tries, hint), (5, None)),
             other => panic!("{other:?}"),
         }
     }
@@ -185,7 +186,7 @@ async fn factor_enrolled_during_sign_in_is_required() {
     ada.try_start_totp(Setting::default()).await.done();
     ada.enrol_totp().await;
     let answer = visitor.submit_sign_in_code(&visitor.mailed_code().await).await.done();
-    assert!(matches!(answer, postern_app::sign_in::SignInOutcome::Second(_)));
+    assert!(matches!(answer, postern_app::sign_in::SignInOutcome::SecondFactorRequired(_)));
 }
 
 #[tokio::test]

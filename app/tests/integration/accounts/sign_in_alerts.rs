@@ -1,8 +1,8 @@
 //! Notifications about failed second-factor attempts and new browsers.
 
-use postern_core::model::{EventKind, NextTry, Refusal};
+use postern_core::model::{EventKind, NextAttempt, Refusal};
 
-use crate::accounts::setup::{BOB, HOUR, MINUTE, MILLISECOND, totp, email_account, with_totp};
+use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp};
 
 #[tokio::test]
@@ -33,7 +33,7 @@ async fn five_failed_second_factor_attempts_notify_owner_once() {
     );
     assert!(emails[0].text.expose().contains("ticket="));
     let events = app.portal.accounts.activity(&ada.visit).await.done();
-    let warning = events.iter().find(|event| event.what == EventKind::WrongAnswers).expect("a logged event");
+    let warning = events.iter().find(|event| event.kind == EventKind::WrongAnswers).expect("a logged event");
     assert_eq!(warning.source.to_string(), thief.visit.network.to_string());
 }
 
@@ -48,7 +48,7 @@ async fn factor_lockout_notifies_owner_once() {
         let thief = thief.begin_sign_in(ADA).await;
         for _ in 0..5 {
             match thief.submit_factor(&totp(&phone.wrong_code(app.now()))).await.refusal() {
-                Refusal::Wrong { next: NextTry::At(until), .. } => {
+                Refusal::Wrong { next: NextAttempt::At(until), .. } => {
                     failures += 1;
                     if until > app.now() + MINUTE * 2 {
                         app.clock.set(until);
@@ -56,7 +56,7 @@ async fn factor_lockout_notifies_owner_once() {
                     }
                     app.clock.set(until);
                 }
-                Refusal::Wrong { next: NextTry::Never, .. } => {
+                Refusal::Wrong { next: NextAttempt::Never, .. } => {
                     failures = 50;
                     break;
                 }

@@ -2,17 +2,17 @@
 
 use postern_app::holders::SignedIn;
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
 
-use crate::accounts::setup::{BOB, MINUTE, recovery, totp, email_account, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, after, concurrently, code};
+use crate::accounts::setup::{BOB, MINUTE, email_account, recovery, totp, with_recovery_codes, with_totp};
+use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, after, code, concurrently};
 
 const RACERS: usize = 50;
 
 /// Counts the successes and asserts that there was no internal error.
-fn count_accepted(answers: &[Answer<SignedIn>]) -> usize {
+fn count_accepted(answers: &[Result<SignedIn>]) -> usize {
     assert!(
         !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
         "internal error in {answers:?}"
@@ -32,7 +32,7 @@ async fn pending_sign_ins(app: &TestApp, browsers: usize) -> Vec<Visitor> {
 }
 
 /// Submits one code concurrently from 50 tabs of ten browsers, across two instances.
-async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Answer<SignedIn>> {
+async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Result<SignedIn>> {
     let browsers = pending_sign_ins(app, 10).await;
     let instances = [app.clone(), app.second_instance().await];
     concurrently((0..RACERS).map(|racer| {
@@ -50,7 +50,7 @@ async fn concurrent_uses_of_totp_code_open_one_session() {
     let answers = race(&app, &phone.code(app.now()), false).await;
     assert_eq!(count_accepted(&answers), 1);
     assert_eq!(ada.sessions().await, 2);
-    let replayed = |answer: &&Answer<SignedIn>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    let replayed = |answer: &&Result<SignedIn>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
     assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
 }
 
@@ -78,7 +78,7 @@ async fn concurrent_uses_of_email_code_open_one_session() {
         async move { tab.submit_sign_in_code(&digits).await }
     }))
     .await;
-    assert_eq!(answers.iter().filter(|answer| matches!(answer, Ok(SignInOutcome::In(_)))).count(), 1);
+    assert_eq!(answers.iter().filter(|answer| matches!(answer, Ok(SignInOutcome::SignedIn(_)))).count(), 1);
     assert!(!answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))));
     assert_eq!(ada.sessions().await, 2);
 }
@@ -87,7 +87,8 @@ async fn concurrent_uses_of_email_code_open_one_session() {
 /// were accepted and refused.
 async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn(Visitor) -> F) -> (usize, usize) {
     let (mut successes, mut refusals) = (0, 0);
-    for (sign_in_delay, change_delay) in [0, 2, 5].map(|calls| (0, calls)).into_iter().chain((1..45).step_by(3).map(|calls| (calls, 0)))
+    for (sign_in_delay, change_delay) in
+        [0, 2, 5].map(|calls| (0, calls)).into_iter().chain((1..45).step_by(3).map(|calls| (calls, 0)))
     {
         let app = TestApp::open().await;
         let (ada, phone) = with_totp(&app).await;
@@ -103,7 +104,10 @@ async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn
         match signed_in {
             Ok(signed_in) => {
                 successes += 1;
-                assert!(!visitor.with_session(signed_in).is_admitted().await, "both, after {sign_in_delay} or {change_delay} calls");
+                assert!(
+                    !visitor.with_session(signed_in).is_admitted().await,
+                    "both, after {sign_in_delay} or {change_delay} calls"
+                );
             }
             refused => {
                 refusals += 1;

@@ -17,7 +17,7 @@ async fn first_sign_in_makes_an_account_at_level_one() {
     assert_eq!((state.level.number(), state.account().is_some(), state.has_second_factor()), (1, true, false));
     assert_eq!(state.address().expect("readable").expect("an address").to_string(), ADA);
     assert_ne!(ada.visit.session.holder, visitor.visit.session.holder);
-    assert_eq!(app.portal.accounts.activity(&ada.visit).await.done()[0].what, EventKind::AccountMade);
+    assert_eq!(app.portal.accounts.activity(&ada.visit).await.done()[0].kind, EventKind::AccountMade);
 }
 
 #[tokio::test]
@@ -41,7 +41,7 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
     }
     let answers = concurrently(browsers.into_iter().map(|(browser, digits)| async move {
         match browser.submit_sign_in_code(&digits).await {
-            Ok(SignInOutcome::In(signed_in)) => Some(browser.with_session(signed_in)),
+            Ok(SignInOutcome::SignedIn(signed_in)) => Some(browser.with_session(signed_in)),
             other => {
                 assert_eq!(other.refusal(), Refusal::AddressTaken);
                 None
@@ -58,7 +58,11 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
         assert!(session.is_admitted().await);
     }
     assert_eq!(
-        app.notifications().await.iter().filter(|email| email.subject.expose().contains("Your account was created")).count(),
+        app.notifications()
+            .await
+            .iter()
+            .filter(|email| email.subject.expose().contains("Your account was created"))
+            .count(),
         1
     );
 }
@@ -89,7 +93,7 @@ async fn closed_sign_up_allows_existing_accounts() {
 
 #[tokio::test]
 async fn allow_list_admits_only_listed_domains() {
-    let listed = SignUp::Listed(vec![AllowListEntry::read("example.org").expect("a domain")]);
+    let listed = SignUp::Listed(vec![AllowListEntry::parse("example.org").expect("a domain")]);
     let app = TestApp::with(Settings { sign_up: listed, ..Settings::default() }).await;
     email_account(&app).await;
     assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::SignUpClosed);
@@ -107,7 +111,7 @@ async fn sign_in_discards_visitor_factors() {
 
 #[tokio::test]
 async fn allow_list_applies_to_normalised_address_on_change() {
-    let listed = ["example.org", "b\u{fc}cher.example"].map(|text| AllowListEntry::read(text).expect(text));
+    let listed = ["example.org", "b\u{fc}cher.example"].map(|text| AllowListEntry::parse(text).expect(text));
     let settings = Settings { sign_up: SignUp::Listed(listed.into()), ..Settings::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;

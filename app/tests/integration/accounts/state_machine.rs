@@ -6,21 +6,21 @@ use std::time::Duration;
 
 use postern_app::admin::AccountView;
 use postern_app::factors::totp::TotpStatus;
-use postern_app::gate::ProgramAccess;
+use postern_app::gate::AppPasswordRequest;
 use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::maintenance::Snapshot;
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::{Answer, UseCaseError};
-use postern_core::factor::security_key::{self, RegistrationAnswer};
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{self, recovery_codes};
-use postern_core::model::{FactorId, MailAddress, Refusal, SessionHandle, Timestamp};
+use postern_core::model::{EmailAddress, FactorId, Refusal, SessionHandle, Timestamp};
 use postern_core::testing::Authenticator;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use serde_json::json;
 
 use super::app_passwords::{CALENDAR, WIKI, send};
-use super::setup::{FRESH, HOUR, MINUTE, hotp, plain_codes, recovery, ticket_of, totp, email_account};
+use super::setup::{FRESH, HOUR, MINUTE, email_account, hotp, plain_codes, recovery, ticket_of, totp};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
 
@@ -137,7 +137,7 @@ struct Model {
 }
 
 /// Returns the result of a use case, or `None` if it was refused.
-fn accepted<T>(answer: Answer<T>) -> Option<T> {
+fn accepted<T>(answer: Result<T>) -> Option<T> {
     match answer {
         Err(UseCaseError::InternalError(error)) => panic!("{error}"),
         other => other.ok(),
@@ -169,7 +169,7 @@ impl Model {
         }
     }
 
-    fn mail_address(&self) -> MailAddress {
+    fn mail_address(&self) -> EmailAddress {
         self.address.parse().expect("an address")
     }
 
@@ -259,8 +259,8 @@ impl Model {
         let mut browser = self.browsers[actor as usize].new_session().await;
         accepted(browser.request_sign_in(address).await)?;
         let signed_in = match accepted(browser.submit_sign_in_code(&browser.mailed_code().await).await)? {
-            SignInOutcome::In(signed_in) => signed_in,
-            SignInOutcome::Second(session) => {
+            SignInOutcome::SignedIn(signed_in) => signed_in,
+            SignInOutcome::SecondFactorRequired(session) => {
                 browser.visit.session = session;
                 self.pass_second_factor(actor, &browser, trust, index?).await?
             }
@@ -354,7 +354,7 @@ impl Model {
                 let at = self.choose_own(actor, index)?;
                 let passed = accepted(portal.sign_in.step_up(visit, &self.answer(at, &browser).await?).await)?;
                 self.assert_usable(at);
-                self.rotate(actor, passed.rose).await;
+                self.rotate(actor, passed.elevated).await;
             }
             Action::Remove => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
@@ -380,7 +380,7 @@ impl Model {
                 self.record_approval(at);
             }
             Action::CreateAppPassword => {
-                let access = ProgramAccess { has_highest_level: true, ..CALENDAR };
+                let access = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
                 self.app_passwords.push(accepted(browser.try_create_password(access, &["wiki.example.org"]).await)?);
             }
             Action::ChangeAddress => {
@@ -416,22 +416,22 @@ impl Model {
                     return Some(());
                 }
                 let passed = accepted(browser.pass_totp(&phone).await)?;
-                (passed.factor, Device::Totp(phone), passed.rose)
+                (passed.factor, Device::Totp(phone), passed.elevated)
             }
             Action::AddHotp => {
                 let mut token = Token::scan(&accepted(
                     portal.hotp.begin_enrolment(visit, factor::hotp::Setting::default(), None).await,
                 )?);
                 let passed = accepted(browser.submit_hotp(&token.press()).await)?;
-                (passed.factor, Device::Hotp(token), passed.rose)
+                (passed.factor, Device::Hotp(token), passed.elevated)
             }
             Action::AddKey => {
                 let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
                 let options = json!(accepted(portal.security_keys.begin_registration(visit, None).await)?);
                 let answer =
-                    RegistrationAnswer::read(&key.create(&options, ORIGIN, |_| {}).to_string()).expect("an answer");
+                    RegistrationResponse::parse(&key.create(&options, ORIGIN, |_| {}).to_string()).expect("an answer");
                 let added = accepted(portal.security_keys.finish_registration(visit, &answer, None).await)?;
-                (added.id, Device::Key(key), added.rose)
+                (added.id, Device::Key(key), added.elevated)
             }
             _ => {
                 let set = accepted(portal.recovery_codes.generate(visit).await)?;
@@ -558,7 +558,7 @@ impl Model {
         for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
             // A digest arrives after the steps that it is about; `reports.rs` tests its link.
             let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains("More changes to your account"));
-            let works_until = Some(email.written_at + HOUR * 24 * 7);
+            let works_until = Some(email.created_at + HOUR * 24 * 7);
             self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, works_until }));
         }
         self.step += 1;

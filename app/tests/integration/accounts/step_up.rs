@@ -6,7 +6,7 @@ use postern_core::factor::{hotp, security_key};
 use postern_core::model::{FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use crate::accounts::setup::{BOB, FRESH, MINUTE, MILLISECOND, totp, with_key, email_account, with_totp};
+use crate::accounts::setup::{BOB, FRESH, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, code};
 
 fn step_up_refusal(with: &[FactorKind]) -> Refusal {
@@ -127,7 +127,7 @@ async fn key_registration_finished_in_stale_session_requires_step_up() {
     let options = app.portal.security_keys.begin_registration(&ada.visit, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let answer = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
-    let answer = security_key::RegistrationAnswer::read(&answer).expect("an answer");
+    let answer = security_key::RegistrationResponse::parse(&answer).expect("an answer");
     app.advance(MILLISECOND);
     let late = app.portal.security_keys.finish_registration(&ada.visit, &answer, None).await;
     assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));

@@ -4,7 +4,7 @@ use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp};
 use postern_core::model::{EventKind, FactorId, Refusal};
 
-use crate::accounts::setup::{BOB, MINUTE, recovery, ticket, email_account, with_recovery_codes, with_totp};
+use crate::accounts::setup::{BOB, MINUTE, email_account, recovery, ticket, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
 
 /// Fails the store at each call in turn, and asserts that the operation reports success if and only if it took effect.
@@ -100,7 +100,7 @@ async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
         async |_: &TestApp, (_, waiting, codes): &(Visitor, Visitor, _)| waiting.submit_factor(codes).await.is_ok();
     let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
         let events = app.portal.accounts.activity(&ada.visit).await.done();
-        events.iter().any(|event| (event.what, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
+        events.iter().any(|event| (event.kind, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
     };
     assert_result_matches_state(set_up, sign_in, is_used).await;
 }
@@ -133,7 +133,7 @@ async fn failed_sign_up_can_be_retried_with_same_address() {
         }
         app.advance(MINUTE);
         let again = visitor.try_sign_in(ADA).await;
-        assert!(matches!(again, Ok(SignInOutcome::In(_))), "after {calls} calls of the store: {again:?}");
+        assert!(matches!(again, Ok(SignInOutcome::SignedIn(_))), "after {calls} calls of the store: {again:?}");
     }
     panic!("a sign-up of more than a hundred calls");
 }

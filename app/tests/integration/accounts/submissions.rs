@@ -8,7 +8,7 @@ use postern_app::session::{
 };
 use postern_core::model::{Network, Timestamp};
 
-use crate::accounts::setup::{MINUTE, MILLISECOND};
+use crate::accounts::setup::{MILLISECOND, MINUTE};
 use crate::harness::{ExpectAnswer, TestApp, Visitor, concurrently};
 
 const FORM: &str = "/forms/sign-in/check";
@@ -78,7 +78,10 @@ async fn outcome_expires_after_two_minutes_but_submission_stays_done() {
     app.advance(MILLISECOND);
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)));
     app.advance_almost(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
-    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)), "as long as the token is good");
+    assert!(
+        matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)),
+        "as long as the token is good"
+    );
 }
 
 #[tokio::test]
@@ -198,7 +201,7 @@ async fn outcome_is_not_readable_in_the_store() {
     let lease = acquire_lease(&visitor, &body).await;
     finish(&visitor, &body, lease).await;
     for text in [OUTCOME, body.as_bytes(), b"a-new-session"] {
-        assert!(!app.store.holds(text));
+        assert!(!app.store.contains_bytes(text));
     }
 }
 
@@ -219,9 +222,9 @@ fn token_parses_only_when_well_formed_and_expires_after_ttl() {
     for bad in
         ["", "-", "1000000000-", "x-AAAAAAAAAAAAAAAAAAAAAA", "1000000000-AAAA", "1000000000AAAAAAAAAAAAAAAAAAAAAA"]
     {
-        assert!(SubmissionToken::read(bad).is_none(), "{bad}");
+        assert!(SubmissionToken::parse(bad).is_none(), "{bad}");
     }
-    let token = SubmissionToken::read("1000000000-AAAAAAAAAAAAAAAAAAAAAA").expect("a token");
+    let token = SubmissionToken::parse("1000000000-AAAAAAAAAAAAAAAAAAAAAA").expect("a token");
     let issued_at = Timestamp::from_secs(1_000_000_000);
     assert!(!token.is_too_old(issued_at + TOKEN_TTL - MILLISECOND) && token.is_too_old(issued_at + TOKEN_TTL));
 }

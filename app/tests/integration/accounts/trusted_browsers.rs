@@ -16,8 +16,8 @@ impl Visitor {
     async fn sign_in_and_trust(&self, phone: &Phone) -> Self {
         let waiting = self.begin_sign_in(ADA).await;
         let code = totp(&phone.code(self.app.now()));
-        let browser =
-            waiting.with_session(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
+        let browser = waiting
+            .with_session(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
         self.app.advance(MINUTE);
         browser
     }
@@ -30,7 +30,7 @@ impl Visitor {
     /// Whether the email code alone signs in from here.
     async fn is_trusted(&self) -> bool {
         self.app.advance(MINUTE);
-        matches!(self.new_session().await.try_sign_in(ADA).await.done(), SignInOutcome::In(_))
+        matches!(self.new_session().await.try_sign_in(ADA).await.done(), SignInOutcome::SignedIn(_))
     }
 }
 
@@ -51,7 +51,7 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
     let second = next.trusted().await;
     assert_eq!((first.len(), second.len()), (1, 1));
     assert_ne!(first[0].device, second[0].device, "the value is new at each use");
-    assert!(first[0].last_used < second[0].last_used && first[0].ends == second[0].ends);
+    assert!(first[0].last_used < second[0].last_used && first[0].expires_at == second[0].expires_at);
     assert!(!ada.is_trusted().await, "the earlier value is void");
     assert!(next.is_trusted().await);
 }
@@ -61,7 +61,7 @@ async fn trust_ends_after_30_days_whether_the_browser_is_used_or_not() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let mut ada = app.visitor().await.sign_in_and_trust(&phone).await;
-    let expires_at = ada.trusted().await[0].ends;
+    let expires_at = ada.trusted().await[0].expires_at;
     for _ in 0..2 {
         app.advance(MONTH / 3);
         ada = ada.new_session().await.sign_in(ADA).await;

@@ -10,7 +10,7 @@ use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
 fn monthly_expiry() -> Settings {
-    Settings { unused_lasts: Some(MONTH), ..Settings::default() }
+    Settings { unused_account_ttl: Some(MONTH), ..Settings::default() }
 }
 
 fn is_same(one: &Visitor, other: &Visitor) -> bool {

@@ -36,7 +36,7 @@ fn raw_text_elements_hold_only_escaped_text() {
     let mut seen = 0;
     for folder in libraries().into_iter().filter(|folder| folder.ends_with("src")) {
         // Tests search pages for such tags.
-        for file in sources(&folder).into_iter().filter(|file| !file.ends_with("tests.rs")) {
+        for file in sources(&folder).into_iter().filter(|file| !file.to_string_lossy().ends_with("tests.rs")) {
             for content in raw_text_contents(&code(&read(&folder.join(&file)))) {
                 assert!(is_escaped(&content), "{}: {content:?} is not escaped", file.display());
                 seen += 1;

@@ -57,12 +57,12 @@ async fn activation_requires_matching_address_ignoring_case() {
     for address in ["bob@example.org", "ada@example.net"] {
         assert_eq!(
             app.clients.activate(network(1), address, &key).await.refusal(),
-            ClientRefusal::NoApiKey,
+            ClientRefusal::UnknownApiKey,
             "{address}"
         );
     }
     let other = "0".repeat(40);
-    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::NoApiKey);
+    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
     app.clients.activate(network(1), "ADA@Example.org", &key.to_uppercase()).await.done();
 }
 
@@ -72,7 +72,7 @@ async fn only_unactivated_key_expires_after_a_day() {
     let (one, other) = (app.mailed_key(ADA).await, app.mailed_key(ADA).await);
     let secret = app.clients.activate(network(1), ADA, &one).await.done();
     app.advance(DAY);
-    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::NoApiKey);
+    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
     assert!(app.clients.authenticate(network(1), &one, secret.to_text().expose()).await.is_ok());
 }
 

@@ -6,16 +6,16 @@ use std::time::Duration;
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::clients::{
-    Answer, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Pair, Preference, Rotation, TotpEnrolment,
-    UseCaseError,
+    ApiCredentials, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Preference, Result, Rotation,
+    TotpEnrolment, UseCaseError,
 };
 use postern_app::factors;
-use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty};
+use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse, RelyingParty};
 use postern_core::factor::totp::Setting;
-use postern_core::model::{KeyFlaw, Network, Refusal, Secret, SubjectId, Timestamp};
+use postern_core::model::{KeyResponseError, Network, Refusal, Secret, SubjectId, Timestamp};
 use postern_core::port::{Lane, Store};
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{Authenticator, InlinePool, MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{Authenticator, InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use serde_json::Value;
 
 use crate::harness::Interleaved;
@@ -29,7 +29,7 @@ pub const MINUTE: Duration = Duration::from_mins(1);
 pub struct TestApp {
     pub clients: Clients,
     pub portal: Arc<Services>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     pub store: Arc<MemoryStore>,
 }
 
@@ -62,12 +62,12 @@ impl TestApp {
     }
 
     async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
-        let clock = Arc::new(StoppedClock::default());
+        let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: adapter,
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let portal = Services::open(adapters, &[master()], Settings::default(), factors::built_in(1).methods())
@@ -117,11 +117,11 @@ impl Service {
         TestApp::open().await.service(ADA).await
     }
 
-    pub fn pair(&self) -> Pair<'_> {
-        Pair { key: &self.key, secret: &self.secret }
+    pub fn pair(&self) -> ApiCredentials<'_> {
+        ApiCredentials { key: &self.key, secret: &self.secret }
     }
 
-    pub async fn authenticate(&self) -> Answer<Caller> {
+    pub async fn authenticate(&self) -> Result<Caller> {
         self.app.clients.authenticate(network(1), &self.key, &self.secret).await
     }
 
@@ -141,42 +141,42 @@ impl Service {
         phone
     }
 
-    pub async fn verify(&self, id: &SubjectId, code: &str) -> Answer<()> {
+    pub async fn verify(&self, id: &SubjectId, code: &str) -> Result<()> {
         self.caller().await.verify_totp(id, &code.parse().expect("a code")).await
     }
 
-    pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Answer<(SubjectId, Value)> {
+    pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Result<(SubjectId, Value)> {
         let started = self.caller().await.begin_registration(&user(origin), id).await?;
         Ok((started.0, serde_json::to_value(started.1).expect("JSON")))
     }
 
-    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
-        let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
+    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Result<CredentialId> {
+        let answer = RegistrationResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.caller().await.finish_registration(&party(origin), id, &answer).await
     }
 
-    pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Answer<SubjectId> {
+    pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Result<SubjectId> {
         let (id, options) = self.start_registration(origin, id).await?;
         let answer = key.create(&options, origin, |_| {});
         self.submit_registration(origin, &id, &answer).await.map(|_| id)
     }
 
-    pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Answer<Value> {
+    pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Result<Value> {
         let options = self.caller().await.begin_login(&user(origin), id).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
-    pub async fn submit_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
-        let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
+    pub async fn submit_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Result<CredentialId> {
+        let answer = AuthenticationResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.caller().await.finish_login(&party(origin), id, &answer).await
     }
 
-    pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Answer<CredentialId> {
+    pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Result<CredentialId> {
         let options = self.start_login(origin, id).await?;
         self.submit_login(origin, id, &key.get(&options, origin, |_| {})).await
     }
 
-    pub async fn rotate_to(&self, new: &Self) -> Answer<Rotation> {
+    pub async fn rotate_to(&self, new: &Self) -> Result<Rotation> {
         self.app.clients.rotate(network(1), self.pair(), new.pair()).await
     }
 
@@ -247,7 +247,7 @@ pub trait ExpectAnswer<T> {
     fn refusal(self) -> ClientRefusal;
     /// The refusal, which has to be one that all products share.
     fn shared_refusal(self) -> Refusal;
-    fn flaw(self) -> KeyFlaw;
+    fn key_error(self) -> KeyResponseError;
 }
 
 impl<T, E: Into<UseCaseError>> ExpectAnswer<T> for Result<T, E> {
@@ -274,9 +274,9 @@ impl<T, E: Into<UseCaseError>> ExpectAnswer<T> for Result<T, E> {
         }
     }
 
-    fn flaw(self) -> KeyFlaw {
+    fn key_error(self) -> KeyResponseError {
         match self.shared_refusal() {
-            Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) => flaw,
+            Refusal::BadRegistration(key_error) | Refusal::BadAssertion(key_error) => key_error,
             other => panic!("refused for something else: {other:?}"),
         }
     }

@@ -26,7 +26,7 @@ async fn all_invalid_credentials_get_same_refusal() {
     .enumerate()
     {
         let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
-        assert_eq!(refusal, ClientRefusal::NoClient, "case {at}");
+        assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {at}");
     }
     right.authenticate().await.map(drop).done();
 }
@@ -37,10 +37,10 @@ async fn disabled_client_is_refused_like_unknown_client() {
     let phone = service.totp_user().await;
     let caller = service.caller().await;
     service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
-    assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
+    assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(
         service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
-        ClientRefusal::NoClient
+        ClientRefusal::InvalidCredentials
     );
     let _ = (caller, phone);
 }
@@ -53,7 +53,7 @@ async fn only_wrong_secrets_are_throttled_per_key_and_network() {
     for _ in 0..20 {
         assert_eq!(
             clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal(),
-            ClientRefusal::NoClient
+            ClientRefusal::InvalidCredentials
         );
     }
     let until = match clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal() {
@@ -63,7 +63,7 @@ async fn only_wrong_secrets_are_throttled_per_key_and_network() {
     assert_eq!(until, service.app.now() + Duration::from_mins(10));
     assert_eq!(
         clients.authenticate(network(8), &service.key, &wrong).await.map(drop).refusal(),
-        ClientRefusal::NoClient
+        ClientRefusal::InvalidCredentials
     );
     clients.authenticate(network(7), &service.key, &service.secret).await.map(drop).done();
 }

@@ -1,6 +1,6 @@
 //! Exporting clients from one portal and importing them into another.
 
-use postern_app::clients::{Answer, ClientRefusal, Imported, PortableClient, PortableUser};
+use postern_app::clients::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
 use serde_json::json;
@@ -35,7 +35,7 @@ impl ExportedClient {
         Self { service, phone, key: (key_user, key), token: (token_user, token), client, users }
     }
 
-    async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Answer<Imported> {
+    async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Result<ImportSummary> {
         app.clients.import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run).await
     }
 
@@ -63,13 +63,16 @@ async fn exported_users_keep_key_secret_and_factors_at_another_portal() {
     exported.users = lines.iter().map(|line| serde_json::from_str(line).expect("a user")).collect();
     let app = TestApp::open().await;
     let imported = exported.import_into(&app, false).await.done();
-    assert_eq!(imported, Imported { totp: 1, webauthn: 2, ..Imported::default() });
+    assert_eq!(imported, ImportSummary { totp: 1, webauthn: 2, ..ImportSummary::default() });
     let usage = Service { app: app.clone(), ..exported.service.clone() }.usage().await;
     assert_eq!(usage, (1, 2, 0));
     exported.assert_served_by(&app).await;
     // A day later they are still there, since they are confirmed.
     app.advance(MINUTE * 60 * 25);
-    assert_eq!(exported.import_into(&app, false).await.done(), Imported { existing: 3, ..Imported::default() });
+    assert_eq!(
+        exported.import_into(&app, false).await.done(),
+        ImportSummary { existing: 3, ..ImportSummary::default() }
+    );
 }
 
 /// Fails the store at each call in turn.
@@ -83,7 +86,7 @@ async fn interrupted_import_is_completed_by_repeating_it() {
         let interrupted = exported.import_into(&app, false).await;
         let ran_to_end = app.store.calls() - before <= calls;
         app.store.set_down(false);
-        let Imported { totp, webauthn, existing, left_out } = exported.import_into(&app, false).await.done();
+        let ImportSummary { totp, webauthn, existing, left_out } = exported.import_into(&app, false).await.done();
         assert_eq!((totp + webauthn + existing, left_out.len()), (3, 0), "with a fault after {calls} calls");
         exported.assert_served_by(&app).await;
         if ran_to_end {
@@ -111,13 +114,13 @@ async fn client_is_added_only_with_its_own_secret() {
     app.clients.delete_for_operator(&exported.service.key).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
-        let pair = postern_app::clients::Pair { key, secret };
+        let pair = postern_app::clients::ApiCredentials { key, secret };
         app.clients.import(pair, client, exported.users.clone(), false).await
     };
     let Service { key, secret, .. } = &exported.service;
-    assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::NoClient);
-    assert_eq!(import(&other.key, secret, Some(&exported.client)).await.refusal(), ClientRefusal::NoClient);
-    assert_eq!(import(key, secret, None).await.refusal(), ClientRefusal::NoApiKey);
+    assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(import(&other.key, secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(import(key, secret, None).await.refusal(), ClientRefusal::UnknownApiKey);
     // A client that exists needs no description.
     import(&other.key, &other.secret, None).await.done();
 }

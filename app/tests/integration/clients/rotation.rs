@@ -40,7 +40,7 @@ async fn rotation_moves_all_users_and_revokes_old_credentials() {
     let used = phones[0].code(old.app.now());
     let rotation = old.rotate_to(&new).await.done();
     assert_eq!(rotation, Rotation { totp_complete: 2, keys_complete: 1, ..Rotation::default() });
-    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
+    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     // Replay protection survives the rotation.
     assert!(matches!(new.verify(&phones[0].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
     assert_users_work(&new, &phones, (id, &mut key)).await;
@@ -66,7 +66,7 @@ async fn interrupted_rotation_is_completed_by_retry() {
         old.rotate_to(&new).await.done();
         assert_users_work(&new, &phones, (id, &mut key)).await;
         assert!(key_ids(&old.app).is_disjoint(&before), "after {calls} calls");
-        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
+        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
         if finished {
             break;
         }
@@ -80,8 +80,7 @@ async fn retried_rotation_does_not_restore_deleted_user() {
     for calls in 0.. {
         let (old, new, phones, _) = fixture().await;
         old.app.store.fail_after(calls);
-        let finished =
-            matches!(old.rotate_to(&new).await, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }));
+        let finished = matches!(old.rotate_to(&new).await, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }));
         old.app.store.set_down(false);
         let mut deleted = Vec::new();
         for phone in &phones {
@@ -93,11 +92,7 @@ async fn retried_rotation_does_not_restore_deleted_user() {
             old.rotate_to(&new).await.done();
         }
         for id in deleted {
-            assert_eq!(
-                new.verify(&id, "000000").await.shared_refusal(),
-                Refusal::NotEnrolled,
-                "after {calls} calls"
-            );
+            assert_eq!(new.verify(&id, "000000").await.shared_refusal(), Refusal::NotEnrolled, "after {calls} calls");
         }
         if finished {
             break;
@@ -114,7 +109,7 @@ async fn old_credentials_are_refused_once_rotation_starts() {
     old.app.store.fail_after(6);
     let _ = old.rotate_to(&new).await;
     old.app.store.set_down(false);
-    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
+    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     drop(caller);
     old.rotate_to(&new).await.done();
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
@@ -146,9 +141,9 @@ async fn rotation_refuses_second_target_and_cycles() {
 async fn rotation_requires_valid_source_and_target_credentials() {
     let (old, new, phones, _) = fixture().await;
     let wrong = Service { secret: new.secret.clone(), ..old.clone() };
-    assert_eq!(wrong.rotate_to(&new).await.refusal(), ClientRefusal::NoClient);
+    assert_eq!(wrong.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
     let wrong = Service { secret: old.secret.clone(), ..new.clone() };
-    assert_eq!(old.rotate_to(&wrong).await.refusal(), ClientRefusal::NoClient);
+    assert_eq!(old.rotate_to(&wrong).await.refusal(), ClientRefusal::InvalidCredentials);
     old.app.advance(MINUTE);
     old.verify(&phones[0].id, &phones[0].code(old.app.now())).await.done();
 }

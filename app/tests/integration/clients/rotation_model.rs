@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::clients::{Answer, ClientRefusal, Rotation, UseCaseError};
+use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::SeededEntropy;
 
@@ -31,7 +31,7 @@ struct Model {
     disabled: Option<usize>,
 }
 
-fn is_complete(outcome: &Answer<Rotation>) -> bool {
+fn is_complete(outcome: &Result<Rotation>) -> bool {
     matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
 }
 
@@ -74,7 +74,7 @@ impl Model {
         format!("seed {}, step {}", self.seed, self.step)
     }
 
-    async fn rotate(&self, (from, to): (usize, usize)) -> Answer<Rotation> {
+    async fn rotate(&self, (from, to): (usize, usize)) -> Result<Rotation> {
         self.pairs[from].rotate_to(&self.pairs[to]).await
     }
 
@@ -160,7 +160,7 @@ impl Model {
                 let answer = try_verify(pair, &phone.id, &phone.code(self.app.now())).await;
                 is_found |= match answer {
                     Err(UseCaseError::Refused(
-                        ClientRefusal::NoClient | ClientRefusal::Shared(Refusal::NotEnrolled),
+                        ClientRefusal::InvalidCredentials | ClientRefusal::Shared(Refusal::NotEnrolled),
                     )) => false,
                     Ok(()) | Err(UseCaseError::Refused(_)) => true,
                     Err(UseCaseError::InternalError(error)) => panic!("{error}: {}", self.context()),
@@ -177,12 +177,14 @@ impl Model {
     }
 }
 
-async fn try_verify(pair: &Service, id: &SubjectId, code: &str) -> Answer<()> {
+async fn try_verify(pair: &Service, id: &SubjectId, code: &str) -> Result<()> {
     let clients = &pair.app.clients;
     // Uses a separate network, so that these refusals do not throttle the rotations.
     let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {
-        Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => return Err(ClientRefusal::NoClient.into()),
+        Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => {
+            return Err(ClientRefusal::InvalidCredentials.into());
+        }
         caller => caller?,
     };
     caller.verify_totp(id, &code.parse().expect("a code")).await

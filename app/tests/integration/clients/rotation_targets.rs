@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::clients::{Answer, ClientRefusal, Rotation, UseCaseError};
-use postern_core::model::{NextTry, Refusal};
+use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
+use postern_core::model::{NextAttempt, Refusal};
 
 use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, SHOP, Service, TestApp, network};
 use crate::clients::rotation::{assert_users_work, fixture, key_ids};
@@ -16,7 +16,7 @@ async fn interrupt_rotation(old: &Service, new: &Service, calls: u64) -> bool {
     is_complete(&outcome)
 }
 
-fn is_complete(outcome: &Answer<Rotation>) -> bool {
+fn is_complete(outcome: &Result<Rotation>) -> bool {
     matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
 }
 
@@ -76,11 +76,7 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
         let onwards = new.rotate_to(&third).await;
         if has_begun && !is_done {
             assert_eq!(onwards.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
-            assert_eq!(
-                third.rotate_to(&new).await.refusal(),
-                ClientRefusal::RotationUnfinished,
-                "after {calls} calls"
-            );
+            assert_eq!(third.rotate_to(&new).await.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
             old.rotate_to(&new).await.done();
             new.rotate_to(&third).await.done();
             assert_users_work(&third, &phones, (id, &mut key)).await;
@@ -175,8 +171,8 @@ async fn rotation_can_be_redirected_when_target_is_disabled() {
             assert!(matches!(third.verify(&phones[1].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
         }
         assert_users_work(&third, &users, (id, &mut key)).await;
-        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
-        assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::NoClient);
+        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+        assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
     }
 }
 
@@ -212,9 +208,9 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     old.app.clients.disable_for_operator(&old.key).await.done();
     new.app.advance(MINUTE);
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
-    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::NoClient);
+    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
     assert!(is_complete(&old.rotate_to(&new).await));
-    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::NoClient);
+    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
     assert_users_work(&new, &phones, (id, &mut key)).await;
     new.rotate_to(&third).await.done();
 }
@@ -247,11 +243,7 @@ async fn user_removed_during_a_rotation_stays_removed() {
             Refusal::NotEnrolled,
             "after {calls} calls"
         );
-        assert_eq!(
-            new.log_in(SHOP, &id, &mut key).await.shared_refusal(),
-            Refusal::NotEnrolled,
-            "after {calls} calls"
-        );
+        assert_eq!(new.log_in(SHOP, &id, &mut key).await.shared_refusal(), Refusal::NotEnrolled, "after {calls} calls");
         new.verify(&phones[1].id, &phones[1].code(new.app.now())).await.done();
         if finished {
             break;
@@ -269,7 +261,7 @@ async fn rotation_preserves_failed_attempt_count() {
     }
     old.rotate_to(&new).await.done();
     let until = new.app.now() + MINUTE / 2;
-    let next = NextTry::At(until);
+    let next = NextAttempt::At(until);
     assert_eq!(new.verify(&phones[0].id, &wrong).await.shared_refusal(), Refusal::Wrong { next, hint: None });
     assert_eq!(new.verify(&phones[0].id, &wrong).await.shared_refusal(), Refusal::Throttled { until });
 }
@@ -289,7 +281,9 @@ async fn enrolment_acknowledged_during_rotation_is_not_lost() {
                 let phone = Phone::scan(&started);
                 new.verify(&phone.id, &phone.code(app.now())).await.done();
             }
-            Err(UseCaseError::Refused(refusal)) => assert_eq!(refusal, ClientRefusal::NoClient, "with seed {seed}"),
+            Err(UseCaseError::Refused(refusal)) => {
+                assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}")
+            }
             Err(UseCaseError::InternalError(error)) => panic!("{error}"),
         }
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::future::join_all;
 use postern_app::clients::UseCaseError;
 use postern_core::factor::totp::Setting;
-use postern_core::model::{NextTry, Refusal, SubjectId};
+use postern_core::model::{NextAttempt, Refusal, SubjectId};
 
 use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, Service, TestApp};
 
@@ -66,7 +66,7 @@ async fn five_wrong_codes_throttle_correct_code() {
     service.app.advance(STEP);
     let wrong = phone.wrong_code(service.app.now());
     for left in [4, 3, 2, 1] {
-        let expected = Refusal::Wrong { next: NextTry::Left(left), hint: None };
+        let expected = Refusal::Wrong { next: NextAttempt::Left(left), hint: None };
         assert_eq!(service.verify(&phone.id, &wrong).await.shared_refusal(), expected);
     }
     service.verify(&phone.id, &wrong).await.refusal();
@@ -130,8 +130,8 @@ async fn submit_wrong_codes(service: &Service, phone: &Phone, count: u32) -> Dur
     for _ in 0..count {
         let wrong = phone.wrong_code(service.app.now());
         wait = match service.verify(&phone.id, &wrong).await.shared_refusal() {
-            Refusal::Wrong { next: NextTry::At(until), .. } => service.app.now().until(until),
-            Refusal::Wrong { next: NextTry::Left(_), .. } => Duration::ZERO,
+            Refusal::Wrong { next: NextAttempt::At(until), .. } => service.app.now().until(until),
+            Refusal::Wrong { next: NextAttempt::Left(_), .. } => Duration::ZERO,
             other => panic!("{other:?}"),
         };
         service.app.advance(wait);
@@ -222,13 +222,13 @@ async fn write_failure_does_not_count_correct_code_as_failed_attempt() {
         let error = verify(phone.code(service.app.now())).await;
         assert!(matches!(error, Err(UseCaseError::InternalError(_))), "{error:?}");
     }
-    let expected = Refusal::Wrong { next: NextTry::Left(4), hint: None };
+    let expected = Refusal::Wrong { next: NextAttempt::Left(4), hint: None };
     assert_eq!(verify(phone.wrong_code(service.app.now())).await.shared_refusal(), expected);
     for _ in 0..20 {
         verify(phone.code(service.app.now())).await.expect_err("no room");
     }
     // The store errors did not reset the count.
-    let expected = Refusal::Wrong { next: NextTry::Left(3), hint: None };
+    let expected = Refusal::Wrong { next: NextAttempt::Left(3), hint: None };
     assert_eq!(verify(phone.wrong_code(service.app.now())).await.shared_refusal(), expected);
     service.app.store.set_full(false);
     verify(phone.code(service.app.now())).await.done();

@@ -1,8 +1,8 @@
 //! Raw U2F of clients' users, and such a key in WebAuthn.
 
-use postern_app::clients::Answer;
-use postern_core::factor::security_key::u2f::{RegisterAnswer, SignAnswer};
-use postern_core::model::{KeyFlaw, Refusal, SubjectId};
+use postern_app::clients::Result;
+use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
+use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 
@@ -17,8 +17,8 @@ impl Service {
         (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn submit_u2f(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
-        let answer = RegisterAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
+    async fn submit_u2f(&self, id: &SubjectId, answer: &Value) -> Result<()> {
+        let answer = RawRegisterResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.caller().await.finish_u2f(id, &answer).await.map(drop)
     }
 
@@ -28,13 +28,13 @@ impl Service {
         id
     }
 
-    async fn start_sign(&self, id: &SubjectId) -> Answer<Value> {
+    async fn start_sign(&self, id: &SubjectId) -> Result<Value> {
         let (_, ceremony) = self.caller().await.begin_u2f_sign(id).await?;
         Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn submit_sign(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
-        let answer = SignAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
+    async fn submit_sign(&self, id: &SubjectId, answer: &Value) -> Result<()> {
+        let answer = RawSignResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.caller().await.finish_u2f_sign(id, &answer).await
     }
 }
@@ -46,10 +46,10 @@ async fn key_registers_and_signs_each_challenge_once() {
     let (id, challenge) = service.start_u2f().await;
     let answer = token.register(&challenge, SHOP, |_| {});
     service.submit_u2f(&id, &answer).await.done();
-    assert_eq!(service.submit_u2f(&id, &answer).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_u2f(&id, &answer).await.key_error(), KeyResponseError::NoCeremony);
     let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
     service.submit_sign(&id, &signed).await.done();
-    assert_eq!(service.submit_sign(&id, &signed).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_sign(&id, &signed).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
@@ -59,9 +59,9 @@ async fn challenge_is_bound_to_user_and_ceremony_type() {
     let id = service.u2f_user(&mut token).await;
     let other = service.u2f_user(&mut U2fToken::new(2)).await;
     let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_sign(&other, &signed).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_sign(&other, &signed).await.key_error(), KeyResponseError::NoCeremony);
     let registered = U2fToken::new(3).register(&service.start_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_u2f(&id, &registered).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_u2f(&id, &registered).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use futures::future::join;
 use postern_app::clients::{CeremonyParams, Preference};
-use postern_core::model::{KeyFlaw, Refusal, SubjectId};
+use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 use tokio::task::yield_now;
 
@@ -18,7 +18,10 @@ async fn key_works_only_for_its_own_relying_party() {
     service.log_in(BANK, &id, &mut two).await.done();
     let options = service.start_login(SHOP, &id).await.done();
     assert_eq!(options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
-    assert_eq!(service.submit_login(SHOP, &id, &two.get(&options, SHOP, |_| {})).await.flaw(), KeyFlaw::UnknownKey);
+    assert_eq!(
+        service.submit_login(SHOP, &id, &two.get(&options, SHOP, |_| {})).await.key_error(),
+        KeyResponseError::UnknownKey
+    );
     assert_eq!(service.usage().await, (0, 1, 1));
 }
 
@@ -28,9 +31,9 @@ async fn response_for_other_relying_party_is_refused() {
     let mut key = Authenticator::new(1);
     let (id, options) = service.start_registration(SHOP, None).await.done();
     let answer = key.create(&options, SHOP, |_| {});
-    assert_eq!(service.submit_registration(BANK, &id, &answer).await.flaw(), KeyFlaw::OtherSite);
+    assert_eq!(service.submit_registration(BANK, &id, &answer).await.key_error(), KeyResponseError::RpIdMismatch);
     // The ceremony is spent.
-    assert_eq!(service.submit_registration(SHOP, &id, &answer).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_registration(SHOP, &id, &answer).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
@@ -40,9 +43,9 @@ async fn ceremony_is_single_use_and_bound_to_user() {
     let id = service.register(SHOP, None, &mut key).await.done();
     let other = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
     let answer = key.get(&service.start_login(SHOP, &id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_login(SHOP, &other, &answer).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_login(SHOP, &other, &answer).await.key_error(), KeyResponseError::NoCeremony);
     service.submit_login(SHOP, &id, &answer).await.done();
-    assert_eq!(service.submit_login(SHOP, &id, &answer).await.flaw(), KeyFlaw::NoCeremony);
+    assert_eq!(service.submit_login(SHOP, &id, &answer).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]

@@ -1,15 +1,15 @@
 //! Unwraps the results of use cases.
 
-use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::model::Refusal;
 
 pub trait ExpectAnswer<T> {
     fn done(self) -> T;
     fn refusal(self) -> Refusal;
-    fn fault(self) -> InternalError;
+    fn internal_error(self) -> InternalError;
 }
 
-impl<T> ExpectAnswer<T> for Answer<T> {
+impl<T> ExpectAnswer<T> for Result<T> {
     #[track_caller]
     fn done(self) -> T {
         match self {
@@ -28,7 +28,7 @@ impl<T> ExpectAnswer<T> for Answer<T> {
     }
 
     #[track_caller]
-    fn fault(self) -> InternalError {
+    fn internal_error(self) -> InternalError {
         match self {
             Err(UseCaseError::InternalError(error)) => error,
             Err(UseCaseError::Refused(refusal)) => panic!("a refusal: {refusal:?}"),

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use postern_core::port::{Store, StoreDecorator, StoreFault};
+use postern_core::port::{Store, StoreDecorator, StoreError};
 use postern_core::testing::{MemoryStore, SeededEntropy};
 use tokio::task::yield_now;
 
@@ -33,8 +33,8 @@ impl StoreDecorator for Interleaved {
     async fn around<T: Send>(
         &self,
         _operation: &'static str,
-        call: impl Future<Output = Result<T, StoreFault>> + Send,
-    ) -> Result<T, StoreFault> {
+        call: impl Future<Output = Result<T, StoreError>> + Send,
+    ) -> Result<T, StoreError> {
         self.delay().await;
         call.await
     }

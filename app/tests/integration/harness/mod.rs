@@ -1,10 +1,10 @@
 //! Shared fixtures: an application with a manual clock and captured emails, and simulated browsers.
 
 mod answer;
+mod concurrency;
 mod interleaved;
 mod phone;
 pub mod restore;
-mod concurrency;
 mod token;
 mod visitor;
 
@@ -17,15 +17,15 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::maintenance::OpenError;
-use postern_core::model::{Letter, Secret, Timestamp};
+use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 pub use answer::ExpectAnswer;
+pub use concurrency::{after, concurrently};
 pub use interleaved::Interleaved;
 pub use phone::Phone;
-pub use concurrency::{after, concurrently};
 pub use token::Token;
 pub use visitor::{ADA, Visitor, code};
 
@@ -35,11 +35,11 @@ pub const ORIGIN: &str = "https://door.example.org";
 #[derive(Clone)]
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     pub portal: Arc<Services>,
     settings: Settings,
     entropy: Arc<SeededEntropy>,
-    emails: Arc<Mutex<Vec<Letter>>>,
+    emails: Arc<Mutex<Vec<Email>>>,
     networks: Arc<AtomicU32>,
 }
 
@@ -65,7 +65,7 @@ impl TestApp {
     /// Starts on a store that other instances may share.
     pub async fn over(
         store: Arc<MemoryStore>,
-        clock: Arc<StoppedClock>,
+        clock: Arc<ManualClock>,
         keys: &[u8],
         seed: u64,
         totp_skew: u64,
@@ -79,7 +79,7 @@ impl TestApp {
 
     async fn start_with(
         store: Arc<MemoryStore>,
-        clock: Arc<StoppedClock>,
+        clock: Arc<ManualClock>,
         keys: &[u8],
         seed: u64,
         (totp_skew, settings): (u64, Settings),
@@ -89,7 +89,7 @@ impl TestApp {
             store: Arc::new(Interleaved::new(store.clone(), seed)),
             clock: clock.clone(),
             entropy: entropy.clone(),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..settings };
@@ -133,18 +133,18 @@ impl TestApp {
     /// Starts a 30-day session: the back-off for 50 wrong codes exceeds the usual 60 minutes.
     pub async fn long_lived_visitor(&self) -> Visitor {
         let mut visitor = self.visitor().await;
-        visitor.visit.session.ends_at = self.now() + Duration::from_hours(30 * 24);
+        visitor.visit.session.expires_at = self.now() + Duration::from_hours(30 * 24);
         visitor
     }
 
     /// Delivers queued emails and returns all emails so far, oldest first.
-    pub async fn emails(&self) -> Vec<Letter> {
+    pub async fn emails(&self) -> Vec<Email> {
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 let email = self.portal.emails.open_job(&job).await.expect("a readable email");
                 // Drops expired emails, as the worker does.
-                self.emails.lock().expect("no panic").extend(email.filter(|email| email.ends > now));
+                self.emails.lock().expect("no panic").extend(email.filter(|email| email.expires_at > now));
                 self.store.finish(job.id).await.expect("a store");
             }
         }

@@ -8,7 +8,7 @@ use postern_app::factors;
 use postern_app::maintenance::{RestoreReport, Restorer, Snapshot};
 use postern_app::vault::Vaults;
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Store, StoreFault};
+use postern_core::port::{Store, StoreError};
 use postern_core::testing::SeededEntropy;
 
 pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
@@ -24,15 +24,15 @@ pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
 
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is
 /// `[1; 32]`. `Services::complete_restore` then repairs the indexes and queues the emails.
-pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreFault> {
+pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreError> {
     let (masters, methods) = ([Secret::new([1; 32])], factors::built_in(1).methods());
     let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, Vaults::page_keys, now)
         .expect("a master key");
-    let exists = !store.is_vacant(&[], now).await?;
+    let exists = !store.is_empty_except(&[], now).await?;
     let plan = restorer.plan(backup.clone(), exists.then_some(store)).await;
     match plan.report.problems.first() {
-        Some(problem) => Err(StoreFault(problem.clone())),
-        None if plan.report.has_diverged => Err(StoreFault("the store has diverged".to_owned())),
+        Some(problem) => Err(StoreError(problem.clone())),
+        None if plan.report.has_diverged => Err(StoreError("the store has diverged".to_owned())),
         None => plan.write(store).await,
     }
 }

@@ -3,15 +3,15 @@
 use std::net::IpAddr;
 
 use postern_app::email::CodeForm;
-use postern_app::factors::email::Sent;
+use postern_app::factors::email::SendReceipt;
 use postern_app::factors::totp::TotpEnrolment;
 use postern_app::holders::Passed;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
-    Browser, Code, FactorId, FactorKind, Hint, Letter, Network, NextTry, Refusal, Session, Visit,
+    Browser, Code, Email, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session, Visit,
 };
 
 use super::{ExpectAnswer, Phone, TestApp, Token};
@@ -45,23 +45,23 @@ impl Visitor {
         Self { visit: Visit { network, ..self.visit.clone() }, ..self.clone() }
     }
 
-    pub async fn request_code(&self, address: &str) -> Answer<Sent> {
+    pub async fn request_code(&self, address: &str) -> Result<SendReceipt> {
         self.app.portal.email_codes.send(&self.visit, CodeForm::ConfirmAddress, address).await
     }
 
     /// Returns the latest email that this session requested.
-    pub async fn email(&self) -> Letter {
+    pub async fn email(&self) -> Email {
         let emails = self.app.emails().await;
-        let requested = emails.into_iter().rev().find(|email| email.asked_by == Some(self.visit.session.handle));
+        let requested = emails.into_iter().rev().find(|email| email.requested_by == Some(self.visit.session.handle));
         requested.expect("an email")
     }
 
     /// Returns the latest email code that this session requested.
     pub async fn mailed_code(&self) -> String {
         let emails = self.app.emails().await;
-        let mut requested = emails.iter().rev().filter(|email| email.asked_by == Some(self.visit.session.handle));
+        let mut requested = emails.iter().rev().filter(|email| email.requested_by == Some(self.visit.session.handle));
         let codes =
-            |email: &Letter| email.text.expose().lines().find(|line| line.parse::<Code>().is_ok()).map(str::to_owned);
+            |email: &Email| email.text.expose().lines().find(|line| line.parse::<Code>().is_ok()).map(str::to_owned);
         requested.find_map(codes).expect("a code")
     }
 
@@ -72,7 +72,7 @@ impl Visitor {
         format!("{first}{}", &right[1..])
     }
 
-    pub async fn submit_email_code(&self, digits: &str) -> Answer<Passed> {
+    pub async fn submit_email_code(&self, digits: &str) -> Result<Passed> {
         self.app.portal.email_codes.verify(&self.visit, &code(digits)).await
     }
 
@@ -82,13 +82,20 @@ impl Visitor {
         self.submit_email_code(&self.mailed_code().await).await.done()
     }
 
-    pub async fn fail_email_code(&self) -> NextTry {
+    pub async fn fail_email_code(&self) -> NextAttempt {
         next(self.submit_email_code(&self.wrong_mailed_code().await).await.refusal())
     }
 
     /// Returns the attempts left for the pending email code.
-    pub async fn email_attempts(&self) -> NextTry {
-        self.app.portal.email_codes.pending(&self.visit, Purpose::Prove).await.done().expect("a pending code").next
+    pub async fn email_attempts(&self) -> NextAttempt {
+        self.app
+            .portal
+            .email_codes
+            .pending(&self.visit, Purpose::Prove)
+            .await
+            .done()
+            .expect("a pending code")
+            .next_attempt
     }
 
     pub async fn start_totp(&self) -> Phone {
@@ -99,11 +106,11 @@ impl Visitor {
         Phone::scan(&self.try_start_totp(setting).await.done())
     }
 
-    pub async fn try_start_totp(&self, setting: Setting) -> Answer<TotpEnrolment> {
+    pub async fn try_start_totp(&self, setting: Setting) -> Result<TotpEnrolment> {
         self.app.portal.totp.begin_enrolment(&self.visit, setting, None).await
     }
 
-    pub async fn submit_totp(&self, digits: &str) -> Answer<Passed> {
+    pub async fn submit_totp(&self, digits: &str) -> Result<Passed> {
         self.app.portal.totp.verify(&self.visit, &code(digits)).await
     }
 
@@ -115,11 +122,11 @@ impl Visitor {
         phone
     }
 
-    pub async fn pass_totp(&self, phone: &Phone) -> Answer<Passed> {
+    pub async fn pass_totp(&self, phone: &Phone) -> Result<Passed> {
         self.submit_totp(&phone.code(self.app.now())).await
     }
 
-    pub async fn fail_totp(&self, phone: &Phone) -> NextTry {
+    pub async fn fail_totp(&self, phone: &Phone) -> NextAttempt {
         next(self.submit_totp(&phone.wrong_code(self.app.now())).await.refusal())
     }
 
@@ -139,12 +146,12 @@ impl Visitor {
         Token::scan(&self.app.portal.hotp.begin_enrolment(&self.visit, setting, None).await.done())
     }
 
-    pub async fn submit_hotp(&self, digits: &str) -> Answer<Passed> {
+    pub async fn submit_hotp(&self, digits: &str) -> Result<Passed> {
         self.app.portal.hotp.verify(&self.visit, &code(digits)).await
     }
 
     /// Resynchronises the HOTP counter with two consecutive codes.
-    pub async fn resync(&self, first: &str, second: &str) -> Answer<Passed> {
+    pub async fn resync(&self, first: &str, second: &str) -> Result<Passed> {
         self.app.portal.hotp.resync(&self.visit, &code(first), &code(second)).await
     }
 
@@ -172,7 +179,7 @@ impl Visitor {
     }
 }
 
-fn next(refusal: Refusal) -> NextTry {
+fn next(refusal: Refusal) -> NextAttempt {
     match refusal {
         Refusal::Wrong { next, .. } => next,
         other => panic!("not wrong: {other:?}"),

@@ -12,13 +12,13 @@ use postern_app::factors;
 use postern_app::holders::SignedIn;
 use postern_app::maintenance::OpenError;
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
-    Browser, BrowserName, Code, Letter, MailAddress, Network, Refusal, Secret, Timestamp, Visit,
+    Browser, BrowserName, Code, Email, EmailAddress, Network, Refusal, Secret, Timestamp, Visit,
 };
 use postern_core::port::{Clock, Lane, Store};
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 use crate::harness::Phone;
 
@@ -27,7 +27,7 @@ pub const CLIENT_IP: &str = "192.0.2.7";
 
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     pub portal: Services,
 }
 
@@ -37,7 +37,7 @@ pub struct Person<'h> {
     pub visit: Visit,
 }
 
-pub fn address(text: &str) -> MailAddress {
+pub fn address(text: &str) -> EmailAddress {
     text.parse().expect("an address")
 }
 
@@ -45,7 +45,7 @@ fn code(digits: &str) -> Code {
     digits.parse().expect("a code")
 }
 
-pub fn refusal<T: std::fmt::Debug>(answer: Answer<T>) -> Refusal {
+pub fn refusal<T: std::fmt::Debug>(answer: Result<T>) -> Refusal {
     match answer {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("{other:?}"),
@@ -73,7 +73,7 @@ impl TestApp {
 
     async fn start(
         store: Arc<MemoryStore>,
-        clock: Arc<StoppedClock>,
+        clock: Arc<ManualClock>,
         masters: &[u8],
         settings: Settings,
     ) -> Result<Self, OpenError> {
@@ -81,7 +81,7 @@ impl TestApp {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(masters.len() as u64 + u64::from(masters[0]))),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let masters: Vec<_> = masters.iter().map(|byte| Secret::new([*byte; 32])).collect();
@@ -98,7 +98,7 @@ impl TestApp {
     }
 
     /// Drains the email queue, oldest first.
-    pub async fn emails(&self) -> Vec<Letter> {
+    pub async fn emails(&self) -> Vec<Email> {
         let mut emails = Vec::new();
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
@@ -111,7 +111,7 @@ impl TestApp {
     }
 
     /// Takes the only queued email.
-    pub async fn email(&self) -> Letter {
+    pub async fn email(&self) -> Email {
         let mut emails = self.emails().await;
         assert_eq!(emails.len(), 1, "emails");
         emails.remove(0)
@@ -130,7 +130,7 @@ impl TestApp {
     /// Creates an account, signs in and discards the resulting emails.
     pub async fn account(&self, address: &str) -> Person<'_> {
         let mut person = self.person().await;
-        let SignInOutcome::In(signed_in) = person.sign_in(address).await.expect("sign-in") else {
+        let SignInOutcome::SignedIn(signed_in) = person.sign_in(address).await.expect("sign-in") else {
             panic!("a second factor is asked for")
         };
         person.set_session(signed_in);
@@ -144,14 +144,14 @@ impl TestApp {
 }
 
 impl Person<'_> {
-    pub async fn request_code(&self, address: &str) -> Answer<String> {
+    pub async fn request_code(&self, address: &str) -> Result<String> {
         self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await?;
         let emails = self.app.emails().await;
         let text = emails.last().expect("an email").text.expose().clone();
         Ok(text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned())
     }
 
-    pub async fn sign_in(&self, address: &str) -> Answer<SignInOutcome> {
+    pub async fn sign_in(&self, address: &str) -> Result<SignInOutcome> {
         let digits = self.request_code(address).await?;
         self.app.portal.sign_in.verify_email_code(&self.visit, &code(&digits)).await
     }
@@ -190,6 +190,6 @@ impl Person<'_> {
     }
 
     pub async fn is_signed_in(&self) -> bool {
-        self.app.portal.holders.admit(&self.visit).await.is_ok()
+        self.app.portal.holders.touch_session(&self.visit).await.is_ok()
     }
 }

@@ -13,7 +13,7 @@ use postern_app::factors;
 use postern_core::model::{Network, Refusal, Secret};
 use postern_core::port::{BlockingPool, Clock as _, Work, WorkError, WorkOrder, WorkSlot};
 use postern_core::seal::PasswordHash;
-use postern_core::testing::{MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{ManualClock, MemoryStore, SeededEntropy};
 
 use crate::operator::app::refusal;
 
@@ -42,27 +42,28 @@ impl WorkSlot for CountingPool {
 struct AdminFixture {
     authenticator: AdminAuthenticator,
     store: Arc<MemoryStore>,
-    clock: Arc<StoppedClock>,
-    heavy: Arc<CountingPool>,
+    clock: Arc<ManualClock>,
+    blocking_pool: Arc<CountingPool>,
 }
 
 impl AdminFixture {
     async fn open() -> Self {
-        let (store, clock, heavy) = (Arc::<MemoryStore>::default(), Arc::<StoppedClock>::default(), Arc::default());
+        let (store, clock, blocking_pool) =
+            (Arc::<MemoryStore>::default(), Arc::<ManualClock>::default(), Arc::default());
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
-            heavy: Arc::<CountingPool>::clone(&heavy),
+            blocking_pool: Arc::<CountingPool>::clone(&blocking_pool),
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
             Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
                 .await
                 .expect("startup");
-        let hash = PasswordHash::make(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
+        let hash = PasswordHash::generate(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
         let admin = Admin { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
-        Self { authenticator: AdminAuthenticator::new(portal.backend.clone(), admin), store, clock, heavy }
+        Self { authenticator: AdminAuthenticator::new(portal.backend.clone(), admin), store, clock, blocking_pool }
     }
 
     async fn log_in(&self, from: &str, user: &str, password: &str) -> Result<bool, Refusal> {
@@ -83,7 +84,7 @@ impl AdminFixture {
     }
 
     fn hash_count(&self) -> u32 {
-        self.heavy.0.load(Ordering::Relaxed)
+        self.blocking_pool.0.load(Ordering::Relaxed)
     }
 }
 
@@ -113,7 +114,11 @@ async fn five_wrong_passwords_throttle_the_network() {
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Err(Refusal::Throttled { until }));
     assert_eq!(fixture.hash_count(), hash_count, "throttled attempts are not hashed");
     assert_eq!(fixture.log_in_correctly(OTHER_IP).await, Ok(true), "others are not limited");
-    assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Err(Refusal::Throttled { until }), "throttled despite the cache");
+    assert_eq!(
+        fixture.log_in_correctly(CLIENT_IP).await,
+        Err(Refusal::Throttled { until }),
+        "throttled despite the cache"
+    );
 
     fixture.clock.advance(Duration::from_secs(30));
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));

@@ -1,7 +1,7 @@
 //! Operator use cases: inspecting accounts and helping locked-out users.
 
-mod authentication;
 mod app;
+mod authentication;
 mod master_keys;
 mod restored;
 
@@ -13,7 +13,7 @@ use postern_app::admin::{AccountSummary, Reason};
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::Setting;
-use postern_core::model::{Language, NextTry, Refusal, SendLimit};
+use postern_core::model::{Language, NextAttempt, Refusal, SendLimit};
 use postern_core::rules::sign_up::SignUp;
 
 const EVE: &str = "eve@example.net";
@@ -83,7 +83,7 @@ async fn throttled_factor_is_diagnosed_and_can_be_unblocked() {
     assert!(app.email().await.subject.expose().contains("Five failed attempts to sign in to your account"));
     app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
-    assert!(matches!(ada.fail_totp(&phone).await, Refusal::Wrong { next: NextTry::Left(4), .. }));
+    assert!(matches!(ada.fail_totp(&phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
     assert!(app.email().await.subject.expose().contains("An operator unlocked your account"));
     assert!(ada.is_signed_in().await, "sessions go on");
 }
@@ -95,7 +95,7 @@ async fn locked_factor_is_diagnosed_and_can_be_unblocked() {
     let phone = ada.enrol_totp().await;
     for _ in 0..50 {
         let Refusal::Wrong { next, .. } = ada.fail_totp(&phone).await else { panic!("expected `Wrong`") };
-        if let NextTry::At(until) = next {
+        if let NextAttempt::At(until) = next {
             app.clock.set(until);
         }
         assert!(ada.is_signed_in().await, "the session stays active");
@@ -136,12 +136,20 @@ async fn diagnosis_reports_email_limit_without_consuming_it() {
     let app = TestApp::open().await;
     for _ in 0..5 {
         app.diagnose(ADA).await;
-        app.portal.admin.diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address"))).await.expect("an answer");
+        app.portal
+            .admin
+            .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
+            .await
+            .expect("an answer");
         app.person().await.request_code(ADA).await.expect("an email");
     }
     let until = (app.now() + Duration::from_hours(1)).rfc3339();
-    let diagnosis =
-        app.portal.admin.diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address"))).await.expect("an answer");
+    let diagnosis = app
+        .portal
+        .admin
+        .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
+        .await
+        .expect("an answer");
     let limit = SendLimit::AddressAndNetwork;
     assert_eq!(diagnosis.reasons, [Reason::NoAccount, Reason::SendsUsedUp { limit, until }]);
     assert_eq!(app.diagnose(ADA).await, [Reason::NoAccount], "other networks are not limited");
@@ -158,7 +166,7 @@ async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
     }
     app.emails().await;
     let pending = app.person().await;
-    assert!(matches!(pending.sign_in(ADA).await, Ok(SignInOutcome::Second(_))));
+    assert!(matches!(pending.sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
     app.advance(Duration::from_secs(1));
     app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
     let email = app.email().await;
@@ -170,7 +178,7 @@ async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
     assert_eq!(view.activity[0].what, "Reset");
     assert_eq!(app.diagnose(ADA).await, [Reason::RecoveryLinkNeeded]);
     assert!(email.text.expose().contains("recovery link") && !email.text.expose().contains("ticket="));
-    assert!(matches!(app.person().await.sign_in(ADA).await, Ok(SignInOutcome::Second(_))));
+    assert!(matches!(app.person().await.sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
 }
 
 #[tokio::test]
@@ -269,5 +277,5 @@ async fn invitation_is_written_in_the_language_that_the_operator_chose() {
 async fn invitation_shows_no_address_in_the_store() {
     let app = TestApp::open().await;
     app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
-    assert!(!app.store.holds(b"ada@example") && !app.store.holds(b"example.org"));
+    assert!(!app.store.contains_bytes(b"ada@example") && !app.store.contains_bytes(b"example.org"));
 }

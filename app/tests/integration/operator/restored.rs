@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures::TryStreamExt as _;
 use postern_app::admin::AccountSummary;
 use postern_app::backend::Settings;
-use postern_app::gate::{Gate, GateSettings, ProgramAccess};
+use postern_app::gate::{AppPasswordRequest, Gate, GateSettings};
 use postern_app::maintenance::{RestoreReport, Snapshot};
 use postern_app::sign_in::SignInOutcome;
 use postern_app::vault::Vaults;
@@ -72,15 +72,15 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
 }
 
 async fn create_app_password(app: &TestApp, visit: &Visit) {
-    let wiki = HostPattern::read("wiki.example.org").expect("a host");
-    let access = Access::Restricted(Requirement { level: 1, fresh: None, who: Vec::new() });
+    let wiki = HostPattern::parse("wiki.example.org").expect("a host");
+    let access = Access::Restricted(Requirement { level: 1, max_age: None, members: Vec::new() });
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
     let gate =
         Gate::new(portal.holders.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
     let state = app.portal.holders.load_visit_state(visit).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
-    let access = ProgramAccess { name: "Calendar", hosts: &hosts, has_highest_level: false, lasts: None };
+    let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
     gate.create_app_password(visit, &state, access).await.expect("an app password");
 }
 
@@ -97,7 +97,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
-    assert!(restored.portal.holders.admit(&ada.visit).await.is_err(), "the old session does not open it");
+    assert!(restored.portal.holders.touch_session(&ada.visit).await.is_err(), "the old session does not open it");
     drop(visitor);
 }
 
@@ -134,7 +134,10 @@ async fn restore_keeps_the_accounts_of_the_newer_store_and_notifies_their_owners
     let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
     for name in [BOB, "new@example.org"] {
-        assert!(matches!(restored.person().await.sign_in(name).await, Ok(SignInOutcome::Second(_))), "{name}");
+        assert!(
+            matches!(restored.person().await.sign_in(name).await, Ok(SignInOutcome::SecondFactorRequired(_))),
+            "{name}"
+        );
     }
 }
 
@@ -175,7 +178,7 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
 #[tokio::test]
 async fn used_invitation_and_expired_account_do_not_return() {
     let month = Duration::from_hours(30 * 24);
-    let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
     app.portal.admin.invite(&address(BOB), Language::English).await.expect("an invitation");
     let backup = backup(&app).await;
@@ -330,7 +333,8 @@ async fn emptied_store_is_not_backed_up_until_it_is_restored() {
 
 #[tokio::test]
 async fn backup_contains_accounts_that_expire_within_a_day_but_no_visitors() {
-    let app = TestApp::with(Settings { unused_lasts: Some(Duration::from_hours(24)), ..Settings::default() }).await;
+    let app =
+        TestApp::with(Settings { unused_account_ttl: Some(Duration::from_hours(24)), ..Settings::default() }).await;
     app.account(ADA).await;
     app.person().await.enrol_totp().await;
     let backup = backup(&app).await;

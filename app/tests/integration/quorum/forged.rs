@@ -11,7 +11,7 @@ fn forged(share: &str, offset: u8) -> String {
     // Not linear over GF(256), or several of them might make the secret together.
     share.bytes =
         Secret::new(share.bytes.expose().iter().map(|byte| byte.wrapping_mul(167).wrapping_add(offset)).collect());
-    share.line().expose().clone()
+    share.encode().expose().clone()
 }
 
 async fn submit_from(app: &TestApp, id: &SessionId, host: u8, share: &str) -> Result<ShareStatus, QuorumRefusal> {
@@ -125,7 +125,7 @@ async fn code_rate_limit_counts_only_correct_private_key() {
         or_refusal(app.quorum.code(&session.id, network(1), "guess").await).expect_err("a wrong key");
     }
     for number in 0..120 {
-        let code = or_refusal(app.quorum.code(&session.id, network(number), session.private.expose()).await);
+        let code = or_refusal(app.quorum.code(&session.id, network(number), session.private_key.expose()).await);
         assert!(code.is_ok(), "code {number}: {:?}", code.err());
     }
     let job_count = app.job_count();
@@ -152,7 +152,7 @@ async fn shares_for_one_session_are_bounded_by_network() {
 async fn groups_above_max_shares_are_refused() {
     let app = TestApp::open().await;
     assert_eq!(app.deal_shares(2, 32).await.len(), 32);
-    let too_many = QuorumRefusal::TooManyShares { most: 32 };
+    let too_many = QuorumRefusal::TooManyShares { limit: 32 };
     assert_eq!(app.deal((2, 33), &[]).await.map(drop), Err(too_many.clone()));
     let wide = TestApp { quorum: app.quorum.clone().with_max_shares(255), ..TestApp::open().await };
     let shares = wide.deal_shares(2, 255).await;

@@ -11,12 +11,12 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::quorum::{
-    Deal, Dealt, NewSession, Quorum, QuorumRefusal, SessionId, SessionRequest, ShareStatus, SharedSecret,
+    Deal, NewSession, Quorum, QuorumRefusal, SessionId, SessionRequest, ShareSet, ShareStatus, SharedSecret,
     SubmittedShare, UseCaseError,
 };
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::{BlockingPool, WorkError, WorkOrder, WorkSlot};
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 const SECRET: &str =
     "otpauth://totp/Cloud:root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&algorithm=SHA256&digits=8&period=60";
@@ -24,7 +24,7 @@ const HOUR: u64 = 3600;
 
 struct TestApp {
     quorum: Quorum,
-    clock: Arc<StoppedClock>,
+    clock: Arc<ManualClock>,
     store: Arc<MemoryStore>,
     portal: Arc<Services>,
     work: Arc<CountingPool>,
@@ -43,17 +43,18 @@ impl BlockingPool for CountingPool {
 
 impl TestApp {
     async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
         let work = Arc::<CountingPool>::default();
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
-            heavy: work.clone(),
+            blocking_pool: work.clone(),
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods()).await;
+            Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
+                .await;
         let portal = Arc::new(portal.expect("startup"));
         Self { quorum: Quorum::new(portal.backend.clone()), clock, store, portal, work }
     }
@@ -70,7 +71,7 @@ impl TestApp {
         self.clock.set(self.now() + Duration::from_secs(secs));
     }
 
-    async fn deal(&self, (threshold, size): (u64, u64), recipients: &[String]) -> Result<Dealt, QuorumRefusal> {
+    async fn deal(&self, (threshold, size): (u64, u64), recipients: &[String]) -> Result<ShareSet, QuorumRefusal> {
         let deal = Deal { secret: Secret::new(SECRET.to_owned()), size, threshold, recipients: recipients.to_vec() };
         or_refusal(self.quorum.deal(network(1), deal).await)
     }
@@ -90,12 +91,13 @@ impl TestApp {
         ttl_secs: u64,
         numbers: (Option<u64>, Option<u64>),
     ) -> Result<NewSession, QuorumRefusal> {
-        let request = SessionRequest { share: first, secs: ttl_secs, reason: "the domain expires", numbers };
+        let request =
+            SessionRequest { share: first, ttl_secs, reason: "the domain expires", threshold_and_size: numbers };
         or_refusal(self.quorum.begin_session(network(1), request).await)
     }
 
     async fn begin_from(&self, host: u8, first: &str) -> NewSession {
-        let request = SessionRequest { share: first, secs: HOUR, reason: "", numbers: (None, None) };
+        let request = SessionRequest { share: first, ttl_secs: HOUR, reason: "", threshold_and_size: (None, None) };
         or_refusal(self.quorum.begin_session(network(host), request).await).expect("a session")
     }
 
@@ -105,13 +107,13 @@ impl TestApp {
 
     /// A share encrypted to the session, as a custodian with `age` does it.
     async fn submit_encrypted(&self, session: &NewSession, host: u8, text: &str) -> Result<ShareStatus, QuorumRefusal> {
-        let tek: age::x25519::Recipient = session.tek.parse().expect("a recipient");
+        let tek: age::x25519::Recipient = session.public_key.parse().expect("a recipient");
         let file = age::encrypt_and_armor(&tek, text.as_bytes()).expect("an age file");
         or_refusal(self.quorum.submit_share(&session.id, network(host), SubmittedShare::Encrypted(&file)).await)
     }
 
     async fn code(&self, session: &NewSession) -> Result<String, QuorumRefusal> {
-        or_refusal(self.quorum.code(&session.id, network(1), session.private.expose()).await)
+        or_refusal(self.quorum.code(&session.id, network(1), session.private_key.expose()).await)
             .map(|code| code.digits.expose().clone())
     }
 
@@ -193,7 +195,7 @@ async fn pending_shares_are_limited_per_session_and_network() {
     for _ in 0..3 {
         assert_eq!(app.submit_encrypted(&session, 1, "junk").await, Ok(ShareStatus::Waiting));
     }
-    assert_eq!(app.submit_encrypted(&session, 1, "junk").await, Err(QuorumRefusal::TooManyWaitingOfNetwork));
+    assert_eq!(app.submit_encrypted(&session, 1, "junk").await, Err(QuorumRefusal::TooManyWaitingFromNetwork));
     for _ in 0..2 {
         assert_eq!(app.submit_encrypted(&session, 2, "junk").await, Ok(ShareStatus::Waiting));
     }
@@ -214,14 +216,17 @@ async fn getting_code_or_ending_session_requires_private_key() {
     let shares = app.deal_shares(2, 2).await;
     let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
     app.submit(&session.id, &shares[1]).await.expect("joined");
-    for private in ["", "AGE-SECRET-KEY-1", other.private.expose(), &session.tek] {
+    for private in ["", "AGE-SECRET-KEY-1", other.private_key.expose(), &session.public_key] {
         assert_eq!(
             or_refusal(app.quorum.code(&session.id, network(2), private).await).map(drop),
             Err(QuorumRefusal::WrongPrivateKey)
         );
-        assert_eq!(or_refusal(app.quorum.end(&session.id, network(2), private).await), Err(QuorumRefusal::WrongPrivateKey));
+        assert_eq!(
+            or_refusal(app.quorum.end(&session.id, network(2), private).await),
+            Err(QuorumRefusal::WrongPrivateKey)
+        );
     }
-    or_refusal(app.quorum.end(&session.id, network(1), session.private.expose()).await).expect("ended");
+    or_refusal(app.quorum.end(&session.id, network(1), session.private_key.expose()).await).expect("ended");
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
     assert_eq!(app.submit(&session.id, &shares[1]).await, Err(QuorumRefusal::SessionEnded));
     let nobody = SessionId::from([7; 16]);
@@ -256,7 +261,7 @@ async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
     bytes[20] ^= 1;
     forgery.bytes = Secret::new(bytes);
     let session = app.begin(&shares[0]).await;
-    app.submit(&session.id, forgery.line().expose()).await.expect("joined");
+    app.submit(&session.id, forgery.encode().expose()).await.expect("joined");
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
     app.submit(&session.id, &shares[2]).await.expect("joined");
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
@@ -268,7 +273,7 @@ async fn store_never_has_the_secret_a_share_or_the_private_key() {
     let shares = app.deal_shares(3, 5).await;
     let key = b"12345678901234567890";
     let hidden = |session: &NewSession| {
-        let mut hidden = vec![key.to_vec(), session.private.expose().clone().into_bytes()];
+        let mut hidden = vec![key.to_vec(), session.private_key.expose().clone().into_bytes()];
         for share in &shares {
             hidden.push(share.clone().into_bytes());
             let read: postern_app::quorum::Share = share.parse().expect("a share");
@@ -330,7 +335,7 @@ async fn numbers_times_and_recipients_out_of_range_are_refused() {
         assert_eq!(answer.map(drop), Err(QuorumRefusal::InvalidDuration), "{ttl_secs}");
     }
     let answer = app.try_begin(&shares[0], HOUR, (Some(3), None)).await;
-    assert_eq!(answer.map(drop), Err(QuorumRefusal::OtherNumbers { threshold: 2, size: 3 }));
+    assert_eq!(answer.map(drop), Err(QuorumRefusal::ParameterMismatch { threshold: 2, size: 3 }));
 }
 
 #[tokio::test]
@@ -376,10 +381,7 @@ async fn deals_sessions_and_shares_are_bounded_by_network() {
     for _ in 1..60 {
         app.begin(&shares[0]).await;
     }
-    assert!(matches!(
-        app.try_begin(&shares[0], HOUR, (None, None)).await,
-        Err(QuorumRefusal::TooManyRequests { .. })
-    ));
+    assert!(matches!(app.try_begin(&shares[0], HOUR, (None, None)).await, Err(QuorumRefusal::TooManyRequests { .. })));
     let other = app.begin_from(2, &shares[0]).await;
     for number in 0..120 {
         let id = if number % 2 == 0 { &session.id } else { &other.id };

@@ -29,7 +29,7 @@ impl Custodians {
 
 impl TestApp {
     async fn request_redeal(&self, share: &str, custodians: &Custodians) -> Result<NewSession, QuorumRefusal> {
-        let session = SessionRequest { share, secs: HOUR, reason: "Ada leaves", numbers: (None, None) };
+        let session = SessionRequest { share, ttl_secs: HOUR, reason: "Ada leaves", threshold_and_size: (None, None) };
         let names = vec!["Dora".to_owned()];
         let request = RedealRequest { session, threshold: 2, names, recipients: custodians.keys() };
         or_refusal(self.quorum.begin_redeal(network(1), request).await)
@@ -41,12 +41,21 @@ impl TestApp {
     }
 
     async fn redeal(&self, redeal: &NewSession) -> Result<(), QuorumRefusal> {
-        or_refusal(self.quorum.redeal(&redeal.id, network(1), redeal.private.expose()).await)
+        or_refusal(self.quorum.redeal(&redeal.id, network(1), redeal.private_key.expose()).await)
     }
 
     async fn new_shares(&self, redeal: &NewSession) -> Option<Vec<String>> {
         let progress = self.quorum.progress(&redeal.id).await.expect("a session");
-        Some(progress.redeal.expect("new custodians").dealt?.shares.iter().map(|file| file.expose().clone()).collect())
+        Some(
+            progress
+                .redeal
+                .expect("new custodians")
+                .new_shares?
+                .shares
+                .iter()
+                .map(|file| file.expose().clone())
+                .collect(),
+        )
     }
 }
 
@@ -61,7 +70,7 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_refused() {
     assert_eq!(app.submit(&redeal.id, &shares[1]).await, Err(QuorumRefusal::ReplacesShares), "unseen");
     assert_eq!(app.redeal(&redeal).await, Err(QuorumRefusal::Incomplete { provided: 1, threshold: 2 }));
     app.approve(&redeal, &shares[1]).await.expect("agreed");
-    let stranger = app.quorum.redeal(&redeal.id, network(2), other.private.expose()).await;
+    let stranger = app.quorum.redeal(&redeal.id, network(2), other.private_key.expose()).await;
     assert!(matches!(stranger, Err(UseCaseError::Refused(QuorumRefusal::WrongPrivateKey))));
     assert_eq!((app.new_shares(&redeal).await, app.code(&other).await), (None, Ok(app.expected_code())));
 

@@ -1,7 +1,7 @@
 //! A code is accepted at most once, even under concurrency across instances.
 
 use postern_app::holders::Passed;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Refusal;
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
@@ -15,7 +15,7 @@ enum CodeKind {
 }
 
 /// Submits one code from 50 tabs concurrently, across two instances.
-async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Answer<Passed>> {
+async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..RACERS).map(|racer| {
         let (tab, digits) = (visitor.via(&instances[racer % 2]), digits.to_owned());
@@ -30,7 +30,7 @@ async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Answer<Pas
 }
 
 /// Counts the successes and asserts that there was no internal error.
-fn count_accepted(answers: &[Answer<Passed>]) -> usize {
+fn count_accepted(answers: &[Result<Passed>]) -> usize {
     assert_eq!(answers.len(), RACERS);
     assert!(
         !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
@@ -56,7 +56,7 @@ async fn concurrent_totp_confirmations_succeed_once() {
     let phone = ada.start_totp().await;
     let answers = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
     assert_eq!(count_accepted(&answers), 1);
-    let replayed = |answer: &&Answer<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    let replayed = |answer: &&Result<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
     assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
 }
 
@@ -67,7 +67,7 @@ async fn concurrent_totp_verifications_succeed_once() {
     let phone = ada.enrol_totp().await;
     let answers = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
     assert_eq!(count_accepted(&answers), 1);
-    let replayed = |answer: &&Answer<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    let replayed = |answer: &&Result<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
     assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
 }
 
@@ -101,8 +101,8 @@ async fn email_code_is_single_use() {
     let ada = app.visitor().await;
     ada.verify_address(ADA).await;
     let used = ada.mailed_code().await;
-    assert_eq!(ada.submit_email_code(&used).await.refusal(), Refusal::NoCodeAsked);
-    assert_eq!(ada.via(&app.second_instance().await).submit_email_code(&used).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(ada.submit_email_code(&used).await.refusal(), Refusal::NoPendingCode);
+    assert_eq!(ada.via(&app.second_instance().await).submit_email_code(&used).await.refusal(), Refusal::NoPendingCode);
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_core::model::{NextTry, Refusal, SendLimit};
+use postern_core::model::{NextAttempt, Refusal, SendLimit};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp};
 
@@ -25,7 +25,7 @@ async fn back_off_keeps_its_duration_after_clock_moves_back() {
     let until = now + STEP + STEP;
     assert_eq!(
         app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
-        NextTry::At(until)
+        NextAttempt::At(until)
     );
     assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(STEP);

@@ -31,7 +31,7 @@ impl LeakDetector {
 
     fn assert_no_leak(&self, step: &str) {
         for (label, bytes) in &self.hidden {
-            assert!(!self.app.store.holds(bytes), "after {step} the store holds {label}");
+            assert!(!self.app.store.contains_bytes(bytes), "after {step} the store holds {label}");
         }
     }
 }
@@ -96,7 +96,7 @@ async fn store_search_finds_known_plaintext() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.start_totp().await;
-    assert!(app.store.holds(ada.visit.session.holder.to_string().as_bytes()));
-    assert!(app.store.holds(b"canary"));
-    assert!(!app.store.holds(&app.random_bytes()));
+    assert!(app.store.contains_bytes(ada.visit.session.holder.to_string().as_bytes()));
+    assert!(app.store.contains_bytes(b"canary"));
+    assert!(!app.store.contains_bytes(&app.random_bytes()));
 }

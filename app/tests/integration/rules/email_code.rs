@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::factor::email_code;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::{Lane, Store as _};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, after, concurrently};
@@ -17,8 +17,8 @@ async fn email_has_six_digit_code_and_same_expiry() {
     let email = ada.email().await;
     assert_eq!(ada.mailed_code().await.len(), 6);
     assert_eq!(email.to.to_string(), ADA, "mailed as typed");
-    assert_eq!((email.ends, sent.ends), (app.now() + Duration::from_mins(5), email.ends));
-    assert_eq!(email.asked_by, Some(ada.visit.session.handle));
+    assert_eq!((email.expires_at, sent.expires_at), (app.now() + Duration::from_mins(5), email.expires_at));
+    assert_eq!(email.requested_by, Some(ada.visit.session.handle));
 }
 
 #[tokio::test]
@@ -40,7 +40,7 @@ async fn code_lives_for_five_minutes() {
     app.advance(Duration::from_millis(299_999));
     quick.submit_email_code(&good).await.done();
     app.advance(Duration::from_millis(1));
-    assert_eq!(slow.submit_email_code(&late).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(slow.submit_email_code(&late).await.refusal(), Refusal::NoPendingCode);
 }
 
 #[tokio::test]
@@ -50,8 +50,11 @@ async fn code_expiry_is_capped_at_session_expiry() {
     app.advance(Duration::from_mins(58));
     let sent = ada.request_code(ADA).await.done();
     let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
-    let expires_at = ada.visit.session.ends_at;
-    assert_eq!((sent.ends, waiting.ends, ada.email().await.ends), (expires_at, expires_at, expires_at));
+    let expires_at = ada.visit.session.expires_at;
+    assert_eq!(
+        (sent.expires_at, waiting.expires_at, ada.email().await.expires_at),
+        (expires_at, expires_at, expires_at)
+    );
     assert!(ada.email().await.text.expose().contains("2 minutes"), "{:?}", ada.email().await.text.expose());
 }
 
@@ -62,10 +65,10 @@ async fn five_wrong_attempts_invalidate_code() {
     ada.request_code(ADA).await.done();
     let resend_at = app.now() + Duration::from_secs(30);
     for left in [4, 3, 2, 1] {
-        assert_eq!(ada.fail_email_code().await, NextTry::Left(left));
+        assert_eq!(ada.fail_email_code().await, NextAttempt::Left(left));
     }
-    assert_eq!(ada.fail_email_code().await, NextTry::Never);
-    assert_eq!(ada.email_attempts().await, NextTry::Never);
+    assert_eq!(ada.fail_email_code().await, NextAttempt::Never);
+    assert_eq!(ada.email_attempts().await, NextAttempt::Never);
     let right = ada.mailed_code().await;
     assert_eq!(ada.submit_email_code(&right).await.refusal(), Refusal::CodeVoid { resend_at });
     app.advance(Duration::from_secs(30));
@@ -147,7 +150,7 @@ async fn cancel_invalidates_code_and_keeps_resend_interval() {
     ada.request_code(ADA).await.done();
     let code = ada.mailed_code().await;
     app.portal.email_codes.cancel(&ada.visit, Purpose::Prove).await.done();
-    assert_eq!(ada.submit_email_code(&code).await.refusal(), Refusal::NoCodeAsked);
+    assert_eq!(ada.submit_email_code(&code).await.refusal(), Refusal::NoPendingCode);
     let until = app.now() + Duration::from_secs(30);
     assert_eq!(ada.request_code("countess@example.org").await.refusal(), Refusal::SendTooSoon { until });
 }
@@ -177,10 +180,10 @@ async fn attempts_without_pending_code_are_not_counted() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     for _ in 0..10 {
-        assert_eq!(ada.submit_email_code("123456").await.refusal(), Refusal::NoCodeAsked);
+        assert_eq!(ada.submit_email_code("123456").await.refusal(), Refusal::NoPendingCode);
     }
     ada.request_code(ADA).await.done();
-    assert_eq!(ada.email_attempts().await, NextTry::Left(5));
+    assert_eq!(ada.email_attempts().await, NextAttempt::Left(5));
 }
 
 #[tokio::test]
@@ -192,7 +195,7 @@ async fn answer_is_the_same_for_an_address_that_is_known_and_one_that_is_not() {
         let visitor = app.visitor().await;
         let calls = app.store.calls();
         let sent = visitor.request_code(address).await.done();
-        answers.push((sent.ends, sent.resend_at, app.store.calls() - calls, visitor.mailed_code().await.len()));
+        answers.push((sent.expires_at, sent.resend_at, app.store.calls() - calls, visitor.mailed_code().await.len()));
     }
     assert_eq!(answers[0], answers[1]);
 }
@@ -230,7 +233,7 @@ async fn same_address_in_other_case_keeps_factor() {
     app.advance(Duration::from_secs(30));
     let again = ada.verify_address("ada.byron@EXAMPLE.ORG").await;
     assert_eq!((first.confirmed_now, again.confirmed_now), (true, false));
-    assert_eq!((first.rose, again.rose), (true, false));
+    assert_eq!((first.elevated, again.elevated), (true, false));
     assert_eq!(first.factor, again.factor);
 }
 

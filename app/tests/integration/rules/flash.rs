@@ -77,6 +77,6 @@ async fn flash_message_is_encrypted_in_store() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     put_flash(&ada, "/", "a word for Ada alone").await;
-    assert!(!app.store.holds(b"Ada alone"));
-    assert!(app.store.holds(b"note/"), "the record should exist");
+    assert!(!app.store.contains_bytes(b"Ada alone"));
+    assert!(app.store.contains_bytes(b"note/"), "the record should exist");
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
 
@@ -39,7 +39,7 @@ async fn address_allows_ten_guesses_across_pending_codes() {
     assert_eq!(wrong, 10);
     // A code that had no attempts is invalidated too.
     let (last, right) = &sessions[19];
-    assert_eq!(last.email_attempts().await, NextTry::Never);
+    assert_eq!(last.email_attempts().await, NextAttempt::Never);
     assert!(matches!(last.submit_email_code(right).await.refusal(), Refusal::CodeVoid { .. }));
     app.advance(Duration::from_hours(1));
     let new_visitor = app.visitor_from(IpAddr::from([198, 51, 100, 200])).await;
@@ -88,9 +88,9 @@ async fn write_failure_does_not_count_correct_email_code_as_failed_attempt() {
         let error = ada.submit_email_code(&right).await;
         assert!(matches!(error, Err(UseCaseError::InternalError(_))), "{error:?}");
     }
-    assert_eq!(ada.fail_email_code().await, NextTry::Left(4), "a wrong one still counts");
+    assert_eq!(ada.fail_email_code().await, NextAttempt::Left(4), "a wrong one still counts");
     app.store.set_full(false);
-    assert_eq!(ada.email_attempts().await, NextTry::Left(4));
+    assert_eq!(ada.email_attempts().await, NextAttempt::Left(4));
     let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
     assert_eq!(waiting.digits, 6);
     ada.submit_email_code(&right).await.done();

@@ -4,16 +4,16 @@ use std::time::Duration;
 
 use postern_app::factors::hotp::HotpStatus;
 use postern_app::holders::Passed;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
-use postern_core::model::{Hint, NextTry, Refusal};
+use postern_core::model::{Hint, NextAttempt, Refusal};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Token, Visitor, concurrently, code};
+use crate::harness::{ADA, ExpectAnswer, TestApp, Token, Visitor, code, concurrently};
 
 const RACERS: usize = 50;
 
 fn from_counter(counter: u64) -> Setting {
-    Setting::choose(None, None, Some(counter), None).expect("a setting")
+    Setting::validate(None, None, Some(counter), None).expect("a setting")
 }
 
 async fn next_counter(visitor: &Visitor) -> u64 {
@@ -21,7 +21,7 @@ async fn next_counter(visitor: &Visitor) -> u64 {
 }
 
 /// Submits one code from many tabs concurrently, across two instances.
-async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Answer<Passed>> {
+async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..tabs).map(|tab| {
         let (tab, digits) = (visitor.via(&instances[tab % 2]), digits.to_owned());
@@ -30,7 +30,7 @@ async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Ve
     .await
 }
 
-fn count(answers: &[Answer<Passed>], predicate: impl Fn(&Refusal) -> bool) -> usize {
+fn count(answers: &[Result<Passed>], predicate: impl Fn(&Refusal) -> bool) -> usize {
     assert!(
         !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
         "internal error in {answers:?}"
@@ -38,7 +38,7 @@ fn count(answers: &[Answer<Passed>], predicate: impl Fn(&Refusal) -> bool) -> us
     answers.iter().filter(|answer| matches!(answer, Err(UseCaseError::Refused(refusal)) if predicate(refusal))).count()
 }
 
-fn count_accepted(answers: &[Answer<Passed>]) -> usize {
+fn count_accepted(answers: &[Result<Passed>]) -> usize {
     answers.iter().filter(|answer| answer.is_ok()).count()
 }
 
@@ -55,7 +55,7 @@ async fn first_correct_code_confirms_enrolment_and_is_consumed() {
     assert!(ada.enrolled().await.iter().all(|kind| *kind != hotp::KIND), "nothing counts before a right code");
     let first = token.press();
     let passed = ada.submit_hotp(&first).await.done();
-    assert!(passed.confirmed_now && passed.rose);
+    assert!(passed.confirmed_now && passed.elevated);
     assert_eq!((ada.level().await, next_counter(&ada).await), (2, 37));
     assert!(is_replayed(&ada.submit_hotp(&first).await.refusal()));
     assert!(!ada.submit_hotp(&token.press()).await.done().confirmed_now);
@@ -66,7 +66,7 @@ async fn skipped_codes_are_rejected_and_look_ahead_is_inclusive() {
     for threshold in [5, 10] {
         let app = TestApp::open().await;
         let ada = app.visitor().await;
-        let mut token = ada.start_hotp_with(Setting::choose(None, None, None, Some(threshold)).expect("one")).await;
+        let mut token = ada.start_hotp_with(Setting::validate(None, None, None, Some(threshold)).expect("one")).await;
         ada.submit_hotp(&token.press()).await.done();
         token.skip_codes(threshold);
         ada.submit_hotp(&token.press()).await.done();
@@ -108,7 +108,7 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     let wrong = token.wrong_code();
     for left in [4, 3, 2, 1] {
         let Refusal::Wrong { next, .. } = ada.resync(&wrong, &token.code(2)).await.refusal() else { panic!("right") };
-        assert_eq!(next, NextTry::Left(left));
+        assert_eq!(next, NextAttempt::Left(left));
     }
     ada.submit_hotp(&wrong).await.refusal();
     let until = app.now() + Duration::from_secs(30);
@@ -117,7 +117,7 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     ada.resync(&token.press(), &token.press()).await.done();
     assert_eq!(
         app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(),
-        NextTry::Left(5)
+        NextAttempt::Left(5)
     );
 }
 
@@ -229,7 +229,7 @@ async fn code_used_before_a_restart_is_not_accepted_after_it() {
 async fn hints_are_given_only_before_confirmation() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let mut token = ada.start_hotp_with(Setting::choose(Some("SHA256"), Some(8), Some(7), None).expect("one")).await;
+    let mut token = ada.start_hotp_with(Setting::validate(Some("SHA256"), Some(8), Some(7), None).expect("one")).await;
     let hint = async |digits: &str| match ada.submit_hotp(digits).await.refusal() {
         Refusal::Wrong { hint, .. } => hint,
         other => panic!("not wrong: {other:?}"),

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
 
@@ -10,9 +10,9 @@ use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
 async fn lock_totp(visitor: &Visitor, phone: &Phone) {
     for failures in 1..=50 {
         match visitor.fail_totp(phone).await {
-            NextTry::Left(_) => assert!(failures < 5),
-            NextTry::At(until) => visitor.app.clock.set(until),
-            NextTry::Never => assert_eq!(failures, 50),
+            NextAttempt::Left(_) => assert!(failures < 5),
+            NextAttempt::At(until) => visitor.app.clock.set(until),
+            NextAttempt::Never => assert_eq!(failures, 50),
         }
     }
     visitor.app.advance(Duration::from_hours(1));
@@ -34,7 +34,7 @@ async fn lockout_after_50_failures_does_not_expire() {
         assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
         assert_eq!(
             app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
-            NextTry::Never
+            NextAttempt::Never
         );
         app.advance(Duration::from_hours(24));
     }
@@ -55,7 +55,7 @@ async fn unlocked_factor_reports_five_attempts_left() {
     ada.verify_address(ADA).await;
     assert_eq!(
         app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
-        NextTry::Left(5)
+        NextAttempt::Left(5)
     );
 }
 
@@ -89,9 +89,9 @@ async fn restarting_enrolment_does_not_clear_lockout() {
     for failures in 1..=50 {
         let phone = ada.start_totp().await;
         match ada.fail_totp(&phone).await {
-            NextTry::Left(_) => assert!(failures < 5),
-            NextTry::At(until) => app.clock.set(until),
-            NextTry::Never => assert_eq!(failures, 50),
+            NextAttempt::Left(_) => assert!(failures < 5),
+            NextAttempt::At(until) => app.clock.set(until),
+            NextAttempt::Never => assert_eq!(failures, 50),
         }
     }
     let phone = ada.start_totp().await;

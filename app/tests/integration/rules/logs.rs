@@ -149,8 +149,11 @@ async fn unreadable_record_error_omits_its_content() {
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
     let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&key, &record, &SeededEntropy::new(7));
     app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store");
-    let reported = app.portal.holders.load_visit_state(&ada.visit).await.fault().to_string();
-    assert!(reported.contains("holder") && !reported.contains("older form") && !reported.contains("yron"), "{reported}");
+    let reported = app.portal.holders.load_visit_state(&ada.visit).await.internal_error().to_string();
+    assert!(
+        reported.contains("holder") && !reported.contains("older form") && !reported.contains("yron"),
+        "{reported}"
+    );
 }
 
 #[tokio::test]

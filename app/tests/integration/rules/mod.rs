@@ -1,21 +1,21 @@
 //! Security rules of the verification engine, tested through the use cases.
 
 mod at_most_once;
-mod lockout;
 mod clock_ahead;
 mod dump;
 mod email_code;
-mod totp_replay;
+mod email_limits;
+mod flash;
 mod guesses;
 mod hotp;
+mod lockout;
 mod logs;
-mod email_limits;
 mod network_windows;
-mod flash;
 mod oathtool;
-mod startup;
 mod outage;
+mod startup;
 mod throttle;
 mod totp_enrolment;
 mod totp_hints;
+mod totp_replay;
 mod visits;

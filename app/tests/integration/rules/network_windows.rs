@@ -20,7 +20,7 @@ async fn ipv6_site_has_ten_times_the_network_limit() {
     let app = TestApp::open().await;
     let (backend, now) = (app.portal.backend.clone(), app.clock.now());
     let full_until =
-        async |from| backend.network_full_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
+        async |from| backend.network_limited_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
     let count = async |from| backend.count_by_network(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
 
     for number in 0..10 {

@@ -42,7 +42,7 @@ async fn oathtool_confirms_and_passes_every_setting() {
     for algorithm in ["SHA1", "SHA256", "SHA512"] {
         for digits in [6, 8] {
             for period in [30, 60] {
-                let setting = Setting::choose(Some(algorithm), Some(digits), Some(period)).expect("a setting");
+                let setting = Setting::validate(Some(algorithm), Some(digits), Some(period)).expect("a setting");
                 let ada = app.visitor().await;
                 let enrolment = ada.try_start_totp(setting).await.done();
                 let (phone, key) = (Phone::scan(&enrolment), enrolment.provisioning.key.expose());
@@ -63,7 +63,7 @@ async fn oathtool_confirms_and_passes_every_counter() {
     let app = TestApp::open().await;
     for digits in [6, 8] {
         for first in [0, 36, 44, 62, (1 << 31) - 1, (1 << 32) - 1, (1 << 53) - 1] {
-            let setting = hotp::Setting::choose(None, Some(digits), Some(first), None).expect("a setting");
+            let setting = hotp::Setting::validate(None, Some(digits), Some(first), None).expect("a setting");
             let ada = app.visitor().await;
             let enrolment = app.portal.hotp.begin_enrolment(&ada.visit, setting, None).await.done();
             let key = enrolment.provisioning.key.expose();

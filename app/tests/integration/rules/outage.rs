@@ -13,10 +13,10 @@ async fn store_outage_fails_closed_without_consuming_codes() {
     let phone = ada.start_totp().await;
     let (mailed, shown) = (ada.mailed_code().await, phone.code(app.now()));
     app.store.set_down(true);
-    assert!(ada.submit_email_code(&mailed).await.fault().is_outage());
-    assert!(ada.submit_totp(&shown).await.fault().is_outage());
-    assert!(ada.request_code(ADA).await.fault().is_outage());
-    assert!(app.portal.holders.begin_visit(ada.visit.network).await.fault().is_outage());
+    assert!(ada.submit_email_code(&mailed).await.internal_error().is_outage());
+    assert!(ada.submit_totp(&shown).await.internal_error().is_outage());
+    assert!(ada.request_code(ADA).await.internal_error().is_outage());
+    assert!(app.portal.holders.begin_visit(ada.visit.network).await.internal_error().is_outage());
     app.store.set_down(false);
     ada.submit_email_code(&mailed).await.done();
     ada.submit_totp(&shown).await.done();

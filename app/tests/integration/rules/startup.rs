@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_app::backend::Settings;
 use postern_app::maintenance::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
-use postern_core::testing::{MemoryStore, StoppedClock};
+use postern_core::testing::{ManualClock, MemoryStore};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
 
@@ -14,7 +14,7 @@ use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
 #[derive(Clone, Default)]
 struct Deployment {
     store: Arc<MemoryStore>,
-    clock: Arc<StoppedClock>,
+    clock: Arc<ManualClock>,
 }
 
 impl Deployment {
@@ -47,7 +47,11 @@ async fn empty_store_is_set_up_and_the_same_key_opens_it_again() {
     let records = (deployment.record("canary").await, deployment.record("lookup-key").await);
     let again = deployment.start_with(&[1]).await.expect("open");
     ada.via(&again).pass_totp(&phone).await.done();
-    assert_eq!((deployment.record("canary").await, deployment.record("lookup-key").await), records, "nothing is made twice");
+    assert_eq!(
+        (deployment.record("canary").await, deployment.record("lookup-key").await),
+        records,
+        "nothing is made twice"
+    );
 }
 
 #[tokio::test]

@@ -3,22 +3,22 @@
 use std::time::Duration;
 
 use postern_app::holders::Passed;
-use postern_core::engine::{Answer, UseCaseError};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::{self, Setting};
-use postern_core::model::{NextTry, Refusal};
+use postern_core::model::{NextAttempt, Refusal};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
 
-fn is_wrong(answer: &Answer<Passed>) -> bool {
+fn is_wrong(answer: &Result<Passed>) -> bool {
     matches!(answer, Err(UseCaseError::Refused(Refusal::Wrong { .. })))
 }
 
-fn is_throttled(answer: &Answer<Passed>) -> bool {
+fn is_throttled(answer: &Result<Passed>) -> bool {
     matches!(answer, Err(UseCaseError::Refused(Refusal::Throttled { .. })))
 }
 
 /// Submits one code from many tabs concurrently, across two instances.
-async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Answer<Passed>> {
+async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..tabs).map(|tab| {
         let (tab, digits) = (visitor.via(&instances[tab % 2]), digits.to_owned());
@@ -47,14 +47,14 @@ async fn back_off_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
     let ada = app.long_lived_visitor().await;
     let phone = ada.enrol_totp().await;
     for left in [4, 3, 2, 1] {
-        assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(left));
+        assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(left));
     }
     for wait in [30, 60, 120, 240, 480, 900, 900, 900] {
         let wait = Duration::from_secs(wait);
-        assert_eq!(ada.fail_totp(&phone).await, NextTry::At(app.now() + wait));
+        assert_eq!(ada.fail_totp(&phone).await, NextAttempt::At(app.now() + wait));
         assert_eq!(
             app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
-            NextTry::At(app.now() + wait)
+            NextAttempt::At(app.now() + wait)
         );
         app.advance(wait);
     }
@@ -74,7 +74,7 @@ async fn attempt_during_back_off_is_refused_without_extending_it() {
         assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
     }
     app.advance(Duration::from_millis(1));
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::At(app.now() + Duration::from_mins(1)));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::At(app.now() + Duration::from_mins(1)));
 }
 
 #[tokio::test]
@@ -88,10 +88,10 @@ async fn right_code_resets_its_own_count_and_no_other() {
         ada.fail_totp(&phone).await;
     }
     ada.pass_totp(&phone).await.done();
-    assert_eq!(ada.email_attempts().await, NextTry::Left(2));
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(4));
+    assert_eq!(ada.email_attempts().await, NextAttempt::Left(2));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
     ada.submit_email_code(&ada.mailed_code().await).await.done();
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(3));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(3));
 }
 
 #[tokio::test]
@@ -99,16 +99,16 @@ async fn failure_count_survives_new_enrolment_email_and_network_change() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(4));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
     let phone = ada.start_totp().await;
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(3));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(3));
     ada.request_code(ADA).await.done();
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(2));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(2));
     app.advance(Duration::from_secs(30));
     ada.request_code(ADA).await.done();
     let elsewhere = ada.with_ip("2001:db8::7");
-    assert_eq!(elsewhere.fail_totp(&phone).await, NextTry::Left(1));
-    assert!(matches!(elsewhere.fail_totp(&phone).await, NextTry::At(_)));
+    assert_eq!(elsewhere.fail_totp(&phone).await, NextAttempt::Left(1));
+    assert!(matches!(elsewhere.fail_totp(&phone).await, NextAttempt::At(_)));
 }
 
 #[tokio::test]
@@ -131,7 +131,7 @@ async fn enrolment_conflict_is_not_a_failed_attempt() {
     for _ in 0..20 {
         assert_eq!(ada.try_start_totp(Setting::default()).await.refusal(), Refusal::AlreadyEnrolled);
     }
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(4));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
 }
 
 #[tokio::test]
@@ -155,7 +155,7 @@ async fn verification_retries_on_write_conflict_and_counts_once() {
     for renaming in renamings {
         renaming.await.expect("no panic");
     }
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(4));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
 }
 
 #[tokio::test]
@@ -166,5 +166,5 @@ async fn code_without_enrolment_is_not_a_failed_attempt() {
         assert_eq!(ada.submit_totp("000000").await.refusal(), Refusal::NotEnrolled);
     }
     let phone = ada.start_totp().await;
-    assert_eq!(ada.fail_totp(&phone).await, NextTry::Left(4));
+    assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
 }

@@ -21,12 +21,12 @@ async fn factor_is_enrolled_only_after_correct_code() {
     assert!(!ada.enrolled().await.contains(&KIND));
     assert_eq!(ada.level().await, 1);
     let passed = ada.pass_totp(&phone).await.done();
-    assert!(passed.confirmed_now && passed.rose);
+    assert!(passed.confirmed_now && passed.elevated);
     assert!(ada.enrolled().await.contains(&KIND));
     assert_eq!(ada.level().await, 2);
     app.advance(Duration::from_secs(30));
     let again = ada.pass_totp(&phone).await.done();
-    assert!(!again.confirmed_now && !again.rose);
+    assert!(!again.confirmed_now && !again.elevated);
 }
 
 #[tokio::test]
@@ -35,7 +35,7 @@ async fn app_without_a_proved_address_is_level_zero() {
     let ada = app.visitor().await;
     ada.enrol_totp().await;
     assert_eq!(ada.level().await, 0);
-    assert!(ada.verify_address(ADA).await.rose);
+    assert!(ada.verify_address(ADA).await.elevated);
     assert_eq!(ada.level().await, 2);
 }
 
@@ -89,7 +89,7 @@ async fn new_enrolment_never_disturbs_a_confirmed_one() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
-    for setting in [Setting::default(), Setting::choose(Some("SHA512"), Some(8), Some(60)).expect("a setting")] {
+    for setting in [Setting::default(), Setting::validate(Some("SHA512"), Some(8), Some(60)).expect("a setting")] {
         assert_eq!(ada.try_start_totp(setting).await.refusal(), Refusal::AlreadyEnrolled);
     }
     ada.pass_totp(&phone).await.done();
@@ -124,7 +124,7 @@ async fn confirmation_racing_with_new_enrolment_leaves_one_working_secret() {
 async fn secrets_are_as_long_as_their_hash() {
     let app = TestApp::open().await;
     for (algorithm, bytes) in [("SHA1", 20), ("SHA256", 32), ("SHA512", 64)] {
-        let setting = Setting::choose(Some(algorithm), None, None).expect("a setting");
+        let setting = Setting::validate(Some(algorithm), None, None).expect("a setting");
         let phone = app.visitor().await.start_totp_with(setting).await;
         assert_eq!(phone.secret.len(), bytes, "{algorithm}");
         assert!(phone.secret.iter().any(|byte| *byte != phone.secret[0]), "random");

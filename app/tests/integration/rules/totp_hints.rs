@@ -8,7 +8,7 @@ use postern_core::model::Hint;
 use crate::harness::{Phone, TestApp};
 
 fn sha256_8_60() -> Setting {
-    Setting::choose(Some("SHA256"), Some(8), Some(60)).expect("a setting")
+    Setting::validate(Some("SHA256"), Some(8), Some(60)).expect("a setting")
 }
 
 /// Returns the same app with the default algorithm, digits and period.

@@ -62,11 +62,11 @@ async fn active_visit_has_records_in_store() {
 async fn after_sixty_minutes_nothing_of_a_visit_is_left() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
-    assert_eq!(ada.visit.session.ends_at, ada.visit.session.begun_at + HOUR);
+    assert_eq!(ada.visit.session.expires_at, ada.visit.session.started_at + HOUR);
     ada.submit_totp("00000000").await.refusal();
-    app.clock.set(ada.visit.session.ends_at - Duration::from_millis(1));
+    app.clock.set(ada.visit.session.expires_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
-    app.clock.set(ada.visit.session.ends_at);
+    app.clock.set(ada.visit.session.expires_at);
     assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());

@@ -1,21 +1,21 @@
 //! U2F keys in WebAuthn ceremonies, by the `appid` extension (WebAuthn Level 3, 10.1.1 and 10.1.2).
 
 use postern_core::factor::security_key::{
-    Assertion, AssertionAnswer, AuthenticationCeremony, KIND, RegistrationAnswer, RegistrationCeremony, RelyingParty,
-    SecurityKey, State, UserEntity, u2f, verify_assertion, verify_registration,
+    Assertion, AuthenticationCeremony, AuthenticationResponse, KIND, RegistrationCeremony, RegistrationResponse,
+    RelyingParty, SecurityKey, State, UserEntity, u2f, verify_assertion, verify_registration,
 };
 use postern_core::factor::{Factor, Submission, Verdict};
-use postern_core::model::{KeyFlaw, Timestamp};
+use postern_core::model::{KeyResponseError, Timestamp};
 use postern_core::testing::{AssertionDraft, Authenticator, U2fToken};
 use serde_json::{Value, json};
 
-use crate::security_keys::setup::{ORIGIN, flaw_of};
+use crate::security_keys::setup::{ORIGIN, response_error};
 
 const APP: &str = "https://door.example.org/app-id.json";
 const OTHER_APP: &str = "https://door.example.org/other.json";
 
 fn rp() -> RelyingParty {
-    RelyingParty::of_origin("Door", ORIGIN)
+    RelyingParty::from_origin("Door", ORIGIN)
 }
 
 /// Starts an authentication ceremony and returns it with the browser's options.
@@ -29,7 +29,7 @@ fn u2f_key(token: &U2fToken, app: &str) -> State {
     let ceremony = u2f::Ceremony { challenge: vec![5; 32], app_id: app.parse().expect("an app id") };
     let answer =
         token.register(&json!({ "appId": app, "challenge": ceremony.challenge_text() }), ORIGIN, |_| {}).to_string();
-    let answer = u2f::RegisterAnswer::read(&answer).expect("an answer");
+    let answer = u2f::RawRegisterResponse::parse(&answer).expect("an answer");
     u2f::verify_registration(&ceremony, b"handle", &answer).expect("registered")
 }
 
@@ -42,15 +42,15 @@ fn begin_registration(others: &[State]) -> (RegistrationCeremony, Value) {
 fn webauthn_key(key: &mut Authenticator) -> State {
     let (ceremony, options) = begin_registration(&[]);
     let answer = key.create(&options, ORIGIN, |_| {}).to_string();
-    verify_registration(&ceremony, &RegistrationAnswer::read(&answer).expect("an answer")).expect("registered")
+    verify_registration(&ceremony, &RegistrationResponse::parse(&answer).expect("an answer")).expect("registered")
 }
 
-fn verify(ceremony: &AuthenticationCeremony, key: &State, answer: &Value) -> Result<Assertion, KeyFlaw> {
-    verify_assertion(ceremony, key, &AssertionAnswer::read(&answer.to_string())?).map_err(flaw_of)
+fn verify(ceremony: &AuthenticationCeremony, key: &State, answer: &Value) -> Result<Assertion, KeyResponseError> {
+    verify_assertion(ceremony, key, &AuthenticationResponse::parse(&answer.to_string())?).map_err(response_error)
 }
 
 /// Verifies a U2F key's `appid` assertion after applying `change`.
-fn verify_changed(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyFlaw> {
+fn verify_changed(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyResponseError> {
     let mut token = U2fToken::new(1);
     let keys = [u2f_key(&token, APP)];
     let (ceremony, options) = begin(&keys);
@@ -81,9 +81,9 @@ fn appid_assertion_updates_sign_count_of_u2f_key() {
     let passed = verify(&ceremony, &key, &token.get(&options, ORIGIN, |_| {})).expect("passed");
     let verdict = |state: &State| {
         let now = Timestamp::from_secs(1_000_000_000);
-        SecurityKey.judge(&state.write(), &Submission::Assertion(&passed), now).expect("a readable state")
+        SecurityKey.verify(&state.write(), &Submission::Assertion(&passed), now).expect("a readable state")
     };
-    let Verdict::Right { state } = verdict(&key) else { panic!("{KIND} was not accepted") };
+    let Verdict::Correct { state } = verdict(&key) else { panic!("{KIND} was not accepted") };
     let stored = State::read(&state).expect("a readable state");
     assert_eq!(stored, State { count: 1, ..key });
     assert!(matches!(verdict(&stored), Verdict::Cloned));
@@ -98,52 +98,76 @@ fn u2f_key_is_refused_unless_ceremony_requested_its_app_id() {
         let (ceremony, mut options) = begin(&others);
         options["publicKey"]["extensions"] = json!({ "appid": APP });
         let answer = token.get(&options, ORIGIN, |_| {});
-        assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyFlaw::UnknownKey));
+        assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyResponseError::UnknownKey));
         // The key is also refused under the relying party id.
         options["publicKey"].as_object_mut().expect("options").remove("extensions");
         let as_ours = token.get(&options, ORIGIN, |_| {});
-        assert_eq!(verify(&ceremony, &keys[0], &as_ours), Err(KeyFlaw::UnknownKey));
+        assert_eq!(verify(&ceremony, &keys[0], &as_ours), Err(KeyResponseError::UnknownKey));
     }
 }
 
 #[test]
 fn u2f_key_passes_only_if_the_browser_says_that_it_used_the_app_id() {
-    let extension_results = |results: Value| verify_changed(|draft| draft.outer["clientExtensionResults"] = results);
-    assert_eq!(extension_results(json!({ "appid": false })), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(extension_results(json!({ "appid": null })), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(extension_results(json!({})), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(extension_results(json!([])), Err(KeyFlaw::AppIdUnused), "PHP writes an empty object so");
-    assert_eq!(extension_results(json!(null)), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(extension_results(json!({ "appid": "true" })), Err(KeyFlaw::Malformed));
-    let nothing = verify_changed(|draft| drop(draft.outer.as_object_mut().expect("an answer").remove("clientExtensionResults")));
-    assert_eq!(nothing, Err(KeyFlaw::AppIdUnused));
+    let extension_results = |results: Value| verify_changed(|draft| draft.envelope["clientExtensionResults"] = results);
+    assert_eq!(extension_results(json!({ "appid": false })), Err(KeyResponseError::AppIdUnused));
+    assert_eq!(extension_results(json!({ "appid": null })), Err(KeyResponseError::AppIdUnused));
+    assert_eq!(extension_results(json!({})), Err(KeyResponseError::AppIdUnused));
+    assert_eq!(extension_results(json!([])), Err(KeyResponseError::AppIdUnused), "PHP writes an empty object so");
+    assert_eq!(extension_results(json!(null)), Err(KeyResponseError::AppIdUnused));
+    assert_eq!(extension_results(json!({ "appid": "true" })), Err(KeyResponseError::Malformed));
+    let nothing = verify_changed(|draft| {
+        drop(draft.envelope.as_object_mut().expect("an answer").remove("clientExtensionResults"))
+    });
+    assert_eq!(nothing, Err(KeyResponseError::AppIdUnused));
     assert!(extension_results(json!({ "appid": true, "credProps": {} })).is_ok());
 }
 
 #[test]
 fn u2f_key_passes_only_if_it_signed_for_its_app() {
     for signed_for in ["door.example.org", OTHER_APP, "https://door.example.org", ""] {
-        assert_eq!(verify_changed(|draft| draft.rp_id = signed_for.to_owned()), Err(KeyFlaw::OtherSite), "{signed_for}");
+        assert_eq!(
+            verify_changed(|draft| draft.rp_id = signed_for.to_owned()),
+            Err(KeyResponseError::RpIdMismatch),
+            "{signed_for}"
+        );
     }
 }
 
 #[test]
 fn appid_assertion_gets_all_standard_checks() {
-    assert_eq!(verify_changed(|draft| draft.client["origin"] = json!("https://evil.example")), Err(KeyFlaw::OtherOrigin));
-    assert_eq!(verify_changed(|draft| draft.client["type"] = json!("navigator.id.getAssertion")), Err(KeyFlaw::OtherType));
-    assert_eq!(verify_changed(|draft| draft.client["challenge"] = json!("AAAA")), Err(KeyFlaw::NoCeremony));
-    assert_eq!(verify_changed(|draft| draft.client["crossOrigin"] = json!(true)), Err(KeyFlaw::Framed));
-    assert_eq!(verify_changed(|draft| draft.flags = 0), Err(KeyFlaw::Untouched));
-    assert_eq!(verify_changed(|draft| draft.flags |= 0x02), Err(KeyFlaw::ReservedFlags));
-    assert_eq!(verify_changed(|draft| draft.behind = vec![0]), Err(KeyFlaw::Trailing));
-    assert_eq!(verify_changed(|draft| draft.outer["response"]["userHandle"] = json!("AAAA")), Err(KeyFlaw::OtherUser));
-    assert_eq!(verify_changed(|draft| draft.outer["response"]["signature"] = json!("AAAA")), Err(KeyFlaw::Signature));
+    assert_eq!(
+        verify_changed(|draft| draft.client_data["origin"] = json!("https://evil.example")),
+        Err(KeyResponseError::OriginMismatch)
+    );
+    assert_eq!(
+        verify_changed(|draft| draft.client_data["type"] = json!("navigator.id.getAssertion")),
+        Err(KeyResponseError::TypeMismatch)
+    );
+    assert_eq!(
+        verify_changed(|draft| draft.client_data["challenge"] = json!("AAAA")),
+        Err(KeyResponseError::NoCeremony)
+    );
+    assert_eq!(
+        verify_changed(|draft| draft.client_data["crossOrigin"] = json!(true)),
+        Err(KeyResponseError::CrossOrigin)
+    );
+    assert_eq!(verify_changed(|draft| draft.flags = 0), Err(KeyResponseError::UserNotPresent));
+    assert_eq!(verify_changed(|draft| draft.flags |= 0x02), Err(KeyResponseError::ReservedFlags));
+    assert_eq!(verify_changed(|draft| draft.trailing = vec![0]), Err(KeyResponseError::TrailingBytes));
+    assert_eq!(
+        verify_changed(|draft| draft.envelope["response"]["userHandle"] = json!("AAAA")),
+        Err(KeyResponseError::UserHandleMismatch)
+    );
+    assert_eq!(
+        verify_changed(|draft| draft.envelope["response"]["signature"] = json!("AAAA")),
+        Err(KeyResponseError::Signature)
+    );
     let mut other = U2fToken::new(2);
     other.key.id = U2fToken::new(1).key.id;
     let keys = [u2f_key(&U2fToken::new(1), APP)];
     let (ceremony, options) = begin(&keys);
     let answer = other.get(&options, ORIGIN, |_| {});
-    assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyFlaw::Signature));
+    assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyResponseError::Signature));
 }
 
 #[test]
@@ -159,15 +183,15 @@ fn key_made_by_webauthn_passes_for_its_relying_party_alone() {
     for extension_results in [json!({ "appid": true }), json!({ "appid": false }), json!({})] {
         let by_app_id = |draft: &mut AssertionDraft| {
             draft.rp_id = APP.to_owned();
-            draft.outer["clientExtensionResults"] = extension_results.clone();
+            draft.envelope["clientExtensionResults"] = extension_results.clone();
         };
-        assert_eq!(answers(&by_app_id), Err(KeyFlaw::OtherSite), "{extension_results}");
+        assert_eq!(answers(&by_app_id), Err(KeyResponseError::RpIdMismatch), "{extension_results}");
     }
     // Level 1 browsers report `appid: true` for any key while a U2F key is plugged in (w3c/webauthn issue 1034).
-    assert!(answers(&|draft| draft.outer["clientExtensionResults"]["appid"] = json!(true)).is_ok());
+    assert!(answers(&|draft| draft.envelope["clientExtensionResults"]["appid"] = json!(true)).is_ok());
     let foreign = State { rp_id: "other.example.org".to_owned(), ..keys[1].clone() };
     let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(verify(&ceremony, &foreign, &answer), Err(KeyFlaw::UnknownKey));
+    assert_eq!(verify(&ceremony, &foreign, &answer), Err(KeyResponseError::UnknownKey));
 }
 
 #[test]

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use postern_core::engine::UseCaseError;
-use postern_core::model::{KeyFlaw, Refusal};
+use postern_core::model::{KeyResponseError, Refusal};
 use postern_core::testing::Authenticator;
 
-use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, flaw, refusal};
+use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 
 /// Spawns all futures and returns their results in order.
 async fn concurrently<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
@@ -23,7 +23,7 @@ async fn concurrent_copies_of_assertion_succeed_once() {
     // Without a sign count, only the single-use ceremony prevents replay.
     for counts in [true, false] {
         let visitor = Visitor::start().await;
-        let mut key = Authenticator { counts, ..Authenticator::new(1) };
+        let mut key = Authenticator { increments_counter: counts, ..Authenticator::new(1) };
         visitor.register(&mut key).await;
         let options = visitor.start_sign_in().await;
         let answer = key.get(&options, ORIGIN, |_| {});
@@ -35,7 +35,10 @@ async fn concurrent_copies_of_assertion_succeed_once() {
         assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
         for refused in answers.into_iter().filter(Result::is_err) {
             let reason = refusal(refused);
-            assert!(matches!(reason, Refusal::BadAssertion(KeyFlaw::NoCeremony) | Refusal::Throttled { .. }), "{reason:?}");
+            assert!(
+                matches!(reason, Refusal::BadAssertion(KeyResponseError::NoCeremony) | Refusal::Throttled { .. }),
+                "{reason:?}"
+            );
         }
     }
 }
@@ -76,16 +79,16 @@ async fn refused_response_consumes_ceremony() {
     visitor.register(&mut key).await;
     let options = visitor.start_sign_in().await;
     let broken = key.get(&options, ORIGIN, |draft| draft.flags = 0);
-    assert_eq!(flaw(visitor.submit_assertion(&broken).await), KeyFlaw::Untouched);
+    assert_eq!(key_error(visitor.submit_assertion(&broken).await), KeyResponseError::UserNotPresent);
     let right = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.submit_assertion(&right).await), KeyFlaw::NoCeremony);
+    assert_eq!(key_error(visitor.submit_assertion(&right).await), KeyResponseError::NoCeremony);
 
     let options = visitor.start_registration().await;
     let mut new = Authenticator::new(2);
     let broken = new.create(&options, ORIGIN, |draft| draft.flags &= !1);
-    assert_eq!(flaw(visitor.submit_registration(&broken).await), KeyFlaw::Untouched);
+    assert_eq!(key_error(visitor.submit_registration(&broken).await), KeyResponseError::UserNotPresent);
     let right = new.create(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.submit_registration(&right).await), KeyFlaw::NoCeremony);
+    assert_eq!(key_error(visitor.submit_registration(&right).await), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
@@ -98,7 +101,7 @@ async fn challenge_lives_five_minutes() {
         visitor.app.clock.advance(delay);
         let answer = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
         if !passes {
-            assert_eq!(flaw(answer), KeyFlaw::NoCeremony);
+            assert_eq!(key_error(answer), KeyResponseError::NoCeremony);
             visitor.register(&mut key).await;
         }
         let options = visitor.start_sign_in().await;
@@ -115,14 +118,14 @@ async fn ceremony_belongs_to_the_session_that_began_it() {
     let mut key = Authenticator::new(1);
     let options = ada.start_registration().await;
     let answer = key.create(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(eve.submit_registration(&answer).await), KeyFlaw::NoCeremony);
+    assert_eq!(key_error(eve.submit_registration(&answer).await), KeyResponseError::NoCeremony);
     assert!(eve.keys().await.is_empty());
     done(ada.submit_registration(&answer).await);
 
     eve.register(&mut Authenticator::new(2)).await;
     let options = ada.start_sign_in().await;
     let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(eve.submit_assertion(&answer).await), KeyFlaw::NoCeremony);
+    assert_eq!(key_error(eve.submit_assertion(&answer).await), KeyResponseError::NoCeremony);
     done(ada.submit_assertion(&answer).await);
 }
 
@@ -134,7 +137,7 @@ async fn registration_challenge_is_rejected_for_authentication() {
     let mut options = visitor.start_registration().await;
     options["publicKey"]["rpId"] = options["publicKey"]["rp"]["id"].clone();
     let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.submit_assertion(&answer).await), KeyFlaw::NoCeremony);
+    assert_eq!(key_error(visitor.submit_assertion(&answer).await), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
@@ -163,7 +166,10 @@ async fn five_invalid_assertions_trigger_back_off() {
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     for _ in 0..5 {
-        assert_eq!(flaw(visitor.try_sign_in(&mut key, |draft| draft.flags = 0).await), KeyFlaw::Untouched);
+        assert_eq!(
+            key_error(visitor.try_sign_in(&mut key, |draft| draft.flags = 0).await),
+            KeyResponseError::UserNotPresent
+        );
     }
     let throttled = refusal(visitor.try_sign_in(&mut key, |_| {}).await);
     let Refusal::Throttled { until } = throttled else { panic!("{throttled:?}") };

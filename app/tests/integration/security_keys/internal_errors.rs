@@ -2,8 +2,8 @@
 
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::security_key::{
-    AnswerError, AssertionAnswer, AuthenticationCeremony, RegistrationAnswer, RegistrationCeremony, RelyingParty,
-    State, UserEntity, verify_assertion, verify_registration,
+    AuthenticationCeremony, AuthenticationResponse, KeyVerificationError, RegistrationCeremony, RegistrationResponse,
+    RelyingParty, State, UserEntity, verify_assertion, verify_registration,
 };
 use postern_core::model::Refusal;
 use postern_core::testing::Authenticator;
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::security_keys::setup::ORIGIN;
 
 fn rp() -> RelyingParty {
-    RelyingParty::of_origin("Door", ORIGIN)
+    RelyingParty::from_origin("Door", ORIGIN)
 }
 
 fn begin_registration() -> (RegistrationCeremony, Value) {
@@ -24,12 +24,12 @@ fn begin_registration() -> (RegistrationCeremony, Value) {
 fn registered(key: &mut Authenticator) -> State {
     let (ceremony, options) = begin_registration();
     let answer = key.create(&options, ORIGIN, |_| {}).to_string();
-    verify_registration(&ceremony, &RegistrationAnswer::read(&answer).expect("an answer")).expect("registered")
+    verify_registration(&ceremony, &RegistrationResponse::parse(&answer).expect("an answer")).expect("registered")
 }
 
-fn assert_internal_error<T: std::fmt::Debug>(outcome: Result<T, AnswerError>) {
+fn assert_internal_error<T: std::fmt::Debug>(outcome: Result<T, KeyVerificationError>) {
     let error = outcome.expect_err("an internal error");
-    let mapped: UseCaseError = UseCaseError::of_key_answer(error, Refusal::BadAssertion);
+    let mapped: UseCaseError = UseCaseError::from_key_error(error, Refusal::BadAssertion);
     assert!(matches!(mapped, UseCaseError::InternalError(InternalError::SecurityKeyLibrary(_))), "{mapped:?}");
 }
 
@@ -43,7 +43,11 @@ fn unreadable_stored_key_is_internal_error() {
         let (ceremony, options) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(&damaged)).expect("options");
         let options = serde_json::to_value(options).expect("JSON");
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
-        assert_internal_error(verify_assertion(&ceremony, &damaged, &AssertionAnswer::read(&answer).expect("an answer")));
+        assert_internal_error(verify_assertion(
+            &ceremony,
+            &damaged,
+            &AuthenticationResponse::parse(&answer).expect("an answer"),
+        ));
     }
 }
 
@@ -55,7 +59,7 @@ fn inconsistent_ceremony_state_is_internal_error() {
     changed["state"]["rs"]["challenge"] = json!("AAAAAAAAAAAAAAAAAAAAAA");
     let changed: RegistrationCeremony = serde_json::from_value(changed).expect("a ceremony");
     let answer = Authenticator::new(1).create(&options, ORIGIN, |_| {}).to_string();
-    let answer = RegistrationAnswer::read(&answer).expect("an answer");
+    let answer = RegistrationResponse::parse(&answer).expect("an answer");
     verify_registration(&ceremony, &answer).expect("registered");
     assert_internal_error(verify_registration(&changed, &answer));
 }

@@ -2,10 +2,10 @@
 
 mod appid;
 mod ceremonies;
-mod sign_count;
 mod internal_errors;
 mod registration;
 mod setup;
+mod sign_count;
 mod sign_in;
 mod u2f;
 mod vectors;

@@ -1,19 +1,19 @@
 //! WebAuthn registration: valid responses and each reason for rejection.
 
-use postern_core::model::{KeyFlaw, Refusal};
+use postern_core::model::{KeyResponseError, Refusal};
 use postern_core::testing::{
     ATTESTED, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT, RegistrationDraft, VERIFIED,
 };
 use serde_cbor_2::Value as Cbor;
 use serde_json::json;
 
-use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, flaw, refusal};
+use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 
 /// Asserts that the changed response fails with `expected` and enrols nothing, and that an unchanged one succeeds.
-async fn assert_refused(expected: KeyFlaw, change: impl FnOnce(&mut RegistrationDraft)) {
+async fn assert_refused(expected: KeyResponseError, change: impl FnOnce(&mut RegistrationDraft)) {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    assert_eq!(flaw(visitor.try_register(&mut key, change).await), expected);
+    assert_eq!(key_error(visitor.try_register(&mut key, change).await), expected);
     assert!(visitor.keys().await.is_empty());
     visitor.register(&mut key).await;
 }
@@ -71,9 +71,13 @@ async fn creation_options_allow_any_authenticator_and_hold_no_personal_data() {
 #[tokio::test]
 async fn keys_without_user_verification_and_synced_ones_register() {
     let visitor = Visitor::start().await;
-    visitor.register(&mut Authenticator { verifies: false, ..Authenticator::new(1) }).await;
+    visitor.register(&mut Authenticator { verifies_user: false, ..Authenticator::new(1) }).await;
     visitor
-        .register(&mut Authenticator { counts: false, backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(2) })
+        .register(&mut Authenticator {
+            increments_counter: false,
+            backup: BACKUP_ELIGIBLE | BACKED_UP,
+            ..Authenticator::new(2)
+        })
         .await;
     let verified: Vec<bool> = visitor.keys().await.iter().map(|key| key.state.verified_at_registration).collect();
     assert_eq!(verified, [false, true]);
@@ -81,8 +85,8 @@ async fn keys_without_user_verification_and_synced_ones_register() {
 
 #[tokio::test]
 async fn wrong_type_origin_or_rp_id_is_refused() {
-    assert_refused(KeyFlaw::OtherType, |draft| draft.client["type"] = json!("webauthn.get")).await;
-    assert_refused(KeyFlaw::OtherType, |draft| draft.outer["type"] = json!("password")).await;
+    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.get")).await;
+    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
     for origin in [
         "https://door.example.org.evil.example",
         "https://evil.example",
@@ -95,27 +99,30 @@ async fn wrong_type_origin_or_rp_id_is_refused() {
         "null",
         "",
     ] {
-        assert_refused(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin)).await;
+        assert_refused(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
     }
-    assert_refused(KeyFlaw::Framed, |draft| draft.client["crossOrigin"] = json!(true)).await;
-    assert_refused(KeyFlaw::Framed, |draft| draft.client["topOrigin"] = json!("https://evil.example")).await;
-    assert_refused(KeyFlaw::Framed, |draft| draft.client["topOrigin"] = json!(ORIGIN)).await;
-    assert_refused(KeyFlaw::OtherSite, |draft| draft.rp_id = "evil.example".to_owned()).await;
+    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_refused(KeyResponseError::CrossOrigin, |draft| {
+        draft.client_data["topOrigin"] = json!("https://evil.example")
+    })
+    .await;
+    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["topOrigin"] = json!(ORIGIN)).await;
+    assert_refused(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "evil.example".to_owned()).await;
 }
 
 #[tokio::test]
 async fn missing_user_presence_is_refused() {
-    assert_refused(KeyFlaw::Untouched, |draft| draft.flags &= !PRESENT).await;
+    assert_refused(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
 }
 
 #[tokio::test]
 async fn mismatched_credential_ids_are_refused() {
-    assert_refused(KeyFlaw::OtherId, |draft| draft.outer["id"] = json!("AAAA")).await;
-    assert_refused(KeyFlaw::OtherId, |draft| draft.outer["rawId"] = json!("AAAA")).await;
-    assert_refused(KeyFlaw::OtherId, |draft| draft.id = vec![9; 32]).await;
-    assert_refused(KeyFlaw::OtherId, |draft| {
+    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.id = vec![9; 32]).await;
+    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| {
         draft.id = vec![];
-        (draft.outer["id"], draft.outer["rawId"]) = (json!(""), json!(""));
+        (draft.envelope["id"], draft.envelope["rawId"]) = (json!(""), json!(""));
     })
     .await;
 }
@@ -130,7 +137,7 @@ async fn credential_id_is_limited_to_1023_bytes() {
             done(answer);
             visitor.sign_in(&mut key).await;
         } else {
-            assert_eq!(flaw(answer), KeyFlaw::LongId);
+            assert_eq!(key_error(answer), KeyResponseError::CredentialIdTooLong);
         }
     }
 }
@@ -138,29 +145,32 @@ async fn credential_id_is_limited_to_1023_bytes() {
 #[tokio::test]
 async fn invalid_attestation_statement_is_refused() {
     let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
-    assert_refused(KeyFlaw::Statement, |draft| draft.statement = statement()).await;
-    assert_refused(KeyFlaw::Statement, |draft| (draft.format, draft.statement) = ("packed", statement())).await;
-    assert_refused(KeyFlaw::Statement, |draft| draft.format = "fido-u2f").await;
-    assert_refused(KeyFlaw::Statement, |draft| draft.format = "made-up").await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
+    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
+    assert_refused(KeyResponseError::InvalidAttestation, |draft| {
+        (draft.format, draft.statement) = ("packed", statement())
+    })
+    .await;
+    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
+    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.format = "made-up").await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
 }
 
 #[tokio::test]
 async fn trailing_bytes_are_refused() {
-    assert_refused(KeyFlaw::Trailing, |draft| draft.behind = vec![0]).await;
-    assert_refused(KeyFlaw::Trailing, |draft| draft.after = vec![0]).await;
-    assert_refused(KeyFlaw::Trailing, |draft| {
+    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.object_trailing = vec![0]).await;
+    assert_refused(KeyResponseError::TrailingBytes, |draft| {
         draft.flags |= EXTENSIONS;
-        draft.behind = vec![0xa0, 0];
+        draft.trailing = vec![0xa0, 0];
     })
     .await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.flags |= EXTENSIONS).await;
-    assert_refused(KeyFlaw::Malformed, |draft| {
+    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_refused(KeyResponseError::Malformed, |draft| {
         draft.flags |= EXTENSIONS;
-        draft.behind = vec![0x80];
+        draft.trailing = vec![0x80];
     })
     .await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.flags &= !ATTESTED).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.flags &= !ATTESTED).await;
 }
 
 #[tokio::test]
@@ -168,30 +178,30 @@ async fn well_formed_unrequested_extensions_are_ignored() {
     let visitor = Visitor::start().await;
     let add_extension = |draft: &mut RegistrationDraft| {
         draft.flags |= EXTENSIONS;
-        draft.behind = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
+        draft.trailing = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
     };
     done(visitor.try_register(&mut Authenticator::new(1), add_extension).await);
 }
 
 #[tokio::test]
 async fn reserved_or_inconsistent_flags_are_refused() {
-    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x02).await;
-    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x20).await;
-    assert_refused(KeyFlaw::Backup, |draft| draft.flags |= BACKED_UP).await;
+    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_refused(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
 }
 
 #[tokio::test]
 async fn unsupported_algorithm_or_curve_is_refused() {
     let int = Cbor::Integer;
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256, but a point
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
-    assert_refused(KeyFlaw::Algorithm, |draft| draft.public_key = int(7)).await;
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256, but a point
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
+    assert_refused(KeyResponseError::Algorithm, |draft| draft.public_key = int(7)).await;
 }
 
 /// The members of a key on P-256 as the CTAP2 canonical form has them: type, algorithm, curve, x, y.
@@ -210,9 +220,9 @@ async fn public_key_is_stored_canonically_and_extra_members_are_refused() {
     let plain = [&[0xa5][..], &kind, &algorithm, &curve, &x, &y].concat();
     let with = |member: i128, value: Cbor| move |draft: &mut RegistrationDraft| draft.set_in_key(member, value);
     // Private-use and optional COSE members.
-    assert_refused(KeyFlaw::PublicKeyForm, with(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
-    assert_refused(KeyFlaw::PublicKeyForm, with(2, Cbor::Bytes(vec![7; 8]))).await;
-    assert_refused(KeyFlaw::PublicKeyForm, with(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
+    assert_refused(KeyResponseError::PublicKeyForm, with(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
+    assert_refused(KeyResponseError::PublicKeyForm, with(2, Cbor::Bytes(vec![7; 8]))).await;
+    assert_refused(KeyResponseError::PublicKeyForm, with(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
     for (bytes, label) in [
         ([&[0xa6][..], &kind, &plain[1..]].concat(), "a member twice"),
         ([&[0xbf][..], &plain[1..], &[0xff]].concat(), "a map of indefinite length"),
@@ -226,7 +236,13 @@ async fn public_key_is_stored_canonically_and_extra_members_are_refused() {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
         let tried = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
-        assert!(matches!(flaw(tried), KeyFlaw::PublicKeyForm | KeyFlaw::Malformed | KeyFlaw::Algorithm), "{label}");
+        assert!(
+            matches!(
+                key_error(tried),
+                KeyResponseError::PublicKeyForm | KeyResponseError::Malformed | KeyResponseError::Algorithm
+            ),
+            "{label}"
+        );
         assert!(visitor.keys().await.is_empty(), "{label}");
     }
     // Member order does not matter.
@@ -247,7 +263,7 @@ async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
         let options = visitor.start_registration().await;
         let answer = key.create(&options, ORIGIN, |_| {});
         let read =
-            postern_core::factor::security_key::RegistrationAnswer::read(&answer.to_string()).expect("an answer");
+            postern_core::factor::security_key::RegistrationResponse::parse(&answer.to_string()).expect("an answer");
         let name = "\u{1f511}".repeat(40);
         done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &read, Some(&name)).await);
     }
@@ -262,13 +278,16 @@ async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
 #[tokio::test]
 async fn invalid_base64url_or_padded_challenge_is_refused() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
-    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["id"] = json!("AAA*")).await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["rawId"] = json!("AAA*")).await;
-    assert_refused(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = padded(&draft.client["challenge"])).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["rawId"] = json!("AAA*")).await;
+    assert_refused(KeyResponseError::NoCeremony, |draft| {
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
+    })
+    .await;
     for member in ["clientDataJSON", "attestationObject"] {
-        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!("AAA*")).await;
-        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!(null)).await;
-        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!("AAAA")).await;
+        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(null)).await;
+        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAAA")).await;
     }
 }
 

@@ -7,12 +7,12 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::factors::webauthn::{Key, KeyAdded};
 use postern_app::holders::Passed;
-use postern_core::engine::{Answer, UseCaseError};
-use postern_core::factor::security_key::{AnswerError, AssertionAnswer, RegistrationAnswer};
-use postern_core::model::{Browser, FactorId, KeyFlaw, Network, Refusal, Secret, Visit};
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
+use postern_core::model::{Browser, FactorId, KeyResponseError, Network, Refusal, Secret, Visit};
 use postern_core::port::Store;
 use postern_core::testing::{
-    AssertionDraft, Authenticator, InlinePool, MemoryStore, RegistrationDraft, SeededEntropy, StoppedClock,
+    AssertionDraft, Authenticator, InlinePool, ManualClock, MemoryStore, RegistrationDraft, SeededEntropy,
 };
 use serde_json::Value;
 
@@ -21,7 +21,7 @@ pub const ORIGIN: &str = "https://door.example.org";
 #[derive(Clone)]
 pub struct TestApp {
     pub portal: Arc<Services>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     pub store: Arc<MemoryStore>,
 }
 
@@ -34,12 +34,12 @@ pub struct Visitor {
 
 impl TestApp {
     pub async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..Settings::default() };
@@ -74,13 +74,13 @@ impl Visitor {
         serde_json::to_value(options).expect("JSON")
     }
 
-    pub async fn submit_registration(&self, answer: &Value) -> Answer<KeyAdded> {
-        let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
+    pub async fn submit_registration(&self, answer: &Value) -> Result<KeyAdded> {
+        let answer = RegistrationResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.portal().security_keys.finish_registration(&self.visit, &answer, None).await
     }
 
-    pub async fn submit_assertion(&self, answer: &Value) -> Answer<Passed> {
-        let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
+    pub async fn submit_assertion(&self, answer: &Value) -> Result<Passed> {
+        let answer = AuthenticationResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.portal().security_keys.finish_authentication(&self.visit, &answer).await
     }
 
@@ -89,7 +89,7 @@ impl Visitor {
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut RegistrationDraft),
-    ) -> Answer<KeyAdded> {
+    ) -> Result<KeyAdded> {
         let options = self.start_registration().await;
         self.submit_registration(&key.create(&options, ORIGIN, change)).await
     }
@@ -103,7 +103,7 @@ impl Visitor {
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
-    ) -> Answer<Passed> {
+    ) -> Result<Passed> {
         let options = self.start_sign_in().await;
         self.submit_assertion(&key.get(&options, ORIGIN, change)).await
     }
@@ -128,7 +128,7 @@ impl Visitor {
     }
 }
 
-pub fn done<T>(answer: Answer<T>) -> T {
+pub fn done<T>(answer: Result<T>) -> T {
     match answer {
         Ok(done) => done,
         Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
@@ -136,7 +136,7 @@ pub fn done<T>(answer: Answer<T>) -> T {
     }
 }
 
-pub fn refusal<T: std::fmt::Debug>(answer: Answer<T>) -> Refusal {
+pub fn refusal<T: std::fmt::Debug>(answer: Result<T>) -> Refusal {
     match answer {
         Err(UseCaseError::Refused(refusal)) => refusal,
         Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
@@ -144,16 +144,16 @@ pub fn refusal<T: std::fmt::Debug>(answer: Answer<T>) -> Refusal {
     }
 }
 
-pub fn flaw<T: std::fmt::Debug>(answer: Answer<T>) -> KeyFlaw {
+pub fn key_error<T: std::fmt::Debug>(answer: Result<T>) -> KeyResponseError {
     match refusal(answer) {
-        Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) => flaw,
+        Refusal::BadRegistration(key_error) | Refusal::BadAssertion(key_error) => key_error,
         other => panic!("refused for something else: {other:?}"),
     }
 }
 
-pub fn flaw_of(error: AnswerError) -> KeyFlaw {
+pub fn response_error(error: KeyVerificationError) -> KeyResponseError {
     match error {
-        AnswerError::Flawed(flaw) => flaw,
-        AnswerError::Library(error) => panic!("{error}"),
+        KeyVerificationError::Invalid(key_error) => key_error,
+        KeyVerificationError::Library(error) => panic!("{error}"),
     }
 }

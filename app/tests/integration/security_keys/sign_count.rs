@@ -38,7 +38,7 @@ async fn sign_count_reset_to_zero_is_refused() {
 #[tokio::test]
 async fn key_without_sign_count_is_accepted_repeatedly() {
     let visitor = Visitor::start().await;
-    let mut key = Authenticator { counts: false, ..Authenticator::new(1) };
+    let mut key = Authenticator { increments_counter: false, ..Authenticator::new(1) };
     visitor.register(&mut key).await;
     for _ in 0..3 {
         visitor.sign_in(&mut key).await;

@@ -1,19 +1,19 @@
 //! WebAuthn authentication: valid assertions and each reason for rejection.
 
-use postern_core::model::{KeyFlaw, Refusal};
+use postern_core::model::{KeyResponseError, Refusal};
 use postern_core::testing::{ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT};
 use serde_json::json;
 
-use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, flaw, refusal};
+use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 
 /// Asserts that the changed assertion fails with `expected` and leaves the key as it was, and that an unchanged one
 /// succeeds.
-async fn assert_refused(expected: KeyFlaw, change: impl FnOnce(&mut AssertionDraft)) {
+async fn assert_refused(expected: KeyResponseError, change: impl FnOnce(&mut AssertionDraft)) {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     let before = visitor.keys().await[0].state.clone();
-    assert_eq!(flaw(visitor.try_sign_in(&mut key, change).await), expected);
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, change).await), expected);
     let after = visitor.keys().await.remove(0);
     assert_eq!((after.state, after.record.last_used_at), (before, None));
     visitor.sign_in(&mut key).await;
@@ -58,9 +58,9 @@ async fn authentication_without_key_is_refused() {
 
 #[tokio::test]
 async fn wrong_type_origin_or_rp_id_is_refused() {
-    assert_refused(KeyFlaw::OtherType, |draft| draft.client["type"] = json!("webauthn.create")).await;
-    assert_refused(KeyFlaw::OtherType, |draft| draft.client["type"] = json!("payment.get")).await;
-    assert_refused(KeyFlaw::OtherType, |draft| draft.outer["type"] = json!("password")).await;
+    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.create")).await;
+    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("payment.get")).await;
+    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
     for origin in [
         "https://evil.example",
         "http://door.example.org",
@@ -70,37 +70,43 @@ async fn wrong_type_origin_or_rp_id_is_refused() {
         "https://sub.door.example.org",
         "https://DOOR.example.org",
     ] {
-        assert_refused(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin)).await;
+        assert_refused(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
     }
-    assert_refused(KeyFlaw::Framed, |draft| draft.client["crossOrigin"] = json!(true)).await;
-    assert_refused(KeyFlaw::Framed, |draft| draft.client["topOrigin"] = json!("https://evil.example")).await;
-    assert_refused(KeyFlaw::OtherSite, |draft| draft.rp_id = "example.org".to_owned()).await;
+    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_refused(KeyResponseError::CrossOrigin, |draft| {
+        draft.client_data["topOrigin"] = json!("https://evil.example")
+    })
+    .await;
+    assert_refused(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "example.org".to_owned()).await;
 }
 
 #[tokio::test]
 async fn missing_user_presence_is_refused() {
-    assert_refused(KeyFlaw::Untouched, |draft| draft.flags &= !PRESENT).await;
+    assert_refused(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
 }
 
 #[tokio::test]
 async fn mismatched_credential_ids_are_refused() {
-    assert_refused(KeyFlaw::OtherId, |draft| draft.outer["id"] = json!("AAAA")).await;
-    assert_refused(KeyFlaw::UnknownKey, |draft| draft.outer["rawId"] = json!("AAAA")).await;
-    assert_refused(KeyFlaw::UnknownKey, |draft| {
-        (draft.outer["id"], draft.outer["rawId"]) = (json!("AAAA"), json!("AAAA"));
+    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::UnknownKey, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::UnknownKey, |draft| {
+        (draft.envelope["id"], draft.envelope["rawId"]) = (json!("AAAA"), json!("AAAA"));
     })
     .await;
 }
 
 #[tokio::test]
 async fn user_handle_must_match_or_be_absent() {
-    assert_refused(KeyFlaw::OtherUser, |draft| draft.outer["response"]["userHandle"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::UserHandleMismatch, |draft| {
+        draft.envelope["response"]["userHandle"] = json!("AAAA")
+    })
+    .await;
     for missing in [false, true] {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
         visitor.register(&mut key).await;
         let without = |draft: &mut AssertionDraft| {
-            let response = draft.outer["response"].as_object_mut().expect("a response");
+            let response = draft.envelope["response"].as_object_mut().expect("a response");
             if missing {
                 response.remove("userHandle");
             } else {
@@ -113,29 +119,29 @@ async fn user_handle_must_match_or_be_absent() {
 
 #[tokio::test]
 async fn trailing_bytes_are_refused() {
-    assert_refused(KeyFlaw::Trailing, |draft| draft.behind = vec![0]).await;
-    assert_refused(KeyFlaw::Trailing, |draft| {
+    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_refused(KeyResponseError::TrailingBytes, |draft| {
         draft.flags |= EXTENSIONS;
-        draft.behind = vec![0xa0, 0xa0];
+        draft.trailing = vec![0xa0, 0xa0];
     })
     .await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.flags |= EXTENSIONS).await;
-    assert_refused(KeyFlaw::Malformed, |draft| draft.flags |= ATTESTED).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= ATTESTED).await;
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     let well_formed = |draft: &mut AssertionDraft| {
         draft.flags |= EXTENSIONS;
-        draft.behind = vec![0xa0];
+        draft.trailing = vec![0xa0];
     };
     done(visitor.try_sign_in(&mut key, well_formed).await);
 }
 
 #[tokio::test]
 async fn reserved_or_inconsistent_flags_are_refused() {
-    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x02).await;
-    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x20).await;
-    assert_refused(KeyFlaw::Backup, |draft| draft.flags |= BACKED_UP).await;
+    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_refused(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
 }
 
 #[tokio::test]
@@ -147,7 +153,7 @@ async fn key_may_become_synced_and_not_the_reverse() {
     let events = visitor.events().await;
     // Simulates a move to a password manager: synced, and without a sign count.
     key.backup = BACKUP_ELIGIBLE | BACKED_UP;
-    key.counts = false;
+    key.increments_counter = false;
     key.count = 0;
     visitor.sign_in(&mut key).await;
     let stored = visitor.keys().await.remove(0).state;
@@ -158,8 +164,8 @@ async fn key_may_become_synced_and_not_the_reverse() {
     visitor.sign_in(&mut key).await;
     assert!(!visitor.keys().await.remove(0).state.backed_up);
     key.backup = 0;
-    assert_eq!(flaw(visitor.try_sign_in(&mut key, |_| {}).await), KeyFlaw::BackupWithdrawn);
-    assert!(KeyFlaw::BackupWithdrawn.to_string().contains("register it again"));
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, |_| {}).await), KeyResponseError::BackupWithdrawn);
+    assert!(KeyResponseError::BackupWithdrawn.to_string().contains("register it again"));
     assert!(visitor.keys().await.remove(0).state.backup_eligible, "nothing changed by that");
 }
 
@@ -204,9 +210,9 @@ async fn empty_user_handle_is_treated_as_absent() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
-    done(visitor.try_sign_in(&mut key, |draft| draft.outer["response"]["userHandle"] = json!("")).await);
-    let other = |draft: &mut AssertionDraft| draft.outer["response"]["userHandle"] = json!("AA");
-    assert_eq!(flaw(visitor.try_sign_in(&mut key, other).await), KeyFlaw::OtherUser);
+    done(visitor.try_sign_in(&mut key, |draft| draft.envelope["response"]["userHandle"] = json!("")).await);
+    let other = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = json!("AA");
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, other).await), KeyResponseError::UserHandleMismatch);
 }
 
 #[tokio::test]
@@ -216,10 +222,10 @@ async fn wrong_key_or_altered_data_fails_signature_check() {
     visitor.register(&mut key).await;
     let mut other = Authenticator { id: key.id.clone(), user_handle: key.user_handle.clone(), ..Authenticator::new(2) };
     other.count = 5;
-    assert_eq!(flaw(visitor.try_sign_in(&mut other, |_| {}).await), KeyFlaw::Signature);
+    assert_eq!(key_error(visitor.try_sign_in(&mut other, |_| {}).await), KeyResponseError::Signature);
     for (member, text) in [("signature", "AAAA"), ("signature", "")] {
-        let broken = |draft: &mut AssertionDraft| draft.outer["response"][member] = json!(text);
-        assert_eq!(flaw(visitor.try_sign_in(&mut key, broken).await), KeyFlaw::Signature);
+        let broken = |draft: &mut AssertionDraft| draft.envelope["response"][member] = json!(text);
+        assert_eq!(key_error(visitor.try_sign_in(&mut key, broken).await), KeyResponseError::Signature);
     }
     // The count is raised after signing.
     let options = visitor.start_sign_in().await;
@@ -228,30 +234,36 @@ async fn wrong_key_or_altered_data_fails_signature_check() {
     let mut data = data_encoding::BASE64URL_NOPAD.decode(data).expect("bytes");
     data[36] += 1;
     answer["response"]["authenticatorData"] = json!(data_encoding::BASE64URL_NOPAD.encode(&data));
-    assert_eq!(flaw(visitor.submit_assertion(&answer).await), KeyFlaw::Signature);
+    assert_eq!(key_error(visitor.submit_assertion(&answer).await), KeyResponseError::Signature);
     visitor.sign_in(&mut key).await;
 }
 
 #[tokio::test]
 async fn invalid_base64url_or_padded_challenge_is_refused() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
-    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["id"] = json!("AAA*")).await;
-    assert_refused(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = padded(&draft.client["challenge"])).await;
+    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_refused(KeyResponseError::NoCeremony, |draft| {
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
+    })
+    .await;
     for member in ["clientDataJSON", "authenticatorData", "signature", "userHandle"] {
-        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!("AAA*")).await;
-        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!(7)).await;
+        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(7)).await;
     }
-    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"]["authenticatorData"] = json!("AAAA")).await;
+    assert_refused(KeyResponseError::Malformed, |draft| {
+        draft.envelope["response"]["authenticatorData"] = json!("AAAA")
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn user_verification_is_optional_and_stored_per_assertion() {
     let visitor = Visitor::start().await;
     for (seed, at_registration) in [(1, true), (2, false)] {
-        let mut key = Authenticator { verifies: at_registration, ..Authenticator::new(seed) };
+        let mut key = Authenticator { verifies_user: at_registration, ..Authenticator::new(seed) };
         let id = visitor.register(&mut key).await;
         for verifies in [true, false, false, true] {
-            key.verifies = verifies;
+            key.verifies_user = verifies;
             visitor.sign_in(&mut key).await;
             let keys = visitor.keys().await;
             let stored = keys.iter().find(|key| key.record.id == id).expect("the key");
@@ -268,8 +280,8 @@ async fn another_holders_key_and_a_removed_one_do_not_pass() {
     let first = ada.register(&mut ada_key).await;
     ada.register(&mut second).await;
     eve.register(&mut eve_key).await;
-    assert_eq!(flaw(ada.try_sign_in(&mut eve_key, |_| {}).await), KeyFlaw::UnknownKey);
+    assert_eq!(key_error(ada.try_sign_in(&mut eve_key, |_| {}).await), KeyResponseError::UnknownKey);
     ada.remove(first).await;
-    assert_eq!(flaw(ada.try_sign_in(&mut ada_key, |_| {}).await), KeyFlaw::UnknownKey);
+    assert_eq!(key_error(ada.try_sign_in(&mut ada_key, |_| {}).await), KeyResponseError::UnknownKey);
     ada.sign_in(&mut second).await;
 }

@@ -1,13 +1,15 @@
 //! Raw U2F: valid responses and each reason for rejection.
 
 use data_encoding::{BASE64URL, BASE64URL_NOPAD, HEXLOWER};
-use postern_core::factor::security_key::u2f::{Ceremony, RegisterAnswer, SignAnswer, verify_registration, verify_sign};
+use postern_core::factor::security_key::u2f::{
+    Ceremony, RawRegisterResponse, RawSignResponse, verify_registration, verify_sign,
+};
 use postern_core::factor::security_key::{Assertion, State};
-use postern_core::model::KeyFlaw;
+use postern_core::model::KeyResponseError;
 use postern_core::testing::{U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
 use serde_json::{Value, json};
 
-use crate::security_keys::setup::flaw_of;
+use crate::security_keys::setup::response_error;
 
 const APP: &str = "https://app.example.org/app-id.json";
 const APP_ORIGIN: &str = "https://app.example.org";
@@ -29,9 +31,9 @@ fn request(ceremony: &Ceremony) -> Value {
     json!({ "version": "U2F_V2", "appId": ceremony.app_id, "challenge": ceremony.challenge_text() })
 }
 
-fn register(token: &U2fToken, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Result<State, KeyFlaw> {
+fn register(token: &U2fToken, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Result<State, KeyResponseError> {
     let answer = token.register(&request(&ceremony()), APP_ORIGIN, change);
-    verify_registration(&ceremony(), b"handle", &RegisterAnswer::read(&answer.to_string())?)
+    verify_registration(&ceremony(), b"handle", &RawRegisterResponse::parse(&answer.to_string())?)
 }
 
 fn registered(token: &U2fToken) -> State {
@@ -42,17 +44,17 @@ fn sign(
     token: &mut U2fToken,
     key: &State,
     change: impl FnOnce(&mut U2fAuthenticationDraft),
-) -> Result<Assertion, KeyFlaw> {
+) -> Result<Assertion, KeyResponseError> {
     let answer = token.sign(&request(&ceremony()), APP_ORIGIN, change);
-    verify_sign(&ceremony(), key, &SignAnswer::read(&answer.to_string())?).map_err(flaw_of)
+    verify_sign(&ceremony(), key, &RawSignResponse::parse(&answer.to_string())?).map_err(response_error)
 }
 
-fn assert_register_fails(expected: KeyFlaw, change: impl FnOnce(&mut U2fRegistrationDraft)) {
+fn assert_register_fails(expected: KeyResponseError, change: impl FnOnce(&mut U2fRegistrationDraft)) {
     assert_eq!(register(&U2fToken::new(1), change), Err(expected));
 }
 
 /// Asserts that the changed response fails with `expected` and that an unchanged one succeeds.
-fn assert_sign_fails(expected: KeyFlaw, change: impl FnOnce(&mut U2fAuthenticationDraft)) {
+fn assert_sign_fails(expected: KeyResponseError, change: impl FnOnce(&mut U2fAuthenticationDraft)) {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
     assert_eq!(sign(&mut token, &key, change), Err(expected));
@@ -91,24 +93,34 @@ fn response_has_challenge_hash_of_its_ceremony() {
     let (ceremony, mut token) = (ceremony(), U2fToken::new(1));
     let registered = token.register(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
     let signed = token.sign(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
-    let named = RegisterAnswer::read(&registered).expect("an answer").challenge_hash();
+    let named = RawRegisterResponse::parse(&registered).expect("an answer").challenge_hash();
     assert_eq!(named, Ok(ceremony.challenge_hash()));
-    assert_eq!(SignAnswer::read(&signed).expect("an answer").challenge_hash(), named);
+    assert_eq!(RawSignResponse::parse(&signed).expect("an answer").challenge_hash(), named);
     let other = Ceremony { challenge: vec![7; 32], ..ceremony };
     assert_ne!(Ok(other.challenge_hash()), named);
 }
 
 #[test]
 fn wrong_type_challenge_or_origin_is_refused() {
-    assert_register_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("navigator.id.getAssertion"));
-    assert_register_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("webauthn.create"));
-    assert_register_fails(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = json!("AAAA"));
-    assert_register_fails(KeyFlaw::Malformed, |draft| draft.client["typ"] = json!(null));
-    assert_register_fails(KeyFlaw::Malformed, |draft| draft.client = json!("navigator.id.finishEnrollment"));
-    assert_sign_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("navigator.id.finishEnrollment"));
-    assert_sign_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("webauthn.get"));
-    assert_sign_fails(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = json!(format!("{}=", ceremony().challenge_text())));
-    assert_sign_fails(KeyFlaw::Malformed, |draft| drop(draft.client.as_object_mut().expect("client data").remove("origin")));
+    assert_register_fails(KeyResponseError::TypeMismatch, |draft| {
+        draft.client_data["typ"] = json!("navigator.id.getAssertion")
+    });
+    assert_register_fails(KeyResponseError::TypeMismatch, |draft| draft.client_data["typ"] = json!("webauthn.create"));
+    assert_register_fails(KeyResponseError::NoCeremony, |draft| draft.client_data["challenge"] = json!("AAAA"));
+    assert_register_fails(KeyResponseError::Malformed, |draft| draft.client_data["typ"] = json!(null));
+    assert_register_fails(KeyResponseError::Malformed, |draft| {
+        draft.client_data = json!("navigator.id.finishEnrollment")
+    });
+    assert_sign_fails(KeyResponseError::TypeMismatch, |draft| {
+        draft.client_data["typ"] = json!("navigator.id.finishEnrollment")
+    });
+    assert_sign_fails(KeyResponseError::TypeMismatch, |draft| draft.client_data["typ"] = json!("webauthn.get"));
+    assert_sign_fails(KeyResponseError::NoCeremony, |draft| {
+        draft.client_data["challenge"] = json!(format!("{}=", ceremony().challenge_text()))
+    });
+    assert_sign_fails(KeyResponseError::Malformed, |draft| {
+        drop(draft.client_data.as_object_mut().expect("client data").remove("origin"))
+    });
     for origin in [
         "https://evil.example",
         "http://app.example.org",
@@ -118,15 +130,15 @@ fn wrong_type_challenge_or_origin_is_refused() {
         "https://example.org",
         APP,
     ] {
-        assert_register_fails(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin));
-        assert_sign_fails(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin));
+        assert_register_fails(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin));
+        assert_sign_fails(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin));
     }
 }
 
 #[test]
 fn signature_for_other_app_id_is_refused() {
-    assert_register_fails(KeyFlaw::Statement, |draft| draft.app_id = APP_ORIGIN.to_owned());
-    assert_sign_fails(KeyFlaw::Signature, |draft| draft.app_id = APP_ORIGIN.to_owned());
+    assert_register_fails(KeyResponseError::InvalidAttestation, |draft| draft.app_id = APP_ORIGIN.to_owned());
+    assert_sign_fails(KeyResponseError::Signature, |draft| draft.app_id = APP_ORIGIN.to_owned());
 }
 
 #[test]
@@ -134,30 +146,30 @@ fn key_with_other_or_no_app_id_is_unknown() {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
     let other = State { app_id: Some("https://app.example.org".parse().expect("an app id")), ..key.clone() };
-    assert_eq!(sign(&mut token, &other, |_| {}), Err(KeyFlaw::UnknownKey));
+    assert_eq!(sign(&mut token, &other, |_| {}), Err(KeyResponseError::UnknownKey));
     let webauthn_key = State { app_id: None, rp_id: "app.example.org".to_owned(), ..key };
-    assert_eq!(sign(&mut token, &webauthn_key, |_| {}), Err(KeyFlaw::UnknownKey));
+    assert_eq!(sign(&mut token, &webauthn_key, |_| {}), Err(KeyResponseError::UnknownKey));
 }
 
 #[test]
 fn registration_begins_with_its_reserved_byte() {
     for byte in [0, 4, 6, 0x85] {
-        assert_register_fails(KeyFlaw::Malformed, |draft| draft.reserved = byte);
+        assert_register_fails(KeyResponseError::Malformed, |draft| draft.reserved = byte);
     }
 }
 
 #[test]
 fn public_key_is_an_uncompressed_point_of_the_curve() {
-    assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[64] ^= 1);
-    assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[1..].fill(0));
+    assert_register_fails(KeyResponseError::InvalidCurvePoint, |draft| draft.public_key[64] ^= 1);
+    assert_register_fails(KeyResponseError::InvalidCurvePoint, |draft| draft.public_key[1..].fill(0));
     for form in [0, 2, 3, 5, 6, 7] {
-        assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[0] = form);
+        assert_register_fails(KeyResponseError::InvalidCurvePoint, |draft| draft.public_key[0] = form);
     }
 }
 
 #[test]
 fn key_handle_must_not_be_empty() {
-    assert_register_fails(KeyFlaw::Malformed, |draft| draft.key_handle.clear());
+    assert_register_fails(KeyResponseError::Malformed, |draft| draft.key_handle.clear());
     for length in [1, 64, 255] {
         let key = register(&U2fToken::new(1), |draft| draft.key_handle = vec![7; length]).expect("registered");
         assert_eq!(key.credential_id, vec![7; length]);
@@ -166,45 +178,45 @@ fn key_handle_must_not_be_empty() {
 
 #[test]
 fn attestation_needs_p256_certificate_and_matching_signature() {
-    assert_register_fails(KeyFlaw::Certificate, |draft| draft.certificate.clear());
-    assert_register_fails(KeyFlaw::Certificate, |draft| draft.certificate[0] = 0x31);
-    assert_register_fails(KeyFlaw::Certificate, |draft| {
+    assert_register_fails(KeyResponseError::Certificate, |draft| draft.certificate.clear());
+    assert_register_fails(KeyResponseError::Certificate, |draft| draft.certificate[0] = 0x31);
+    assert_register_fails(KeyResponseError::Certificate, |draft| {
         draft.certificate = HEXLOWER.decode(P384_CERTIFICATE.as_bytes()).expect("hex");
     });
     // Changes the OID of the curve, then that of the key type.
     for (well_formed, changed) in
         [("06082a8648ce3d030107", "06082a8648ce3d030106"), ("06072a8648ce3d0201", "06072a8648ce3d0202")]
     {
-        assert_register_fails(KeyFlaw::Certificate, |draft| {
+        assert_register_fails(KeyResponseError::Certificate, |draft| {
             let odd = HEXLOWER.encode(&draft.certificate).replacen(well_formed, changed, 1);
             assert_ne!(odd, HEXLOWER.encode(&draft.certificate));
             draft.certificate = HEXLOWER.decode(odd.as_bytes()).expect("hex");
         });
     }
-    assert_register_fails(KeyFlaw::Statement, |draft| draft.attester = vec![9; 32]);
+    assert_register_fails(KeyResponseError::InvalidAttestation, |draft| draft.attestation_key = vec![9; 32]);
 }
 
 #[test]
 fn registration_is_signed_by_the_attester_and_not_by_the_key_itself() {
     let token = U2fToken::new(1);
     let own = token.key.secret.to_vec();
-    assert_eq!(register(&token, |draft| draft.attester = own), Err(KeyFlaw::Statement));
+    assert_eq!(register(&token, |draft| draft.attestation_key = own), Err(KeyResponseError::InvalidAttestation));
 }
 
 #[test]
 fn bytes_after_signature_are_refused() {
     for behind in [vec![0], vec![0x30, 0], vec![1; 400]] {
-        assert_register_fails(KeyFlaw::Trailing, |draft| draft.behind.clone_from(&behind));
-        assert_sign_fails(KeyFlaw::Trailing, |draft| draft.behind.clone_from(&behind));
+        assert_register_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&behind));
+        assert_sign_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&behind));
     }
 }
 
 #[test]
 fn presence_byte_must_have_only_user_presence_bit() {
-    assert_sign_fails(KeyFlaw::Untouched, |draft| draft.presence = 0);
+    assert_sign_fails(KeyResponseError::UserNotPresent, |draft| draft.presence = 0);
     for bit in 1..8 {
-        assert_sign_fails(KeyFlaw::ReservedFlags, |draft| draft.presence |= 1 << bit);
-        assert_sign_fails(KeyFlaw::ReservedFlags, |draft| draft.presence = 1 << bit);
+        assert_sign_fails(KeyResponseError::ReservedFlags, |draft| draft.presence |= 1 << bit);
+        assert_sign_fails(KeyResponseError::ReservedFlags, |draft| draft.presence = 1 << bit);
     }
 }
 
@@ -213,26 +225,26 @@ fn wrong_key_or_altered_data_fails_signature_check() {
     let (mut token, mut other) = (U2fToken::new(1), U2fToken::new(2));
     let key = registered(&token);
     other.key.id.clone_from(&token.key.id);
-    assert_eq!(sign(&mut other, &key, |_| {}), Err(KeyFlaw::Signature));
+    assert_eq!(sign(&mut other, &key, |_| {}), Err(KeyResponseError::Signature));
     // The count is raised after signing.
     let mut answer = token.sign(&request(&ceremony()), APP_ORIGIN, |_| {});
     let mut data = BASE64URL_NOPAD.decode(answer["signatureData"].as_str().expect("text").as_bytes()).expect("bytes");
     data[4] += 1;
     answer["signatureData"] = json!(BASE64URL_NOPAD.encode(&data));
-    let answer = SignAnswer::read(&answer.to_string()).expect("an answer");
-    assert_eq!(verify_sign(&ceremony(), &key, &answer).map_err(flaw_of), Err(KeyFlaw::Signature));
-    assert_sign_fails(KeyFlaw::Signature, |draft| draft.outer["signatureData"] = json!("AQAAAAE"));
-    assert_sign_fails(KeyFlaw::Malformed, |draft| draft.outer["signatureData"] = json!("AQAAAA"));
-    assert_sign_fails(KeyFlaw::Malformed, |draft| draft.outer["signatureData"] = json!(""));
+    let answer = RawSignResponse::parse(&answer.to_string()).expect("an answer");
+    assert_eq!(verify_sign(&ceremony(), &key, &answer).map_err(response_error), Err(KeyResponseError::Signature));
+    assert_sign_fails(KeyResponseError::Signature, |draft| draft.envelope["signatureData"] = json!("AQAAAAE"));
+    assert_sign_fails(KeyResponseError::Malformed, |draft| draft.envelope["signatureData"] = json!("AQAAAA"));
+    assert_sign_fails(KeyResponseError::Malformed, |draft| draft.envelope["signatureData"] = json!(""));
 }
 
 #[test]
 fn key_handle_must_match_or_be_absent() {
-    assert_sign_fails(KeyFlaw::UnknownKey, |draft| draft.outer["keyHandle"] = json!("AAAA"));
-    assert_sign_fails(KeyFlaw::UnknownKey, |draft| draft.outer["keyHandle"] = json!(""));
+    assert_sign_fails(KeyResponseError::UnknownKey, |draft| draft.envelope["keyHandle"] = json!("AAAA"));
+    assert_sign_fails(KeyResponseError::UnknownKey, |draft| draft.envelope["keyHandle"] = json!(""));
     let mut token = U2fToken::new(1);
     let key = registered(&token);
-    assert!(sign(&mut token, &key, |draft| draft.outer = json!({})).is_ok());
+    assert!(sign(&mut token, &key, |draft| draft.envelope = json!({})).is_ok());
 }
 
 #[test]
@@ -245,10 +257,10 @@ fn padded_answers_pass_as_unpadded_ones_do() {
         };
         members.map(|(name, text)| (name.clone(), pad(text))).collect::<Value>().to_string()
     };
-    let answer =
-        RegisterAnswer::read(&padded(token.register(&request(&ceremony), APP_ORIGIN, |_| {}))).expect("an answer");
+    let answer = RawRegisterResponse::parse(&padded(token.register(&request(&ceremony), APP_ORIGIN, |_| {})))
+        .expect("an answer");
     let key = verify_registration(&ceremony, b"handle", &answer).expect("registered");
     let answer = padded(token.sign(&request(&ceremony), APP_ORIGIN, |_| {}));
     assert!(answer.contains('='));
-    assert!(verify_sign(&ceremony, &key, &SignAnswer::read(&answer).expect("an answer")).is_ok());
+    assert!(verify_sign(&ceremony, &key, &RawSignResponse::parse(&answer).expect("an answer")).is_ok());
 }

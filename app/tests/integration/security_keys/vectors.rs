@@ -4,15 +4,15 @@
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use postern_core::factor::security_key::{
-    Assertion, AssertionAnswer, AuthenticationCeremony, RegistrationAnswer, RegistrationCeremony, RelyingParty, State,
-    UserEntity, verify_assertion, verify_registration,
+    Assertion, AuthenticationCeremony, AuthenticationResponse, RegistrationCeremony, RegistrationResponse,
+    RelyingParty, State, UserEntity, verify_assertion, verify_registration,
 };
-use postern_core::model::KeyFlaw;
+use postern_core::model::KeyResponseError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::security_keys::setup::flaw_of;
+use crate::security_keys::setup::response_error;
 
 const VECTORS: &str = include_str!("vectors.json");
 
@@ -22,7 +22,7 @@ fn vector(name: &str) -> Value {
 }
 
 fn rp() -> RelyingParty {
-    RelyingParty::of_origin("Example", "https://example.org")
+    RelyingParty::from_origin("Example", "https://example.org")
 }
 
 fn bytes(hex: &Value) -> Vec<u8> {
@@ -40,7 +40,7 @@ fn with_challenge<T: Serialize + DeserializeOwned>(ceremony: &T, hex: &Value) ->
     serde_json::from_str(&json.to_string().replace(random, &base64url(hex))).expect("a ceremony")
 }
 
-fn register(vector: &Value) -> Result<State, KeyFlaw> {
+fn register(vector: &Value) -> Result<State, KeyResponseError> {
     let data = &vector["registration"];
     let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
     let (ceremony, _) = RegistrationCeremony::begin(rp(), person, &[]).expect("options");
@@ -52,11 +52,11 @@ fn register(vector: &Value) -> Result<State, KeyFlaw> {
             "attestationObject": base64url(&data["attestationObject"]),
         },
     });
-    let answer = RegistrationAnswer::read(&answer.to_string())?;
-    verify_registration(&with_challenge(&ceremony, &data["challenge"]), &answer).map_err(flaw_of)
+    let answer = RegistrationResponse::parse(&answer.to_string())?;
+    verify_registration(&with_challenge(&ceremony, &data["challenge"]), &answer).map_err(response_error)
 }
 
-fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyFlaw> {
+fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyResponseError> {
     let data = &vector["authentication"];
     let (ceremony, _) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(key)).expect("options");
     let id = BASE64URL_NOPAD.encode(&key.credential_id);
@@ -68,8 +68,8 @@ fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyFlaw> {
             "signature": base64url(&data["signature"]),
         },
     });
-    let answer = AssertionAnswer::read(&answer.to_string())?;
-    verify_assertion(&with_challenge(&ceremony, &data["challenge"]), key, &answer).map_err(flaw_of)
+    let answer = AuthenticationResponse::parse(&answer.to_string())?;
+    verify_assertion(&with_challenge(&ceremony, &data["challenge"]), key, &answer).map_err(response_error)
 }
 
 #[test]
@@ -78,16 +78,16 @@ fn vectors_of_supported_algorithms_register_and_authenticate() {
         ["none-es256", "packed-self-es256", "packed-es256", "none-es256-long-credential-id", "own-none-rs256-2048"]
     {
         let vector = vector(name);
-        let key = register(&vector).unwrap_or_else(|flaw| panic!("{name}: {flaw}"));
+        let key = register(&vector).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
         assert_eq!(key.credential_id, bytes(&vector["registration"]["credentialId"]), "{name}");
-        let passed = authenticate(&vector, &key).unwrap_or_else(|flaw| panic!("{name}: {flaw}"));
+        let passed = authenticate(&vector, &key).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
         assert_eq!((passed.count, passed.backup_eligible), (0, key.backup_eligible), "{name}");
 
         let mut forged = vector.clone();
         let signature = bytes(&vector["authentication"]["signature"]);
         let (last, front) = signature.split_last().expect("a signature");
         forged["authentication"]["signature"] = HEXLOWER.encode(&[front, &[last ^ 1]].concat()).into();
-        assert_eq!(authenticate(&forged, &key), Err(KeyFlaw::Signature), "{name}");
+        assert_eq!(authenticate(&forged, &key), Err(KeyResponseError::Signature), "{name}");
     }
     let longest = register(&vector("none-es256-long-credential-id")).expect("registered");
     assert_eq!(longest.credential_id.len(), 1023);
@@ -98,8 +98,8 @@ fn vectors_made_in_a_frame_are_refused_as_framed() {
     let own = register(&vector("none-es256")).expect("registered");
     for name in ["none-es256-crossOrigin", "none-es256-topOrigin"] {
         let vector = vector(name);
-        assert_eq!(register(&vector), Err(KeyFlaw::Framed), "{name}");
-        assert_eq!(authenticate(&vector, &own), Err(KeyFlaw::Framed), "{name}");
+        assert_eq!(register(&vector), Err(KeyResponseError::CrossOrigin), "{name}");
+        assert_eq!(authenticate(&vector, &own), Err(KeyResponseError::CrossOrigin), "{name}");
     }
 }
 
@@ -108,6 +108,6 @@ fn vectors_made_in_a_frame_are_refused_as_framed() {
 #[test]
 fn vectors_of_other_algorithms_and_sizes_are_refused_as_not_offered() {
     for name in ["packed-es384", "packed-eddsa", "packed-rs256"] {
-        assert_eq!(register(&vector(name)), Err(KeyFlaw::Algorithm), "{name}");
+        assert_eq!(register(&vector(name)), Err(KeyResponseError::Algorithm), "{name}");
     }
 }

@@ -6,11 +6,13 @@ use std::time::Duration;
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
-use postern_app::vault::{Added, EncSecret, Entry, Name, Replacement, UseCaseError, UserHash, VaultRefusal, Vaults};
+use postern_app::vault::{
+    AddOutcome, EncSecret, Entry, Name, Replacement, UseCaseError, UserHash, VaultRefusal, Vaults,
+};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::Clock as _;
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 /// Quota in bytes that a short entry uses.
 pub const ENTRY_BYTES: u64 = 512;
@@ -18,7 +20,7 @@ pub const ENTRY_BYTES: u64 = 512;
 pub struct TestApp {
     pub vaults: Vaults,
     pub store: Arc<MemoryStore>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
 }
 
 pub fn master() -> MasterBytes {
@@ -30,15 +32,15 @@ pub fn network(last: u8) -> Network {
 }
 
 pub fn user(hash: &str) -> UserHash {
-    UserHash::read(hash).expect("a hash")
+    UserHash::parse(hash).expect("a hash")
 }
 
 pub fn blob(text: &str) -> EncSecret {
-    EncSecret::read(text.to_owned()).expect("an entry")
+    EncSecret::parse(text.to_owned()).expect("an entry")
 }
 
 pub fn entry(text: &str, name: Option<&str>) -> Entry {
-    Entry { enc_secret: blob(text), name: name.map(|name| Name::read(name.to_owned()).expect("a name")) }
+    Entry { enc_secret: blob(text), name: name.map(|name| Name::parse(name.to_owned()).expect("a name")) }
 }
 
 pub fn entries(texts: &[&str]) -> Vec<Entry> {
@@ -64,12 +66,12 @@ pub fn or_refusal<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal>
 
 impl TestApp {
     pub async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
-            heavy: Arc::new(InlinePool),
+            blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
         let portal = Services::open(adapters, &[master()], Settings::default(), factors::built_in(1).methods())
@@ -81,7 +83,7 @@ impl TestApp {
     /// Starts with a total quota in bytes for all vaults.
     pub async fn within(max_bytes: u64) -> Self {
         let app = Self::open().await;
-        Self { vaults: app.vaults.clone().within(max_bytes), ..app }
+        Self { vaults: app.vaults.clone().with_max_bytes(max_bytes), ..app }
     }
 
     pub fn now(&self) -> Timestamp {
@@ -92,7 +94,7 @@ impl TestApp {
         self.clock.advance(duration);
     }
 
-    pub async fn try_add(&self, hash: &str, host: u8, entries: Vec<Entry>) -> Result<Added, VaultRefusal> {
+    pub async fn try_add(&self, hash: &str, host: u8, entries: Vec<Entry>) -> Result<AddOutcome, VaultRefusal> {
         or_refusal(self.vaults.add(&user(hash), network(host), entries).await)
     }
 

@@ -30,7 +30,7 @@ async fn dump_reveals_no_user_hash_or_entry() {
     app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
     let (raw, opened) = dump(&app);
     for text in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "192.0.2"] {
-        assert!(!holds(&raw, text) && !app.store.holds(text.as_bytes()), "{text}");
+        assert!(!holds(&raw, text) && !app.store.contains_bytes(text.as_bytes()), "{text}");
     }
     assert!(holds(&opened, BLOB) && holds(&opened, "Shop of Ada"), "the master key should decrypt entries");
     assert!(!holds(&opened, HASH), "the hash is nowhere, even with the key");

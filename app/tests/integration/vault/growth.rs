@@ -35,7 +35,7 @@ async fn exhaust_limit(app: &TestApp) -> VaultRefusal {
 #[tokio::test]
 async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
     let app = TestApp::open().await;
-    let refusal = VaultRefusal::TooMuchGrowth { until: app.now() + DAY };
+    let refusal = VaultRefusal::GrowthLimitExceeded { until: app.now() + DAY };
     assert_eq!(exhaust_limit(&app).await, refusal);
     assert_eq!(add(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
     assert_eq!(add(&app, "a", 1, 1_000).await, Ok(()), "existing entries are not growth");

@@ -67,7 +67,7 @@ async fn replacement_is_charged_by_rounded_size() {
 async fn lowered_quota_keeps_entries_and_refuses_new_ones() {
     let app = TestApp::within(2 * ENTRY_BYTES).await;
     app.add("ada", &["a", "b"]).await;
-    let app = TestApp { vaults: app.vaults.clone().within(ENTRY_BYTES), ..app };
+    let app = TestApp { vaults: app.vaults.clone().with_max_bytes(ENTRY_BYTES), ..app };
     assert_eq!(app.replace("ada", "a", "c", None).await, Ok("c".to_owned()));
     assert_eq!(app.remove("ada", &["b"]).await, 1);
     assert_eq!(app.try_add("ada", 1, entries(&["d"])).await.expect_err("no room"), VaultRefusal::VaultsFull);

@@ -2,9 +2,9 @@
 
 pub mod app;
 mod dump;
-mod store_failures;
 mod growth;
 mod limits;
 mod lists;
 mod races;
+mod store_failures;
 mod unused;

@@ -13,7 +13,7 @@ const MONTH: Duration = Duration::from_hours(30 * 24);
 /// Returns an application whose 30-day vault expiry was enabled 30 days ago.
 async fn app() -> TestApp {
     let app = TestApp::open().await;
-    let app = TestApp { vaults: app.vaults.clone().unused_for(Some(MONTH)), ..app };
+    let app = TestApp { vaults: app.vaults.clone().with_unused_ttl(Some(MONTH)), ..app };
     assert_eq!(app.vaults.sweep().await.expect("a sweep"), 0);
     app.advance(MONTH);
     app
@@ -26,7 +26,7 @@ async fn sweep(app: &TestApp) -> usize {
 #[tokio::test]
 async fn unused_vault_is_deleted_and_frees_its_quota() {
     let app = app().await;
-    let app = TestApp { vaults: app.vaults.clone().within(2 * ENTRY_BYTES), ..app };
+    let app = TestApp { vaults: app.vaults.clone().with_max_bytes(2 * ENTRY_BYTES), ..app };
     app.add("ada", &["a", "b"]).await;
     app.advance(MONTH.saturating_sub(Duration::from_millis(1)));
     assert_eq!(sweep(&app).await, 0);
@@ -79,14 +79,17 @@ async fn expiry_period_starts_when_expiry_is_enabled() {
     let app = TestApp::open().await;
     app.add("ada", &["a"]).await;
     app.advance(10 * MONTH);
-    let app = TestApp { vaults: app.vaults.clone().unused_for(Some(MONTH)), ..app };
+    let app = TestApp { vaults: app.vaults.clone().with_unused_ttl(Some(MONTH)), ..app };
     assert_eq!(sweep(&app).await, 0, "expiry was just enabled");
     app.advance(MONTH.saturating_sub(Duration::from_millis(1)));
     assert_eq!(sweep(&app).await, 0);
     app.advance(Duration::from_millis(1));
     // Disabling and re-enabling expiry restarts the period.
-    let endless =
-        TestApp { vaults: app.vaults.clone().unused_for(None), store: app.store.clone(), clock: app.clock.clone() };
+    let endless = TestApp {
+        vaults: app.vaults.clone().with_unused_ttl(None),
+        store: app.store.clone(),
+        clock: app.clock.clone(),
+    };
     assert_eq!(sweep(&endless).await, 0);
     assert_eq!(sweep(&app).await, 0);
     app.advance(MONTH);
@@ -97,7 +100,7 @@ async fn expiry_period_starts_when_expiry_is_enabled() {
 async fn interrupted_sweep_is_completed_by_next_sweep() {
     for call in 0..8 {
         let app = app().await;
-        let app = TestApp { vaults: app.vaults.clone().within(ENTRY_BYTES), ..app };
+        let app = TestApp { vaults: app.vaults.clone().with_max_bytes(ENTRY_BYTES), ..app };
         app.add("ada", &["a"]).await;
         app.advance(MONTH);
         app.store.fail_after(call);

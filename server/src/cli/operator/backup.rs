@@ -42,12 +42,12 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
 /// can still change.
 async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<usize> {
     check_stopped(config).await?;
-    let services = app::portal(config).await?;
+    let services = app::open_for_command(config).await?;
     let contents = write_file(&services, file, true).await?;
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
     services.maintenance.mark_moved().await?;
-    let user = process::own_user();
+    let user = process::current_user_name();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
     println!("The store here is marked as moved, and no portal opens it any more.");
     Ok(contents.values)

@@ -38,7 +38,7 @@ pub(super) async fn send(
             eprintln!("postern: the portal is not running here; emails are sent when it is");
         }
     }
-    let (services, user) = (app::portal(config).await?, process::own_user());
+    let (services, user) = (app::open_for_command(config).await?, process::current_user_name());
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1

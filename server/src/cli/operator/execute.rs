@@ -7,8 +7,8 @@ use data_encoding::BASE64;
 use futures::TryStreamExt as _;
 use postern_app::Services;
 use postern_app::admin::AdminService;
-use postern_app::clients::{ClientRefusal, Pair};
-use postern_core::engine::{Answer, UseCaseError};
+use postern_app::clients::{ApiCredentials, ClientRefusal};
+use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Refusal;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
@@ -51,11 +51,12 @@ async fn dispatch(
             done(clients.delete_for_operator(&client.target.key.to_string()).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
-            let pair = Pair { key: &key.to_string(), secret: secret.expose() };
+            let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
             Output { json: json!(clients.import(pair, client.as_ref(), users, dry_run).await?), ..Output::done() }
         }
         Request::Export { key, secret } => {
-            let mut export = clients.begin_export(Pair { key: &key.to_string(), secret: secret.expose() }).await?;
+            let mut export =
+                clients.begin_export(ApiCredentials { key: &key.to_string(), secret: secret.expose() }).await?;
             let mut lines = text::json_line(&json!({ "client": export.client }));
             while replies.send(Reply::Chunk(lines)).await.is_ok()
                 && let Some(users) = clients.next_page(&mut export).await?
@@ -66,7 +67,7 @@ async fn dispatch(
         }
         Request::CheckConfig { canary } => {
             maintenance.ping_store().await?;
-            if !canary.is_some_and(|canary| maintenance.opens_canary(&canary)) {
+            if !canary.is_some_and(|canary| maintenance.verify_canary(&canary)) {
                 return Ok(failed("it has another master key than this configuration"));
             }
             Output::done()
@@ -87,7 +88,7 @@ async fn dispatch(
     }))
 }
 
-async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Sender<Reply>) -> Answer<Output> {
+async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Sender<Reply>) -> Result<Output> {
     use AccountsCommand as Command;
     let done = |()| Output::done();
     Ok(match command {
@@ -141,11 +142,11 @@ fn failed(message: &str) -> Reply {
 fn refusal_message(refusal: &ClientRefusal) -> String {
     match refusal {
         ClientRefusal::Shared(Refusal::NotEnrolled) => "no account has this address".to_owned(),
-        ClientRefusal::NoApiKey => "no client has this key".to_owned(),
+        ClientRefusal::UnknownApiKey => "no client has this key".to_owned(),
         ClientRefusal::RotationUnfinished => {
             "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
         }
-        ClientRefusal::NoClient | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
+        ClientRefusal::InvalidCredentials | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
             refusal.to_string()
         }
         ClientRefusal::Shared(Refusal::BadSetting(field)) if field == "group" => {

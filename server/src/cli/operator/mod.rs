@@ -18,7 +18,7 @@ use std::io::{self, BufRead, IsTerminal as _};
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use postern_app::admin::AccountSummary;
-use postern_core::model::{ApiKey, MailAddress};
+use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
 pub use self::backup::backup;
@@ -117,7 +117,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         _ => return Ok(()),
     };
     let expected = account.target.address.lookup_form();
-    prompt(effect, "address", &|input| input.parse::<MailAddress>().is_ok_and(|input| input.lookup_form() == expected))
+    prompt(effect, "address", &|input| input.parse::<EmailAddress>().is_ok_and(|input| input.lookup_form() == expected))
 }
 
 #[cfg(test)]
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn account_list_is_sorted_and_deduplicated_and_has_ascii_addresses() {
         let line = |address: &str| AccountSummary {
-            address: (&address.parse::<MailAddress>().expect("an address")).into(),
+            address: (&address.parse::<EmailAddress>().expect("an address")).into(),
             created_at: String::new(),
             last_used_at: String::new(),
             factors: Vec::new(),

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
-use postern_core::model::{ApiKey, FactorId, GroupName, Language, MailAddress, Secret};
+use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, Secret};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -80,7 +80,7 @@ pub enum AccountsCommand {
         #[command(flatten)]
         account: Account,
         /// The new email address
-        new_address: MailAddress,
+        new_address: EmailAddress,
     },
     /// Allows sign-up with an address that is reserved because an account used to have it
     ReleaseAddress(Account),
@@ -139,7 +139,7 @@ pub struct Account {
     // The id `address` belongs to a setting.
     /// The account's email address
     #[arg(id = "account", value_name = "ADDRESS")]
-    pub address: MailAddress,
+    pub address: EmailAddress,
 }
 
 #[derive(Debug, Args, Serialize, Deserialize)]

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{AccountSummary, AccountView, Diagnosis, FactorView, Invitation, IssuedRecoveryLink, Reason};
-use postern_app::clients::ClientLine;
+use postern_app::clients::ClientSummary;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{GroupName, SendLimit, ShownAddress};
+use postern_core::model::{DisplayAddress, GroupName, SendLimit};
 use serde::Serialize;
 
 pub fn json_line(value: &impl Serialize) -> String {
@@ -51,7 +51,7 @@ pub fn sanitize(text: &str) -> String {
 }
 
 /// Returns an address. If it is not ASCII, adds the domain in A-labels, which reveals look-alike domains.
-fn address(ShownAddress { address, ascii_address }: &ShownAddress) -> String {
+fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
     match ascii_address.rsplit_once('@') {
         Some((_, domain)) if !address.is_ascii() => sanitize(&format!("{address} ({domain})")),
         _ => sanitize(address),
@@ -78,8 +78,8 @@ pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
     table(["GROUP", "ACCOUNT"], rows)
 }
 
-pub fn clients(clients: &[ClientLine]) -> String {
-    let row = |client: &ClientLine| {
+pub fn clients(clients: &[ClientSummary]) -> String {
+    let row = |client: &ClientSummary| {
         [
             client.key.clone(),
             address(&client.address),
@@ -228,12 +228,12 @@ fn reason_text(reason: &Reason) -> String {
 
 #[cfg(test)]
 mod tests {
-    use postern_core::model::MailAddress;
+    use postern_core::model::EmailAddress;
 
     use super::*;
 
-    fn shown_address(address: &str) -> ShownAddress {
-        (&address.parse::<MailAddress>().expect("an address")).into()
+    fn shown_address(address: &str) -> DisplayAddress {
+        (&address.parse::<EmailAddress>().expect("an address")).into()
     }
 
     fn summary(address: &str, factors: &[&str]) -> AccountSummary {
@@ -261,7 +261,7 @@ mod tests {
 
     #[test]
     fn clients_are_formatted_as_table() {
-        let client = ClientLine {
+        let client = ClientSummary {
             key: "ab".repeat(20),
             address: shown_address("ada@example.org"),
             state: "waiting".to_owned(),

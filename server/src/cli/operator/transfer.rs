@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Result, anyhow, ensure};
 use clap::Args;
 use flate2::bufread::MultiGzDecoder;
-use postern_app::clients::{Imported, LeftOut, PortableClient, PortableUser};
+use postern_app::clients::{ImportSummary, PortableClient, PortableUser, SkippedItem};
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{ApiKey, ApiSecret, Secret};
 use serde::Serialize;
@@ -87,7 +87,7 @@ pub(super) async fn import(
         let (users, client) = (next_batch(&mut remaining), client.clone());
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
         let output = send(config, request, |_| Ok(())).await.map_err(add_hint)?;
-        report.imported += serde_json::from_value::<Imported>(output.json)?;
+        report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
         eprintln!("{} of {total} users", total - remaining.len());
         if remaining.len() == 0 {
             return Ok(Output::new(&Report { dry_run, ..report }, Report::text));
@@ -188,7 +188,7 @@ fn open(path: &Path) -> io::Result<Box<dyn Read>> {
 struct Report {
     dry_run: bool,
     #[serde(flatten)]
-    imported: Imported,
+    imported: ImportSummary,
     /// Records of other API keys.
     of_other_keys: u64,
     /// The number of users without an enrolled factor.
@@ -212,7 +212,7 @@ impl Report {
 
     fn text(&self) -> String {
         let Self { dry_run, of_other_keys, without_factor, unread, .. } = self;
-        let Imported { totp, webauthn, existing, left_out } = &self.imported;
+        let ImportSummary { totp, webauthn, existing, left_out } = &self.imported;
         let (users, failed) = (totp + webauthn, unread.len() + left_out.len());
         let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
         let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
@@ -227,7 +227,7 @@ impl Report {
             let uuid = uuid.as_ref().map_or(String::new(), |uuid| format!(", {uuid}"));
             sanitize(&format!("  {record}{uuid}: {why}"))
         }));
-        lines.extend(left_out.iter().map(|LeftOut { uuid, why }| sanitize(&format!("  {uuid}: {why}"))));
+        lines.extend(left_out.iter().map(|SkippedItem { uuid, why }| sanitize(&format!("  {uuid}: {why}"))));
         lines.join("\n") + "\n"
     }
 }

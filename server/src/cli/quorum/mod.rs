@@ -14,7 +14,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use postern_app::quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
-use postern_app::quorum::{Deal, Dealt, DrillKey, MAX_SHARES, Share, is_armored, share_file_name};
+use postern_app::quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use postern_core::model::Secret;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -75,7 +75,7 @@ fn origin(portal_url: Option<&str>, sources: &ConfigSources) -> Result<PublicOri
 }
 
 fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Report> {
-    let Dealt { prefix, shares, public_keys } = create_shares(args, portal.filter(|_| !args.offline))?;
+    let ShareSet { prefix, shares, public_keys } = create_shares(args, portal.filter(|_| !args.offline))?;
     let (size, threshold) = (shares.len(), args.threshold);
     let mut lines = vec![format!("Group {prefix}: any {threshold} of these {size} shares create codes together.")];
     let mut json = json!({ "prefix": prefix, "drill": null });
@@ -105,7 +105,7 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Report> {
 }
 
 /// Reads the secret and splits it: at the portal if there is one, otherwise on this machine.
-fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Dealt> {
+fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<ShareSet> {
     let recipients = args.recipients.as_deref().map(read).transpose()?.unwrap_or_default();
     // As in the files of `age -R`.
     let is_key = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
@@ -199,7 +199,7 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<Report> {
             let share: Share = read_secret(share_file.as_deref(), SHARE_PROMPT)?.expose().parse()?;
             let QuorumDrill { challenge, custodians, .. } =
                 portal.fetch(Method::GET, &format!("/drills/{id}"), None)?;
-            let key = DrillKey::of(&share);
+            let key = DrillKey::from_share(&share);
             let public_key = key.public_key();
             let is_member = custodians.iter().any(|custodian| custodian.public_key == public_key);
             ensure!(is_member, "this share belongs to another group");

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{PoisonError, RwLock};
 
-use postern_core::port::StoreFault;
+use postern_core::port::StoreError;
 use redb::backends::FileBackend;
 use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend};
 
@@ -185,7 +185,7 @@ fn open_private(path: &Path) -> io::Result<File> {
 /// Runs file I/O on the blocking thread pool.
 pub(super) async fn blocking<T: Send + 'static>(
     run: impl FnOnce() -> Result<T> + Send + 'static,
-) -> Result<T, StoreFault> {
+) -> Result<T, StoreError> {
     tokio::task::spawn_blocking(run).await.map_err(store_error)?.map_err(store_error)
 }
 

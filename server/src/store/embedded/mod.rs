@@ -57,7 +57,7 @@ impl EmbeddedStore {
     }
 
     /// Whether a folder has a store.
-    pub fn is_in(folder: &Path) -> bool {
+    pub fn exists_in(folder: &Path) -> bool {
         Self::path_in(folder).exists()
     }
 
@@ -123,7 +123,7 @@ impl EmbeddedStore {
     }
 
     /// Returns why nothing can be written any more, or `None`. Only a restart helps in that case.
-    pub fn loss(&self) -> Option<String> {
+    pub fn fatal_error(&self) -> Option<String> {
         let exited = || self.writer.has_exited().then(|| "the writer thread has exited".to_owned());
         self.file.check_path().err().map(|error| error.to_string()).or_else(exited)
     }
@@ -232,9 +232,9 @@ impl Store for EmbeddedStore {
         self.update(move |tables| tables.attempt(&count, &policy, &record, now)).await
     }
 
-    async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+    async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
         let count = count.clone();
-        self.update(move |tables| tables.take_back(&count, attempt, now)).await
+        self.update(move |tables| tables.refund_attempt(&count, attempt, now)).await
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
@@ -312,7 +312,7 @@ impl Store for EmbeddedStore {
     /// Checks the store. After a failed write, another write is tried, since only that shows whether the error
     /// persists.
     async fn ping(&self) -> Result<()> {
-        if let Some(reason) = self.loss().or_else(|| free_space(&self.file.path).and_then(low_space_message)) {
+        if let Some(reason) = self.fatal_error().or_else(|| free_space(&self.file.path).and_then(low_space_message)) {
             return Err(store_error(reason));
         }
         if self.file.last_write_failed() {

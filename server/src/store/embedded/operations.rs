@@ -7,7 +7,7 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Revision, StoredValue, Tally,
-    Window, Write, WriteOutcome, is_lasting,
+    Window, Write, WriteOutcome, is_long_lived,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use serde_bytes::ByteBuf;
@@ -29,7 +29,7 @@ impl Tables<'_> {
             return Ok(WriteOutcome::Conflict);
         }
         let revision = write.revision.map_or_else(|| self.increment(SEQUENCE).map(Revision), Ok)?;
-        self.put_record(write.key, LoadedRecord { value: write.value, revision }, write.ends, now)?;
+        self.put_record(write.key, LoadedRecord { value: write.value, revision }, write.expires_at, now)?;
         for (key, value) in write.effects.records {
             match value {
                 Some(value) => self.put_record(key, LoadedRecord { value, revision }, None, now)?,
@@ -46,7 +46,7 @@ impl Tables<'_> {
     }
 
     fn put_record(&mut self, key: Key, record: LoadedRecord, expiry: Option<Timestamp>, now: Timestamp) -> Result<()> {
-        let is_journaled = is_lasting(expiry, now) || self.is_backed_up::<LoadedRecord>(&key, now)?;
+        let is_journaled = is_long_lived(expiry, now) || self.is_backed_up::<LoadedRecord>(&key, now)?;
         self.put(&key, &record, expiry)?;
         if is_journaled {
             self.changes.push(Change::Written { key, value: record.value.into(), expires_at: expiry });
@@ -65,7 +65,7 @@ impl Tables<'_> {
     fn is_backed_up<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<bool> {
         match self.rows.row::<T>(key) {
             Err(Error::CorruptRow(_)) => Ok(true),
-            row => Ok(row?.is_some_and(|row| is_lasting(row.expires_at, now))),
+            row => Ok(row?.is_some_and(|row| is_long_lived(row.expires_at, now))),
         }
     }
 
@@ -86,7 +86,7 @@ impl Tables<'_> {
             Content::Attempts(state, expires_at) => self.put(&key, &state, Some(expires_at)),
             Content::Sum(sum) => self.put(&key, &sum, None),
             Content::Log(entries, expires_at) => {
-                let entry = |value| LogEntry { log: key.clone(), value, most: usize::MAX, ends: expires_at };
+                let entry = |value| LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at };
                 entries.into_iter().rev().try_for_each(|value| self.append(entry(value), now))
             }
         }
@@ -94,7 +94,7 @@ impl Tables<'_> {
 
     pub fn tally(&mut self, tally: &Tally) -> Result<Option<u64>> {
         let before = self.rows.row(&tally.key)?.map_or(0, |row| row.value);
-        let after = tally.after(before);
+        let after = tally.apply(before);
         match after.filter(|after| *after != before) {
             Some(0) => _ = self.remove(&row_key::<u64>(&tally.key))?,
             Some(sum) => self.put(&tally.key, &sum, None)?,
@@ -112,8 +112,8 @@ impl Tables<'_> {
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let row = self.rows.row(count)?.and_then(|row| row.live(now));
         let (state, attempt) = policy.attempt(row.as_ref().map_or(ThrottleState::NONE, |row| row.value), now);
-        let expires_at = Some(now + policy.memory);
-        if let Attempt::Go(_) = attempt {
+        let expires_at = Some(now + policy.ttl);
+        if let Attempt::Allowed(_) = attempt {
             let record = self.rows.live(record, now)?;
             self.put(count, &state, expires_at)?;
             return Ok((attempt, record));
@@ -125,9 +125,9 @@ impl Tables<'_> {
         Ok((attempt, None))
     }
 
-    pub fn take_back(&mut self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+    pub fn refund_attempt(&mut self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
         let Some(row) = self.rows.row::<ThrottleState>(count)?.and_then(|row| row.live(now)) else { return Ok(()) };
-        let state = row.value.without(attempt);
+        let state = row.value.refund(attempt);
         if state == row.value { Ok(()) } else { self.put(count, &state, row.expires_at) }
     }
 
@@ -156,16 +156,16 @@ impl Tables<'_> {
         };
         self.put_entry(log, range.end, &entry.value)?;
         let end = range.end + 1;
-        let start = range.start.max(end.saturating_sub(entry.most as u64));
+        let start = range.start.max(end.saturating_sub(entry.capacity as u64));
         if let Some(last_dropped) = start.checked_sub(1) {
             self.remove_entries(log, 0..=last_dropped)?;
         }
-        self.put(log, &(start..end), entry.ends)?;
+        self.put(log, &(start..end), entry.expires_at)?;
         if was_backed_up {
             self.changes.push(Change::Appended(entry));
-        } else if is_lasting(entry.ends, now) {
+        } else if is_long_lived(entry.expires_at, now) {
             // For example the log of a visitor who now has an account: its older entries are in no backup.
-            self.journal_entire_log(log, entry.ends)?;
+            self.journal_entire_log(log, entry.expires_at)?;
         }
         Ok(())
     }
@@ -173,7 +173,7 @@ impl Tables<'_> {
     /// Journals all entries of a log with the capacities 1, 2, 3, …, so that replaying them drops any older entries.
     fn journal_entire_log(&mut self, log: &Key, expires_at: Option<Timestamp>) -> Result<()> {
         for (capacity, value) in (1..).zip(read_entries(&self.entries, log, usize::MAX)?.into_iter().rev()) {
-            self.changes.push(Change::Appended(LogEntry { log: log.clone(), value, most: capacity, ends: expires_at }));
+            self.changes.push(Change::Appended(LogEntry { log: log.clone(), value, capacity, expires_at }));
         }
         Ok(())
     }
@@ -192,7 +192,7 @@ impl Tables<'_> {
         let number = self.increment(SEQUENCE)?;
         let schedule = (job.lane as u8, job.due.as_millis(), number);
         self.schedule(schedule)?;
-        self.put(&job_key(number), &Job { schedule, leases: 0, value: job.value.into() }, Some(job.ends))
+        self.put(&job_key(number), &Job { schedule, leases: 0, value: job.value.into() }, Some(job.expires_at))
     }
 
     /// Returns the leased job, and the numbers of the corrupt jobs that were quarantined on the way.
@@ -206,7 +206,7 @@ impl Tables<'_> {
                 Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > now => {
                     let (lease, value) = (job.leases.saturating_add(1), job.value.to_vec());
                     self.reschedule(id, Job { leases: lease, ..job }, until, Some(expires_at))?;
-                    return Ok((Some(LeasedJob { id, value, lease, ends: expires_at }), quarantined));
+                    return Ok((Some(LeasedJob { id, value, lease_count: lease, expires_at }), quarantined));
                 }
                 Ok(_) => {}
                 Err(_) => {

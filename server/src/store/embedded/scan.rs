@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Key, LoadedRecord, Scan, Scope, StoreFault, StoredValue};
+use postern_core::port::{Content, Key, LoadedRecord, Scan, Scope, StoreError, StoredValue};
 use postern_core::rules::throttle::ThrottleState;
 use redb::ReadTransaction;
 
@@ -83,7 +83,7 @@ impl EmbeddedScan {
 
 #[async_trait]
 impl Scan for EmbeddedScan {
-    async fn next(&mut self) -> Result<Option<Vec<StoredValue>>, StoreFault> {
+    async fn next(&mut self) -> Result<Option<Vec<StoredValue>>, StoreError> {
         let scan = self.clone();
         let Some((values, last)) = blocking(move || scan.read_page()).await? else { return Ok(None) };
         self.cursor = Bound::Excluded(last);

@@ -3,7 +3,7 @@
 
 use fred::prelude::{Error, Value};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Expect, JobId, Lane, LeasedJob, LoadedRecord, Revision, StoreFault};
+use postern_core::port::{Content, Expect, JobId, Lane, LeasedJob, LoadedRecord, Revision, StoreError};
 use postern_core::rules::throttle::ThrottleState;
 
 use super::keys::Kind;
@@ -32,8 +32,8 @@ pub(super) fn is_corruption(error: &Error) -> bool {
     messages.iter().any(|message| error.details().contains(message))
 }
 
-pub(super) fn corrupt(kind: &str) -> StoreFault {
-    StoreFault(format!("corrupt {kind} in Redis"))
+pub(super) fn corrupt(kind: &str) -> StoreError {
+    StoreError(format!("corrupt {kind} in Redis"))
 }
 
 pub(super) fn bytes(parts: &[&[u8]]) -> Value {
@@ -124,5 +124,5 @@ pub(super) fn decode_log(mut entries: Vec<Vec<u8>>, now: Timestamp) -> Result<(V
 pub(super) fn decode_job(lane: Lane, name: &[u8], mut value: Vec<u8>) -> Result<LeasedJob> {
     let number = String::from_utf8_lossy(name).parse().map_err(|_| corrupt("job"))?;
     let (lease, expires_at) = (u32::from_be_bytes(take(&mut value, "job")?), take_time(&mut value, "job")?);
-    Ok(LeasedJob { id: JobId { lane, number }, value, lease, ends: expires_at })
+    Ok(LeasedJob { id: JobId { lane, number }, value, lease_count: lease, expires_at })
 }

@@ -89,7 +89,10 @@ impl Connector {
         let wait_for_move = async {
             match &self.sentinels {
                 Some(sentinels) => sentinels.wait_for_move(&connected.server).await,
-                None => dns::wait_for_move(&connected.addresses, DNS_POLL_INTERVAL, || dns::resolve(&connected.server)).await,
+                None => {
+                    dns::wait_for_move(&connected.addresses, DNS_POLL_INTERVAL, || dns::resolve(&connected.server))
+                        .await
+                }
             }
         };
         tokio::select! {

@@ -27,7 +27,8 @@ where
     while lookups < CONFIRMATIONS {
         tokio::time::sleep(interval).await;
         let current = resolve().await;
-        let has_moved = !original.is_empty() && !current.is_empty() && current.iter().all(|address| !original.contains(address));
+        let has_moved =
+            !original.is_empty() && !current.is_empty() && current.iter().all(|address| !original.contains(address));
         lookups = if has_moved { lookups + 1 } else { 0 };
     }
     "the host name resolves to a different address".to_owned()
@@ -43,7 +44,8 @@ mod tests {
 
     /// Returns the number of look-ups until the change was reported, or `None` if it was not.
     async fn lookups(original: &[&str], answers: &[&[&str]]) -> Option<usize> {
-        let parse_all = |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
+        let parse_all =
+            |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
         let (calls, exhausted) = (Cell::new(0), Notify::new());
         let resolve = || async {
             let Some(answer) = answers.get(calls.replace(calls.get() + 1)) else {
@@ -63,7 +65,11 @@ mod tests {
     async fn address_change_is_reported_after_three_consecutive_lookups() {
         let (old, changed): (&[&str], &[&str]) = (&["192.0.2.1"], &["192.0.2.2"]);
         assert_eq!(lookups(old, &[old, changed, changed, changed]).await, Some(4));
-        assert_eq!(lookups(old, &[changed, changed, old, changed, changed, changed]).await, Some(6), "the old address resets the count");
+        assert_eq!(
+            lookups(old, &[changed, changed, old, changed, changed, changed]).await,
+            Some(6),
+            "the old address resets the count"
+        );
         let both: &[&str] = &["192.0.2.1", "192.0.2.2"];
         assert_eq!(lookups(old, &[both, both, both, both]).await, None, "the old address is still listed");
         assert_eq!(lookups(old, &[&[], &[], &[], &[]]).await, None, "failed lookups are ignored");

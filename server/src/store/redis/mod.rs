@@ -25,7 +25,7 @@ use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
-    Scan, Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome,
+    Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -132,7 +132,7 @@ impl RedisStore {
         let wait = CustomCommand::new_static("WAIT", ClusterHash::Custom(redis_keyslot(key.as_bytes())), false);
         let reached: u32 = self.pool.check(client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await)?;
         if reached < required {
-            return Err(StoreFault(format!("the write reached {reached} of {required} replicas in time")));
+            return Err(StoreError(format!("the write reached {reached} of {required} replicas in time")));
         }
         Ok(())
     }
@@ -146,7 +146,7 @@ impl RedisStore {
             Content::Sum(sum) => (Kind::Tally, text(sum), None),
             Content::Log(entries, expires_at) => {
                 for value in entries.into_iter().rev() {
-                    self.append(LogEntry { log: key.clone(), value, most: usize::MAX, ends: expires_at }, now).await?;
+                    self.append(LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at }, now).await?;
                 }
                 return Ok(());
             }
@@ -173,8 +173,8 @@ fn span_millis(span: Duration) -> i64 {
 
 /// Returns the arguments of a script that appends to a log: the entry, the last index to keep, and the time to live.
 fn entry_args(entry: &LogEntry, now: Timestamp) -> [Value; 3] {
-    let last = i64::try_from(entry.most).unwrap_or(i64::MAX).saturating_sub(1);
-    [codec::entry(entry.ends, &entry.value), text(last), codec::ttl_arg(entry.ends, now)]
+    let last = i64::try_from(entry.capacity).unwrap_or(i64::MAX).saturating_sub(1);
+    [codec::entry(entry.expires_at, &entry.value), text(last), codec::ttl_arg(entry.expires_at, now)]
 }
 
 /// Returns the back-off delay for each failure count, from `free_attempts` until the delay reaches its maximum.
@@ -214,8 +214,8 @@ impl Store for RedisStore {
         let mut args = vec![
             millis(now),
             codec::condition(write.expect),
-            codec::record(revision, write.ends, &write.value),
-            codec::ttl_arg(write.ends, now),
+            codec::record(revision, write.expires_at, &write.value),
+            codec::ttl_arg(write.expires_at, now),
             text(u8::from(reset.is_some())),
         ];
         args.extend(event.as_ref().map_or([text(""), text(""), text("")], |event| entry_args(event, now)));
@@ -248,7 +248,7 @@ impl Store for RedisStore {
         record: &Key,
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
-        let expires_at = now + policy.memory;
+        let expires_at = now + policy.ttl;
         let mut args = vec![millis(now), text(policy.blocked_at), text(policy.free_attempts)];
         args.extend([millis(expires_at), text(codec::ttl(expires_at, now))]);
         args.extend(backoff_args(policy));
@@ -256,7 +256,7 @@ impl Store for RedisStore {
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
         match (status.as_str(), number) {
             ("go", failures) => Ok((
-                Attempt::Go(failures.try_into().map_err(|_| unexpected_reply())?),
+                Attempt::Allowed(failures.try_into().map_err(|_| unexpected_reply())?),
                 codec::decode_record(record, now)?,
             )),
             ("wait", until) => Ok((Attempt::Wait(Timestamp::from_millis(until)), None)),
@@ -265,13 +265,13 @@ impl Store for RedisStore {
         }
     }
 
-    async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+    async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
         let (keys, args) = (vec![self.names.name(Kind::Count, count)], vec![millis(now), text(attempt)]);
         self.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
-        let (keys, args) = (vec![self.names.name(Kind::Tally, &tally.key)], vec![text(tally.by), text(tally.most)]);
+        let (keys, args) = (vec![self.names.name(Kind::Tally, &tally.key)], vec![text(tally.delta), text(tally.limit)]);
         let sum: i64 = self.run(&scripts::TALLY, keys, args).await?;
         Ok(u64::try_from(sum).ok())
     }
@@ -332,7 +332,7 @@ impl Store for RedisStore {
     }
 
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()> {
-        let NewJob { lane, value, due, ends: expires_at } = job;
+        let NewJob { lane, value, due, expires_at } = job;
         let job = codec::entry(Some(expires_at), &value);
         let args = vec![millis(due), job, text(codec::ttl(expires_at, now)), text(self.names.queue("job:"))];
         self.run::<()>(&scripts::ENQUEUE, vec![self.names.schedule(lane), self.names.queue("last")], args).await
@@ -376,7 +376,7 @@ impl Store for RedisStore {
     }
 
     async fn ping(&self) -> Result<()> {
-        self.nodes().await?.iter().try_for_each(NodeInfo::check).map_err(StoreFault)
+        self.nodes().await?.iter().try_for_each(NodeInfo::check).map_err(StoreError)
     }
 }
 
@@ -384,6 +384,6 @@ fn random() -> Result<u64> {
     getrandom::u64().map_err(store_error)
 }
 
-fn unexpected_reply() -> StoreFault {
-    StoreFault("unexpected Redis reply".to_owned())
+fn unexpected_reply() -> StoreError {
+    StoreError("unexpected Redis reply".to_owned())
 }

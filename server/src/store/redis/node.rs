@@ -93,7 +93,10 @@ impl NodeInfo {
                 "a crash of Redis loses all writes since its last snapshot; set appendonly to yes",
             ),
             (save_failed, "Redis failed to save its data; check its log and its free disk space"),
-            (has_value("connected_slaves", "0"), "Redis has no replica, so the portal is unavailable whenever Redis is"),
+            (
+                has_value("connected_slaves", "0"),
+                "Redis has no replica, so the portal is unavailable whenever Redis is",
+            ),
             (has_value("maxmemory", "0"), "Redis has no maxmemory, so the system kills it when memory runs out"),
         ];
         advice.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use fred::clients::WithOptions;
 use fred::prelude::{Client, ClientLike, Config, FredResult, Pool};
-use postern_core::port::StoreFault;
+use postern_core::port::StoreError;
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -53,7 +53,7 @@ impl SupervisedPool {
     }
 
     pub fn get(&self) -> Result<Pool> {
-        self.state.borrow().clone().map_err(StoreFault)
+        self.state.borrow().clone().map_err(StoreError)
     }
 
     /// Returns the next connection, round-robin.

@@ -134,7 +134,8 @@ impl Sentinels {
         let queries = clients.iter().map(|client| self.query::<HashMap<String, String>>(client, "MASTER"));
         let (reports, errors): (Vec<_>, Vec<_>) = join_all(queries).await.into_iter().partition(Result::is_ok);
         let reports: Vec<_> = reports.into_iter().flatten().collect();
-        if reports.iter().any(|master| master.get("flags").is_some_and(|flags| flags.contains("failover_in_progress"))) {
+        if reports.iter().any(|master| master.get("flags").is_some_and(|flags| flags.contains("failover_in_progress")))
+        {
             return Primary::FailingOver;
         }
         let epoch = |master: &&HashMap<String, String>| {

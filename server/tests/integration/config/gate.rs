@@ -41,7 +41,7 @@ fn rules_are_read_in_their_order() {
         |address: &str| gate.rules.requirements(&address.parse().expect(address), &Method::get()).expect("a rule");
     assert_eq!(access("https://wiki.example.org/public/x").len(), 0);
     let requirement = access("https://wiki.example.org/")[0];
-    assert_eq!((requirement.level, requirement.fresh.map(|span| span.as_secs()), requirement.who.len()), (2, Some(600), 3));
+    assert_eq!((requirement.level, requirement.max_age.map(|span| span.as_secs()), requirement.members.len()), (2, Some(600), 3));
     assert!(load(&[]).expect("a valid configuration").gate.rules.iter().next().is_none());
 }
 

@@ -20,7 +20,7 @@ fn vault_max_bytes_accepts_only_integers_in_range() {
 fn durations_accept_units_and_bare_numbers_within_their_range() {
     for (drain, activity) in [("90", "14"), ("'1m 30s'", "'2weeks'"), ("'90s'", "'336h'")] {
         let config = load_file(&format!("drain = {drain}\nactivity_days = {activity}"), variables(&[])).expect(drain);
-        assert_eq!((config.drain.as_secs(), config.activity_lasts.as_secs()), (90, 14 * 86_400));
+        assert_eq!((config.drain.as_secs(), config.activity_retention.as_secs()), (90, 14 * 86_400));
     }
     for text in ["601", "11m", "-1", "99999999999", "soon"] {
         assert!(load_error(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
@@ -41,8 +41,8 @@ fn quorum_max_shares_accepts_2_to_255() {
 
 #[test]
 fn unused_vaults_expire_only_if_configured() {
-    let unused = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.vault_unused_lasts);
-    assert_eq!(load(&[]).expect("a valid configuration").vault_unused_lasts, None);
+    let unused = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.unused_vault_ttl);
+    assert_eq!(load(&[]).expect("a valid configuration").unused_vault_ttl, None);
     assert_eq!(unused("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
     assert!(load_error(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
 }

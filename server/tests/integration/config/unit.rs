@@ -21,6 +21,6 @@ fn systemd_unit_restarts_for_ever_and_leaves_time_to_stop() {
     assert_directive("LimitCORE", "0");
     let number = |name: &str| unit[name].parse::<u64>().expect("a number");
     assert!(number("RestartSec") >= 1 && number("LimitNOFILE") >= 65_536);
-    let shutdown_time = postern::app::GRACE + postern::mail::QueueOptions::default().grace;
+    let shutdown_time = postern::app::SHUTDOWN_GRACE + postern::mail::QueueOptions::default().grace;
     assert!(number("TimeoutStopSec") > shutdown_time.as_secs(), "covers draining requests and then emails");
 }

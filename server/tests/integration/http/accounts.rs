@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::phone::Phone;
 
 use crate::http::helpers::enrol_totp;
@@ -59,7 +59,7 @@ pub async fn wait_for_code(app: &TestApp, address: &str, before: usize) -> Strin
 pub async fn wait_for_emails(app: &TestApp, address: &str, subject: &str, times: usize) {
     loop {
         let emails = app.mail.received();
-        let is_match = |email: &&testkit::smtp::Received| email.raw.contains(address) && email.subject.contains(subject);
+        let is_match = |email: &&testkit::smtp::ReceivedEmail| email.raw.contains(address) && email.subject.contains(subject);
         if emails.iter().filter(is_match).count() >= times {
             return;
         }
@@ -76,7 +76,7 @@ pub async fn emailed_link(app: &TestApp, address: &str, subject: &str) -> String
 }
 
 /// Submits the sign-in form. Returns the next page and the emailed code.
-pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address: &str) -> (Answer, String) {
+pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address: &str) -> (TestResponse, String) {
     let before = codes_sent_to(app, address).len();
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
@@ -85,7 +85,7 @@ pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address:
 }
 
 /// Completes the email step of a sign-in and returns the next page.
-pub async fn pass_email_step(app: &TestApp, browser: &mut Browser, address: &str) -> Answer {
+pub async fn pass_email_step(app: &TestApp, browser: &mut Browser, address: &str) -> TestResponse {
     let (page, code) = request_sign_in_code(app, browser, address).await;
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
@@ -167,7 +167,7 @@ pub async fn factor_id(browser: &mut Browser, kind: &str) -> String {
 }
 
 /// Returns the session id in `Set-Cookie`, if any.
-pub fn issued_session_id(response: &Answer) -> Option<String> {
+pub fn issued_session_id(response: &TestResponse) -> Option<String> {
     let cookies = response.cookies();
     let mut ids = cookies.iter().filter_map(|cookie| {
         let (name, rest) = cookie.split_once('=')?;
@@ -187,7 +187,7 @@ pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
     if result_page.has_form(forms::KEEP_CODES) {
         // Replacing existing codes needs a confirmation.
         let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
-        assert!(page.note().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
     }
     codes
 }

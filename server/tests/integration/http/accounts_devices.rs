@@ -2,7 +2,7 @@
 
 use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, pass_email_step, factors, forms, is_signed_in, pending_sign_in, signed_in};
 use testkit::app::TestApp;
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 
 /// A well-formed device id that was never issued.
@@ -10,7 +10,7 @@ const UNKNOWN_DEVICE_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const MAX_AGE_ONE_YEAR: &str = "Max-Age=31536000";
 
-fn device_cookie(response: &Answer) -> Option<(String, Vec<String>)> {
+fn device_cookie(response: &TestResponse) -> Option<(String, Vec<String>)> {
     let cookie = response.cookies().into_iter().find(|cookie| cookie.contains("-device="))?;
     let mut parts = cookie.split("; ").map(str::to_owned);
     let name = parts.next()?.split('=').next()?.to_owned();
@@ -144,7 +144,7 @@ on_each_store! {
         other.get("/sign-in").await;
         let refused = other.post_form(forms::SEND, &[("address", ADA)]).await;
         let page = other.follow(refused).await;
-        assert!(page.has_form(forms::SEND) && page.note().is_some(), "the network is rate limited");
+        assert!(page.has_form(forms::SEND) && page.flash_message().is_some(), "the network is rate limited");
         other.set_device_id(UNKNOWN_DEVICE_ID);
         app.advance(30);
         let refused = other.post_form(forms::SEND, &[("address", ADA)]).await;

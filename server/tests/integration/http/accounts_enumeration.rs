@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::prometheus::Scrape;
 
@@ -22,7 +22,7 @@ async fn open_sign_in(app: &TestApp) -> Browser {
     browser
 }
 
-async fn submit_address(app: &TestApp, address: &str) -> (Answer, Answer) {
+async fn submit_address(app: &TestApp, address: &str) -> (TestResponse, TestResponse) {
     let mut browser = open_sign_in(app).await;
     let response = browser.post_form(forms::SEND, &[("address", address)]).await;
     let page = browser.get("/sign-in").await;
@@ -30,7 +30,7 @@ async fn submit_address(app: &TestApp, address: &str) -> (Answer, Answer) {
 }
 
 /// Returns the observable parts of a response, with the address masked.
-fn observable_parts(response: &Answer, address: &str) -> (u16, Option<String>, usize, String, Vec<String>) {
+fn observable_parts(response: &TestResponse, address: &str) -> (u16, Option<String>, usize, String, Vec<String>) {
     let mut names: Vec<String> = response.headers.keys().map(ToString::to_string).collect();
     names.sort();
     (response.status, response.location(), response.body.len(), response.text().replace(address, "the address"), names)
@@ -42,7 +42,7 @@ pub async fn app_with_metrics(backend: Backend) -> TestApp {
 }
 
 async fn store_calls(app: &TestApp) -> BTreeMap<String, u64> {
-    Scrape::of(app.metrics.expect("metrics are served")).await.store_calls()
+    Scrape::fetch(app.metrics.expect("metrics are served")).await.store_calls()
 }
 
 /// Counts the store calls during `action`, by operation.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 use testkit::redis::RedisServer;
@@ -48,7 +48,7 @@ async fn pending_browser(portal: &TestPortal) -> Browser {
 
 /// Returns whether the sign-in succeeded, which it may even if its notification failed. Otherwise asserts a 503.
 #[track_caller]
-fn sign_in_succeeded(response: &Answer, triggered: bool, context: &str) -> bool {
+fn sign_in_succeeded(response: &TestResponse, triggered: bool, context: &str) -> bool {
     if response.status == 303 {
         assert_eq!(response.location().as_deref(), Some("/account"), "{context}");
         return true;

@@ -4,7 +4,7 @@ use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, factors, forms, is_signed_in, pending_sign_in, session_count};
@@ -49,14 +49,14 @@ const WITHOUT_FIELDS: [&str; 7] = [
     "/forms/account/address/another",
 ];
 
-async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl Into<reqwest::Body>) -> Answer {
+async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl Into<reqwest::Body>) -> TestResponse {
     let request = browser.request(Method::POST, path).header(CONTENT_TYPE, content_type).body(body);
-    let request = browser.sent_from(request, "/account");
+    let request = browser.with_browser_headers(request, "/account");
     browser.send(request).await
 }
 
 #[track_caller]
-fn assert_refused(response: &Answer, context: &str) {
+fn assert_refused(response: &TestResponse, context: &str) {
     assert!((400..500).contains(&response.status), "{context}: {response:?}");
     assert_eq!(response.header("content-type"), Some("text/html; charset=utf-8"), "{context}");
     assert!(response.texts("h1").len() == 1 && !response.body.contains(XSS_PAYLOAD), "{context}: {}", response.body);
@@ -157,7 +157,7 @@ on_each_store! {
                 let response = grace.browser.post_form(path, fields).await;
                 let location = response.location();
                 let page = grace.browser.follow(response).await;
-                outcome.push((location, page.status, page.note(), page.text().replace(factor, "")));
+                outcome.push((location, page.status, page.flash_message(), page.text().replace(factor, "")));
             }
             let removal = grace.browser.get(&format!("/account/remove?factor={factor}")).await;
             outcome.push((removal.location(), removal.status, None, removal.text()));

@@ -2,14 +2,14 @@
 
 use reqwest::Method;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, emailed_link, pass_email_step, factor_id, forms, pending_sign_in};
 use crate::http::headers::assert_headers;
 
 /// Loads a page and checks its heading, its security headers and that HEAD matches GET.
-pub async fn assert_page(browser: &mut Browser, path: &str, heading: &str) -> Answer {
+pub async fn assert_page(browser: &mut Browser, path: &str, heading: &str) -> TestResponse {
     let head = browser.send(browser.request(Method::HEAD, path)).await;
     assert_eq!((head.status, head.body.as_str()), (200, ""), "{path}");
     assert_headers(&head, path);

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, factor_id, factors, forms, issued_session_id, is_signed_in, pending_sign_in, session_count};
@@ -60,15 +60,15 @@ fn body(path: &str, data: &OwnerData) -> String {
     }
 }
 
-async fn send_request(browser: &mut Browser, method: &Method, path: &str, data: &OwnerData) -> Answer {
+async fn send_request(browser: &mut Browser, method: &Method, path: &str, data: &OwnerData) -> TestResponse {
     let kind = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
     let request = browser.request(method.clone(), path);
     let request = if method.is_safe() { request } else { request.header("content-type", kind).body(body(path, data)) };
-    browser.send(browser.sent_from(request, "/sign-in")).await
+    browser.send(browser.with_browser_headers(request, "/sign-in")).await
 }
 
 #[track_caller]
-fn assert_no_leak(response: &Answer, data: &OwnerData, context: &str) {
+fn assert_no_leak(response: &TestResponse, data: &OwnerData, context: &str) {
     let dump = format!("{:?} {}", response.headers, response.body);
     for secret in &data.secrets {
         assert!(!dump.contains(secret.as_str()), "{context} leaks {secret}: {dump}");
@@ -161,7 +161,7 @@ on_each_store! {
         assert!(!browser.get("/sign-in").await.has_form(forms::TOTP));
         let late = browser.post_form(forms::TOTP, &[("code", &code)]).await;
         let page = browser.follow(late).await;
-        assert!(page.note().expect("a message").contains("This sign-in has expired."), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("This sign-in has expired."), "{:?}", page.flash_message());
         assert!(!is_signed_in(&browser, browser.session_id()).await);
     }
 

@@ -1,7 +1,7 @@
 //! Concurrent sign-ins with one code create one session, also across processes.
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use tokio::task::JoinSet;
 
@@ -10,7 +10,7 @@ use crate::http::accounts::{ADA, Owner, request_sign_in_code, pass_email_step, f
 const CONCURRENCY: usize = 50;
 
 /// Posts the code [`CONCURRENCY`] times concurrently, round-robin over `browsers`.
-async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str) -> Vec<(Browser, Answer)> {
+async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str) -> Vec<(Browser, TestResponse)> {
     let mut tasks = JoinSet::new();
     for browser in browsers.iter().cycle().take(CONCURRENCY) {
         let (mut browser, code) = (browser.clone(), code.to_owned());
@@ -23,7 +23,7 @@ async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str)
 }
 
 /// Asserts that exactly one browser signed in, and returns it.
-async fn single_winner(results: Vec<(Browser, Answer)>) -> Browser {
+async fn single_winner(results: Vec<(Browser, TestResponse)>) -> Browser {
     let mut signed_in_browser = Vec::new();
     for (browser, response) in results {
         // 429: the account has as many recovery codes being verified as its share of the work queue allows.

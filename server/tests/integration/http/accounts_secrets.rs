@@ -44,7 +44,7 @@ on_each_store! {
         assert_eq!(distinct.len(), 10, "{codes:?}");
         assert!(codes.iter().all(|code| code.len() == 24 && code.matches('-').count() == 4), "{codes:?}");
 
-        assert_no_code(&codes, &app.stored(), "the store");
+        assert_no_code(&codes, &app.dump_store(), "the store");
         for path in ["/account", "/", "/step-up", "/account"] {
             let page = owner.browser.open(path).await;
             assert_no_code(&codes, format!("{page:?}").as_bytes(), path);
@@ -68,13 +68,13 @@ on_each_store! {
         assert_eq!(codes.len(), 10, "{codes:?}");
         let page = browser.open("/account").await;
         let added = "Authenticator app has been added.";
-        assert!(page.note().expect("a message").contains(added), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains(added), "{:?}", page.flash_message());
         assert!(page.text().contains("10 of 10 codes left."), "{}", page.text());
 
         let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
         let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
         let page = browser.open("/hotp").await;
-        let page = browser.submit(&page, CHECK_HOTP, &[("code", &token.code_of(token.counter()))]).await;
+        let page = browser.submit(&page, CHECK_HOTP, &[("code", &token.hotp_code(token.counter()))]).await;
         page.page(200, "Your account");
 
         let mut second_browser = pending_sign_in(&app, ADA).await;
@@ -94,18 +94,18 @@ on_each_store! {
         let page = browser.open("/sign-in?with=recovery").await;
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await;
         page.page(200, "Confirm your second factor");
-        assert!(page.note().is_some() && !page.body.contains(&old[0]), "{}", page.text());
+        assert!(page.flash_message().is_some() && !page.body.contains(&old[0]), "{}", page.text());
         let typed = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &typed)]).await;
         page.page(200, "Your account");
-        assert!(page.note().expect("a message").contains("recovery code"), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("recovery code"), "{:?}", page.flash_message());
         wait_for_emails(&app, ADA, "recovery code was used", 1).await;
 
         app.advance(721);
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &codes[9])]).await;
-        assert!(page.note().expect("a message").contains("That recovery code has already been used."), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("That recovery code has already been used."), "{:?}", page.flash_message());
     }
 
     async fn old_recovery_codes_work_until_new_ones_are_confirmed(backend: Backend) {
@@ -122,10 +122,10 @@ on_each_store! {
         browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Your account");
         owner.refresh(&app).await;
         let page = owner.browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
-        assert!(page.note().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
         let late = owner.browser.post_form(forms::KEEP_CODES, &[("set", "x")]).await;
         let page = owner.browser.follow(late).await;
-        assert!(page.note().expect("a message").contains("not activated"), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("not activated"), "{}", page.text());
     }
 
     async fn export_contains_account_data_and_no_secrets(backend: Backend) {
@@ -162,7 +162,7 @@ on_each_store! {
             let bare = owner.browser.request(Method::POST, form);
             owner.browser.send(bare).await.page(403, "This request did not come from this portal");
             for method in [Method::PUT, Method::DELETE, Method::PATCH] {
-                let request = owner.browser.sent_from(owner.browser.request(method.clone(), form), "/account");
+                let request = owner.browser.with_browser_headers(owner.browser.request(method.clone(), form), "/account");
                 let response = owner.browser.send(request).await;
                 assert_eq!((response.status, response.header("allow")), (405, Some("GET,HEAD,POST")), "{method} {form}");
             }
@@ -194,12 +194,12 @@ on_each_store! {
             ("\u{fc}", "", 415, "text/html; charset=utf-8"),
         ] {
             let request = owner.browser.request(Method::POST, forms::EXPORT).header(header::CONTENT_TYPE, content_type).body(body);
-            let response = owner.browser.send(owner.browser.sent_from(request, "/account")).await;
+            let response = owner.browser.send(owner.browser.with_browser_headers(request, "/account")).await;
             assert_eq!((response.status, response.header("content-type")), (status, Some(response_type)), "{content_type} {body}");
         }
         for form in SHOW_ONCE_FORMS {
             let request = owner.browser.request(Method::POST, form).body("x".repeat(1_000_000));
-            owner.browser.send(owner.browser.sent_from(request, "/account")).await.page(413, "The form contains too much data");
+            owner.browser.send(owner.browser.with_browser_headers(request, "/account")).await.page(413, "The form contains too much data");
         }
     }
 

@@ -16,7 +16,7 @@ on_each_store! {
         let mut ids = vec![browser.session_id().to_owned()];
         let page = pass_email_step(&app, &mut browser, ADA).await;
         page.page(200, "Your account");
-        assert!(page.note().expect("a message").contains("Your account has been created."), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("Your account has been created."), "{:?}", page.flash_message());
         assert!(page.text().contains(ADA) && page.text().contains("Level 1 of 3"), "{}", page.text());
         ids.push(browser.session_id().to_owned());
         wait_for_emails(&app, ADA, "", 2).await;
@@ -30,7 +30,7 @@ on_each_store! {
         let page = browser.open("/account").await;
         let signed_out = browser.submit(&page, forms::OUT, &[]).await;
         signed_out.page(200, "Sign in");
-        assert!(signed_out.note().expect("a message").contains("You are signed out"), "{:?}", signed_out.note());
+        assert!(signed_out.flash_message().expect("a message").contains("You are signed out"), "{:?}", signed_out.flash_message());
         ids.push(browser.session_id().to_owned());
         assert_eq!(factors(&mut browser).await, Vec::<serde_json::Value>::new());
         assert_eq!(browser.get("/account").await.location().as_deref(), Some("/sign-in"));
@@ -72,7 +72,7 @@ on_each_store! {
         assert_eq!(ticked, 1, "the app is ticked");
         let saved = browser.submit(&page, forms::KEEP, &[]).await;
         saved.page(200, "Your account");
-        assert!(saved.note().expect("a message").contains("Your account has been created."));
+        assert!(saved.flash_message().expect("a message").contains("Your account has been created."));
         assert_ne!(browser.session_id(), before);
         assert!(!is_signed_in(&browser, &before).await);
         assert!(factors(&mut browser).await.iter().any(|factor| factor["kind"] == "totp"));

@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
@@ -16,7 +16,7 @@ use crate::http::accounts::{
 const STALE_SECS: u64 = 601;
 
 /// Follows the redirect to the step-up, passes it and returns the next page.
-async fn pass_step_up(app: &TestApp, owner: &mut Owner, refused: Answer, action: &str) -> Answer {
+async fn pass_step_up(app: &TestApp, owner: &mut Owner, refused: TestResponse, action: &str) -> TestResponse {
     assert_eq!((refused.status, refused.location().as_deref()), (303, Some("/step-up")), "{refused:?}");
     let step_up_page = owner.browser.follow(refused).await;
     step_up_page.page(200, "Confirm it’s you");
@@ -29,14 +29,14 @@ async fn pass_step_up(app: &TestApp, owner: &mut Owner, refused: Answer, action:
 async fn step_up_to_confirmation(
     app: &TestApp,
     owner: &mut Owner,
-    refused: Answer,
+    refused: TestResponse,
     form: &str,
     [action, button]: [&str; 2],
-) -> Answer {
+) -> TestResponse {
     let page = pass_step_up(app, owner, refused, action).await;
     page.page(200, "Identity confirmed");
     assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);
-    assert_eq!((page.note(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
+    assert_eq!((page.flash_message(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
     page
 }
 
@@ -180,7 +180,7 @@ on_each_store! {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", typed)]).await;
             page.page(200, "Confirm it’s you");
             let lede = "You are about to rename a factor.";
-            assert!(page.note().is_some() && page.text().contains(lede), "{}", page.text());
+            assert!(page.flash_message().is_some() && page.text().contains(lede), "{}", page.text());
         }
         let code = owner.next_code(&app);
         let next_page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
@@ -194,7 +194,7 @@ on_each_store! {
         let path = add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
         let enrolment = owner.browser.api_post("/hotp", json!({})).await.expect(201);
         let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
-        let confirmed = owner.browser.api_post("/hotp/verify", json!({ "otp": token.code_of(token.counter()) })).await;
+        let confirmed = owner.browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await;
         assert_eq!(confirmed.expect(200)["status"], true);
         add_key(&mut owner.browser, &mut Authenticator::new(2)).await;
         let before = factors(&mut owner.browser).await;

@@ -6,7 +6,7 @@ use data_encoding::BASE64;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::process::Process;
 use testkit::prometheus::Scrape;
@@ -40,7 +40,7 @@ impl Operator {
     }
 
     fn at(app: &TestApp, address: SocketAddr) -> Self {
-        Self { program: Browser::program(address, &app.origin), password: PASSWORD, ip: "192.0.2.7" }
+        Self { program: Browser::api_client(address, &app.origin), password: PASSWORD, ip: "192.0.2.7" }
     }
 
     fn with_password(self, password: &'static str) -> Self {
@@ -52,7 +52,7 @@ impl Operator {
     }
 
     /// Sends a request and asserts that the response matches OpenAPI, sets no cookie and is not cacheable.
-    async fn call(&mut self, method: Method, path: &str, body: &Value) -> Answer {
+    async fn call(&mut self, method: Method, path: &str, body: &Value) -> TestResponse {
         let path = format!("/api/v1/admin{path}");
         let request = self.program.request(method.clone(), &path).basic_auth(USER, Some(self.password));
         let request = request.header("x-forwarded-for", self.ip);
@@ -64,17 +64,17 @@ impl Operator {
         response
     }
 
-    async fn get(&mut self, path: &str) -> Answer {
+    async fn get(&mut self, path: &str) -> TestResponse {
         self.call(Method::GET, path, &Value::Null).await
     }
 
-    async fn set_log_level(&mut self, level: &str) -> Answer {
+    async fn set_log_level(&mut self, level: &str) -> TestResponse {
         self.call(Method::PUT, "/logging", &json!({ "level": level })).await
     }
 }
 
 #[track_caller]
-fn assert_unauthorized(response: &Answer) {
+fn assert_unauthorized(response: &TestResponse) {
     response.problem(401, "not-admitted");
     assert_eq!(response.header("www-authenticate"), Some("Basic realm=\"Postern operators\", charset=\"UTF-8\""));
 }
@@ -116,7 +116,7 @@ on_each_store! {
         app.advance(30);
         Operator::new(&app).get("/server").await.expect(200);
 
-        let attempts = Scrape::of(app.metrics.expect("metrics")).await;
+        let attempts = Scrape::fetch(app.metrics.expect("metrics")).await;
         let count = |result| attempts.sum("postern_attempts_total", &[("factor", "admin"), ("result", result)]);
         // The last request used cached credentials and is not counted.
         assert_eq!((count("passed"), count("wrong"), count("throttled")), (1, 5, 2));
@@ -179,7 +179,7 @@ async fn admin_api_stays_available_and_reports_store_outage() {
 #[tokio::test(flavor = "multi_thread")]
 async fn malformed_authorization_is_rejected_without_counting_an_attempt() {
     let app = app_with_admin(Backend::Embedded).await;
-    let mut program = app.program();
+    let mut program = app.api_client();
     let credentials = BASE64.encode(format!("{USER}:{PASSWORD}").as_bytes());
     let (bearer, broken) = (format!("Bearer {credentials}"), format!("Basic {credentials}\u{e4}"));
     for header in ["", "Basic", "Basic !", "Basic cm9vdA==", bearer.as_str(), broken.as_str()].repeat(2) {
@@ -200,7 +200,7 @@ async fn malformed_authorization_is_rejected_without_counting_an_attempt() {
 #[tokio::test(flavor = "multi_thread")]
 async fn enabled_admin_routes_appear_in_openapi_document() {
     let app = app_with_admin(Backend::Embedded).await;
-    let description = app.program().description().await;
+    let description = app.api_client().description().await;
     let mut routes: Vec<_> = description
         .operations()
         .filter_map(|(method, path, operation)| Some((method, path.strip_prefix("/api/v1/admin")?, operation)))
@@ -219,7 +219,7 @@ async fn log_level_change_takes_effect_and_password_is_never_logged() {
     let settings = [&SETTINGS[..2], &[("POSTERN_LOG", "error,postern::cli::serve=info")]].concat();
     let mut process = Process::start(&settings);
     let mut operator = Operator {
-        program: Browser::program(process.address, &process.origin()),
+        program: Browser::api_client(process.address, &process.origin()),
         password: PASSWORD,
         ip: "192.0.2.7",
     };

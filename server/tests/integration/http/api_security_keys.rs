@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner};
@@ -26,7 +26,7 @@ async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value 
     key.get(&options, &browser.origin, |_| {})
 }
 
-async fn put(browser: &mut Browser, path: &str, body: Value) -> Answer {
+async fn put(browser: &mut Browser, path: &str, body: Value) -> TestResponse {
     browser.api(Method::PUT, path, body).await
 }
 
@@ -152,7 +152,7 @@ on_each_store! {
     async fn assertion_sent_concurrently_is_accepted_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let mut key = Authenticator { counts: false, ..Authenticator::new(1) };
+        let mut key = Authenticator { increments_counter: false, ..Authenticator::new(1) };
         register_key(&mut browser, &mut key).await;
         let response = get_assertion(&mut browser, &mut key).await;
         let sent = (0..50).map(|_| {

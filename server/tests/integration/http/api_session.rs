@@ -10,7 +10,7 @@ use crate::http::helpers::{ADDRESS, enrol_totp, level, verify_address};
 on_each_store! {
     async fn get_session_creates_one_and_returns_its_state(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.program();
+        let mut program = app.api_client();
         let response = program.api_get("/session").await;
         assert_eq!(response.cookies().len(), 1);
         assert_eq!(response.header("content-type"), Some("application/json"));
@@ -30,7 +30,7 @@ on_each_store! {
 
     async fn session_lists_factors_with_timestamps(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.program();
+        let mut program = app.api_client();
         program.api_get("/session").await.expect(200);
         verify_address(&app, &mut program, 1).await;
         app.advance(100);
@@ -51,7 +51,7 @@ on_each_store! {
 
     async fn ending_the_session_removes_everything(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.program();
+        let mut program = app.api_client();
         program.api_get("/session").await.expect(200);
         verify_address(&app, &mut program, 1).await;
         enrol_totp(&app, &mut program).await;
@@ -69,7 +69,7 @@ on_each_store! {
 
     async fn without_a_session_every_change_is_refused(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.program();
+        let mut program = app.api_client();
         for (method, path, body) in [
             (Method::DELETE, "/session", Value::Null),
             (Method::POST, "/otp", json!({ "email": ADDRESS })),

@@ -13,7 +13,7 @@ pub async fn service(app: &TestApp) -> Service {
 /// Creates an API client for `address`, after advancing the clock past the resend interval.
 pub async fn service_for(app: &TestApp, address: &str) -> Service {
     app.advance(31);
-    Service::of(&app.program(), &app.mail, address).await
+    Service::register(&app.api_client(), &app.mail, address).await
 }
 
 /// Begins a TOTP enrolment. Returns the user id and the authenticator.

@@ -93,7 +93,7 @@ async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
     assert_eq!((&activated["apiKeyValue"], &activated["createdAt"]), (&created["apiKeyValue"], &created["createdAt"]));
     let secret = activated["apiSecret"].as_str().expect("a secret").to_owned();
     let rotation = json!({ "newKeyId": key, "newKeySecret": secret });
-    old.bare(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
+    old.call_unauthenticated(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
     let rotated = old.post("/api-key/rotate", rotation).await.expect(200);
     let counts = json!({ "totp": { "complete": 1, "incomplete": 0 }, "webauthn": { "complete": 0, "incomplete": 0 } });
     assert_eq!(rotated, counts);
@@ -105,13 +105,13 @@ async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
 async fn activation_requires_gateway_key_if_configured() {
     let gateway = "0123456789abcdef";
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;
-    let mut service = Service::without_key(&app.program());
+    let mut service = Service::without_key(&app.api_client());
     service.activate(ADA).await.problem(403, "gateway");
     let gateway_header = [("x-api-key", gateway.to_owned())];
     let activation = json!({ "email": ADA, "apiKey": "ab".repeat(20) });
     let path = "/api/v1/mfa/api-key/activate";
-    let request = service.program.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
-    service.program.send(request).await.problem(404, "no-api-key");
+    let request = service.http.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
+    service.http.send(request).await.problem(404, "no-api-key");
 }
 
 /// Recursively re-encodes base64url strings as padded base64.
@@ -133,7 +133,7 @@ async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
     let mut key = Authenticator::new(1);
     let mut preferences = headers(SHOP, Some(CHOSEN_USER_ID));
     preferences.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
-    let creation_options = service.ask_with(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
+    let creation_options = service.call_with_headers(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
     assert_eq!(creation_options["uuid"], CHOSEN_USER_ID);
     let selection = &creation_options["publicKey"]["authenticatorSelection"];
     assert_eq!([&selection["residentKey"], &selection["userVerification"]], ["discouraged"; 2]);
@@ -141,21 +141,21 @@ async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
     assert_ne!(response["rawId"], creation_options["publicKey"]["user"]["id"]);
     finish(&mut service, REGISTER, SHOP, CHOSEN_USER_ID, response).await.expect(200);
 
-    let request_options = service.ask_with(Method::POST, LOGIN, Value::Null, &preferences).await.expect(200);
+    let request_options = service.call_with_headers(Method::POST, LOGIN, Value::Null, &preferences).await.expect(200);
     assert_eq!(request_options["publicKey"]["userVerification"], "discouraged");
     let response = key.get(&request_options, SHOP, |_| {}).to_string();
-    let request = service.program.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(response);
+    let request = service.http.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(response);
     let mut sent = headers(SHOP, Some(CHOSEN_USER_ID));
     sent.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
     let request =
         sent.into_iter().fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
             request.header(name, value)
         });
-    service.program.send(request).await.expect(200);
+    service.http.send(request).await.expect(200);
 
     let removal = "/webauthn/credential/u2f";
     service
-        .ask_with(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN_USER_ID)))
+        .call_with_headers(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN_USER_ID)))
         .await
         .problem(404, "not-enrolled");
     begin(&mut service, LOGIN, SHOP, Some(CHOSEN_USER_ID)).await.expect(200);

@@ -13,7 +13,7 @@ use crate::http::clients::{service, service_for, totp_user, validate_path};
 on_each_store! {
     async fn api_key_is_emailed_and_activated_once(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut service = Service::without_key(&app.program());
+        let mut service = Service::without_key(&app.api_client());
         service.key = service.mailed_key(&app.mail, ADA).await;
         assert!(!app.mail.received()[0].subject.contains(&service.key), "a subject is shown on lock screens");
         assert!(!service.is_authorized().await);
@@ -29,49 +29,49 @@ on_each_store! {
 
     async fn activation_requires_matching_address_and_accepts_both_field_names(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut service = Service::without_key(&app.program());
+        let mut service = Service::without_key(&app.api_client());
         service.key = service.mailed_key(&app.mail, ADA).await;
         let key = service.key.clone();
         for (address, key) in [("bob@example.org", key.as_str()), (ADA, &"0".repeat(40)), (ADA, "nonsense"), (ADA, "")] {
             let body = json!({ "email": address, "apiKey": key });
-            service.bare(Method::POST, "/api-key/activate", body).await.problem(404, "no-api-key");
+            service.call_unauthenticated(Method::POST, "/api-key/activate", body).await.problem(404, "no-api-key");
         }
         for body in [json!({ "email": ADA }), json!({ "apiKey": service.key }), json!({ "email": ADA, "apiKey": 7 })] {
-            service.bare(Method::POST, "/api-key/activate", body).await.problem(400, "malformed");
+            service.call_unauthenticated(Method::POST, "/api-key/activate", body).await.problem(400, "malformed");
         }
         let body = json!({ "email": "nobody", "apiKey": service.key });
-        service.bare(Method::POST, "/api-key/activate", body).await.problem(400, "not-an-address");
+        service.call_unauthenticated(Method::POST, "/api-key/activate", body).await.problem(400, "not-an-address");
         let body = json!({ "email": "Ada@Example.org", "apiKeyValue": service.key.to_uppercase() });
-        service.bare(Method::POST, "/api-key/activate", body).await.expect(200);
+        service.call_unauthenticated(Method::POST, "/api-key/activate", body).await.expect(200);
     }
 
     async fn api_key_emails_are_rate_limited(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut service = Service::without_key(&app.program());
+        let mut service = Service::without_key(&app.api_client());
         service.mailed_key(&app.mail, ADA).await;
-        let repeated = service.bare(Method::POST, "/api-key", json!({ "email": "ADA@example.org" })).await;
+        let repeated = service.call_unauthenticated(Method::POST, "/api-key", json!({ "email": "ADA@example.org" })).await;
         repeated.problem(429, "too-many-sends");
         assert_eq!(repeated.retry_after(), 30);
         app.advance(30);
         service.mailed_key(&app.mail, ADA).await;
         for address in ["", "ada", "ada@", "a\nb@example.org"] {
-            let refused = service.bare(Method::POST, "/api-key", json!({ "email": address })).await;
+            let refused = service.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await;
             refused.problem(400, "not-an-address");
         }
-        service.bare(Method::POST, "/api-key", json!({})).await.problem(400, "malformed");
+        service.call_unauthenticated(Method::POST, "/api-key", json!({})).await.problem(400, "malformed");
     }
 
     async fn key_request_requires_gateway_key_if_configured(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
-        let mut service = Service::without_key(&app.program());
+        let mut service = Service::without_key(&app.api_client());
         let body = json!({ "email": ADA });
         for wrong in [None, Some(""), Some("hunter2hunter2hunter3"), Some("hunter2"), Some("\u{e9}")] {
             let header: Vec<_> = wrong.iter().map(|key| ("x-api-key", (*key).to_owned())).collect();
-            let refused = service.ask_with(Method::POST, "/api-key", body.clone(), &header).await;
+            let refused = service.call_with_headers(Method::POST, "/api-key", body.clone(), &header).await;
             refused.problem(403, "gateway");
         }
         let right = [("X-API-Key", "hunter2hunter2hunter2".to_owned())];
-        assert_eq!(service.ask_with(Method::POST, "/api-key", body, &right).await.status, 204);
+        assert_eq!(service.call_with_headers(Method::POST, "/api-key", body, &right).await.status, 204);
         assert_eq!(app.mail.wait_for(1).await.len(), 1);
         service.key = "0".repeat(40);
         service.activate(ADA).await.problem(403, "gateway");
@@ -79,7 +79,7 @@ on_each_store! {
 
     async fn unactivated_key_expires_after_a_day(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut service = Service::without_key(&app.program());
+        let mut service = Service::without_key(&app.api_client());
         service.key = service.mailed_key(&app.mail, ADA).await;
         app.advance(24 * 3600);
         service.activate(ADA).await.problem(404, "no-api-key");
@@ -88,7 +88,7 @@ on_each_store! {
     async fn all_invalid_credentials_get_the_same_response(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut right, other) = (service(&app).await, service(&app).await);
-        let mut unactivated = Service::without_key(&app.program());
+        let mut unactivated = Service::without_key(&app.api_client());
         app.advance(31);
         unactivated.key = unactivated.mailed_key(&app.mail, ADA).await;
         let mut bodies = Vec::new();
@@ -106,7 +106,7 @@ on_each_store! {
             bodies.push(refused.body);
         }
         // An unauthenticated caller gets no validation errors.
-        let bare = right.bare(Method::POST, "/webauthn/register", Value::Null).await;
+        let bare = right.call_unauthenticated(Method::POST, "/webauthn/register", Value::Null).await;
         bare.problem(401, "no-client");
         bodies.push(bare.body);
         assert!(bodies.iter().all(|body| *body == bodies[0]), "{bodies:?}");
@@ -157,7 +157,7 @@ on_each_store! {
         let mut browser = app.browser();
         browser.open("/").await.page(200, "Four ways to prove it’s you");
         let mut service = service(&app).await;
-        service.program.cookies.clone_from(&browser.cookies);
+        service.http.cookies.clone_from(&browser.cookies);
         totp_user(&app, &mut service).await;
         // `Service` itself asserts that no response sets a cookie.
         let session = browser.api_get("/session").await.expect(200);
@@ -192,7 +192,7 @@ on_each_store! {
         old.rotate_to(&new.with_wrong_secret()).await.problem(401, "no-client");
         let same = old.clone();
         old.rotate_to(&same).await.problem(409, "rotated-elsewhere");
-        old.bare(Method::POST, "/api-key/rotate", json!({ "oldKeyId": old.key })).await.problem(400, "malformed");
+        old.call_unauthenticated(Method::POST, "/api-key/rotate", json!({ "oldKeyId": old.key })).await.problem(400, "malformed");
         assert!(old.is_authorized().await && new.is_authorized().await && third.is_authorized().await);
         old.rotate_to(&new).await.expect(200);
         old.rotate_to(&third).await.problem(409, "rotated-elsewhere");
@@ -205,11 +205,11 @@ async fn client_api_creates_no_session() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut service = service(&app).await;
     totp_user(&app, &mut service).await;
-    service.bare(Method::POST, "/totp", Value::Null).await.problem(401, "no-client");
+    service.call_unauthenticated(Method::POST, "/totp", Value::Null).await.problem(401, "no-client");
     // Sessions' keys are those without a colon.
     let mut session_count = || app.redis().cli(&["--scan"]).lines().filter(|key| !key.contains(':')).count();
     assert_eq!(session_count(), 0);
-    service.program.get("/").await.page(200, "Four ways to prove it’s you");
+    service.http.get("/").await.page(200, "Four ways to prove it’s you");
     assert_ne!(session_count(), 0, "the scan finds sessions");
 }
 
@@ -217,7 +217,7 @@ async fn client_api_creates_no_session() {
 async fn concurrent_activations_on_two_processes_return_one_secret() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
-    let mut service = Service::without_key(&app.program());
+    let mut service = Service::without_key(&app.api_client());
     service.key = service.mailed_key(&app.mail, ADA).await;
     let both = [service.clone(), service.at(second)];
     let mut tasks = JoinSet::new();
@@ -242,7 +242,7 @@ async fn disabled_client_is_rejected_immediately_by_every_process() {
     let mut service = service(&app).await;
     let mut at_second = service.at(second);
     assert!(service.is_authorized().await && at_second.is_authorized().await);
-    let operators = postern::app::portal(&app.config()).await.expect("a portal").clients.clone();
+    let operators = postern::app::open_for_command(&app.config()).await.expect("a portal").clients.clone();
     operators.disable_for_operator(&service.key).await.expect("it is disabled");
     assert!(!service.is_authorized().await && !at_second.is_authorized().await);
 }

@@ -2,7 +2,7 @@
 
 use reqwest::Method;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner, wait_for_code, codes_sent_to, signed_in};
@@ -36,7 +36,7 @@ fn keys_sent_to(app: &TestApp, address: &str) -> Vec<String> {
 }
 
 /// Verifies an email address on `/clients`.
-async fn verify_email(app: &TestApp, browser: &mut Browser, address: &str) -> Answer {
+async fn verify_email(app: &TestApp, browser: &mut Browser, address: &str) -> TestResponse {
     let before = codes_sent_to(app, address).len();
     let page = browser.open("/clients").await;
     let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
@@ -60,7 +60,7 @@ pub async fn request_key(app: &TestApp, browser: &mut Browser, address: &str) ->
     app.advance(31);
     let page = browser.open("/clients").await;
     let page = browser.submit(&page, forms::ASK, &[]).await;
-    assert!(page.note().expect("a message").contains("We sent you a key."), "{}", page.text());
+    assert!(page.flash_message().expect("a message").contains("We sent you a key."), "{}", page.text());
     loop {
         let received = app.mail.received().len();
         if let Some(key) = keys_sent_to(app, address).into_iter().nth(before) {
@@ -80,8 +80,8 @@ pub async fn activate_new_key(app: &TestApp, browser: &mut Browser, address: &st
 }
 
 /// Makes a client API request with these credentials.
-pub async fn call(app: &TestApp, key: &str, secret: &str) -> Answer {
-    let mut program = app.program();
+pub async fn call(app: &TestApp, key: &str, secret: &str) -> TestResponse {
+    let mut program = app.api_client();
     let request = program.request(Method::POST, "/api/v1/mfa/totp").json(&serde_json::json!({}));
     program.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
 }
@@ -94,7 +94,7 @@ async fn disable_link(browser: &mut Browser) -> String {
 
 /// Asserts that neither headers nor body contain the secret, plain or URL-encoded.
 #[track_caller]
-pub fn assert_no_secret(response: &Answer, secret: &str) {
+pub fn assert_no_secret(response: &TestResponse, secret: &str) {
     let dump = format!("{:?} {}", response.headers, response.body);
     let encoded: String = url::form_urlencoded::byte_serialize(secret.as_bytes()).collect();
     assert!(!dump.contains(secret) && !dump.contains(&encoded), "{}: {dump}", response.path);
@@ -113,7 +113,7 @@ on_each_store! {
         let received = app.mail.received().len();
         browser.post_form(forms::ASK, &[]).await;
         app.advance(31);
-        let mut gateway = app.program();
+        let mut gateway = app.api_client();
         let request = gateway.request(Method::POST, "/api/v1/mfa/api-key").json(&serde_json::json!({ "email": ADA }));
         gateway.send(request.header("x-api-key", "hunter2hunter2hunter2")).await.expect(204);
         app.mail.wait_for(received + 1).await;
@@ -128,7 +128,7 @@ on_each_store! {
         let page = assert_page(&mut browser, "/clients", "API keys").await;
         assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::ASK), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;
-        assert!(page.note().expect("a message").contains("Email address confirmed."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("Email address confirmed."), "{}", page.text());
         assert!(page.text().contains("You have no active keys.") && page.text().contains(ADA), "{}", page.text());
 
         let key = request_key(&app, &mut browser, ADA).await;
@@ -144,8 +144,8 @@ on_each_store! {
         assert_eq!(response.texts("#api-key").concat(), key);
         let example = response.texts("pre").concat();
         assert!(example.contains(&format!("x-mfa-apikey: {key}")) && example.contains("x-mfa-apisecret: $API_SECRET"), "{example}");
-        assert!(response.note().expect("a message").contains("This secret is shown only once."));
-        assert!(!contains_text(&app.stored(), &secret));
+        assert!(response.flash_message().expect("a message").contains("This secret is shown only once."));
+        assert!(!contains_text(&app.dump_store(), &secret));
 
         call(&app, &key, &secret).await.expect(200);
         for path in ["/clients", "/", "/clients", "/clients/rotate"] {
@@ -158,14 +158,14 @@ on_each_store! {
         }
 
         let page = browser.submit(&page, forms::ACTIVATE, &[("key", &key)]).await;
-        assert!(page.note().expect("a message").contains("This key is already active."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("This key is already active."), "{}", page.text());
         assert_no_secret(&page, &secret);
         let disable_path = disable_link(&mut browser).await;
         let page = assert_page(&mut browser, &disable_path, "Disable key").await;
         assert!(page.text().contains("Your service will no longer be able to check its users’ second factors with this key. You can’t undo this."), "{}", page.text());
         let page = browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!((page.path.as_str(), page.texts(".badge")), ("/clients", vec!["disabled".to_owned()]));
-        assert!(page.note().expect("a message").contains("The key was disabled."));
+        assert!(page.flash_message().expect("a message").contains("The key was disabled."));
         assert!(page.attribute("a[href^='/clients/disable?client=']", "href").is_none());
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
@@ -179,7 +179,7 @@ on_each_store! {
         app.advance(STALE_SECS);
         let late = browser.submit(&confirm, forms::DISABLE, &[]).await;
         late.page(200, "Confirm your email address again");
-        assert!(late.note().expect("a message").contains("Confirm your email address first."), "{}", late.text());
+        assert!(late.flash_message().expect("a message").contains("Confirm your email address first."), "{}", late.text());
         call(&app, &key, &secret).await.expect(200);
 
         let page = assert_page(&mut browser, &disable_path, "Confirm your email address again").await;
@@ -189,7 +189,7 @@ on_each_store! {
         page.page(200, "Enter the code from the email");
         let code = wait_for_code(&app, ADA, before).await;
         let wrong = browser.submit(&page, forms::DISABLE_CHECK, &[("code", "12")]).await;
-        assert!(wrong.note().expect("a message").contains("not a code from the email"), "{}", wrong.text());
+        assert!(wrong.flash_message().expect("a message").contains("not a code from the email"), "{}", wrong.text());
         let page = browser.submit(&wrong, forms::DISABLE_CHECK, &[("code", &code)]).await;
         page.page(200, "Disable key");
         let page = browser.submit(&page, forms::DISABLE, &[]).await;
@@ -216,12 +216,12 @@ on_each_store! {
         }
         let page = grace.post_form(forms::DISABLE, &[("client", &id)]).await;
         let page = grace.follow(page).await;
-        assert!(page.note().expect("a message").contains("This key no longer exists."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("This key no longer exists."), "{}", page.text());
         // A key that was sent to another address cannot be activated.
         let fresh = request_key(&app, &mut ada, ADA).await;
         let page = grace.open("/clients").await;
         let page = grace.submit(&page, forms::ACTIVATE, &[("key", &fresh)]).await;
-        assert!(page.note().expect("a message").contains("This key isn’t valid for your email address."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("This key isn’t valid for your email address."), "{}", page.text());
         call(&app, &key, &secret).await.expect(200);
     }
 
@@ -298,7 +298,7 @@ on_each_store! {
         request_key(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
         let page = browser.submit(&page, forms::ASK, &[]).await;
-        let note = page.note().expect("a message");
+        let note = page.flash_message().expect("a message");
         assert!(note.contains("We sent you a key a moment ago.") && note.contains("30 seconds"), "{note}");
         assert_eq!(keys_sent_to(&app, ADA).len(), 1);
     }

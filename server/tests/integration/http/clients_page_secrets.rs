@@ -4,7 +4,7 @@ use reqwest::Method;
 use reqwest::header::CONTENT_TYPE;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 use testkit::process::Process;
@@ -23,14 +23,14 @@ fn rotation_fields<'a>(old: &'a Credentials, new: &'a Credentials) -> [(&'static
     [("old_key", &old.0), ("old_secret", &old.1), ("new_key", &new.0), ("new_secret", &new.1)]
 }
 
-async fn rotate(browser: &mut Browser, old: &Credentials, new: &Credentials) -> Answer {
+async fn rotate(browser: &mut Browser, old: &Credentials, new: &Credentials) -> TestResponse {
     let page = browser.open("/clients/rotate").await;
     browser.post(&page, forms::ROTATE, &rotation_fields(old, new)).await
 }
 
 /// Posts to the client API with these credentials.
-async fn api_post(app: &TestApp, (key, secret): &Credentials, path: &str, body: Value) -> Answer {
-    let mut program = app.program();
+async fn api_post(app: &TestApp, (key, secret): &Credentials, path: &str, body: Value) -> TestResponse {
+    let mut program = app.api_client();
     let request = program.request(Method::POST, &format!("/api/v1/mfa{path}")).json(&body);
     program.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
 }
@@ -55,7 +55,7 @@ on_each_store! {
         assert!(response.text().contains("1 user moved, none left") && response.text().contains("0 users moved, none left"), "{}", response.text());
         for (_, secret) in [&old, &new] {
             assert_no_secret(&response, secret);
-            assert!(!contains_text(&app.stored(), secret));
+            assert!(!contains_text(&app.dump_store(), secret));
         }
         app.advance(30);
         let code = phone.code_at(app.unix_time());
@@ -78,12 +78,12 @@ on_each_store! {
         assert_ne!(first, second);
 
         let page = browser.submit(&result_page, forms::SAVED, &[]).await;
-        assert!(page.note().expect("a message").contains("Your API key is ready."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("Your API key is ready."), "{}", page.text());
         assert_eq!(page.texts(".badge"), ["active"]);
         call(&app, &key, &first).await.problem(401, "no-client");
         call(&app, &key, &second).await.expect(200);
         let page = browser.submit(&page, forms::ACTIVATE, &[("key", &key)]).await;
-        assert!(page.note().expect("a message").contains("This key is already active."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("This key is already active."), "{}", page.text());
     }
 
     async fn saving_a_secret_after_another_one_was_used_is_refused(backend: Backend) {
@@ -94,7 +94,7 @@ on_each_store! {
         let result_page = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
         call(&app, &key, &first).await.expect(200);
         let page = browser.submit(&result_page, forms::SAVED, &[]).await;
-        assert!(page.note().expect("a message").contains("This secret doesn’t work."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("This secret doesn’t work."), "{}", page.text());
         call(&app, &key, &result_page.texts("#api-secret").concat()).await.problem(401, "no-client");
         call(&app, &key, &first).await.expect(200);
     }
@@ -116,10 +116,10 @@ on_each_store! {
             assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients/rotate")), "{message}");
             assert_no_secret(&response, &from.1);
             for secret in [&old.1, &new.1] {
-                assert!(!contains_text(&app.stored(), secret), "{message}");
+                assert!(!contains_text(&app.dump_store(), secret), "{message}");
             }
             let page = browser.follow(response).await;
-            assert!(page.note().expect("a message").contains(message), "{message}: {:?}", page.note());
+            assert!(page.flash_message().expect("a message").contains(message), "{message}: {:?}", page.flash_message());
             for secret in [&old.1, &new.1] {
                 assert_no_secret(&page, secret);
             }
@@ -143,7 +143,7 @@ on_each_store! {
             let response = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", typed)]).await;
             assert_eq!(response.location().as_deref(), Some("/clients/disable-by-secret"));
             let page = stranger.follow(response).await;
-            assert!(page.note().expect("a message").contains(message), "{message}: {:?}", page.note());
+            assert!(page.flash_message().expect("a message").contains(message), "{message}: {:?}", page.flash_message());
             assert!(typed.is_empty() || !page.body.contains(typed), "{typed}");
             assert_eq!(page.attribute("#key", "value").as_deref(), Some(key.as_str()));
         }
@@ -152,9 +152,9 @@ on_each_store! {
         assert_eq!(response.location().as_deref(), Some("/clients"));
         assert_no_secret(&response, &secret);
         let page = stranger.follow(response).await;
-        assert!(page.note().expect("a message").contains("The key was disabled."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("The key was disabled."), "{}", page.text());
         assert_no_secret(&page, &secret);
-        assert!(!contains_text(&app.stored(), &secret));
+        assert!(!contains_text(&app.dump_store(), &secret));
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
 
@@ -166,7 +166,7 @@ on_each_store! {
         let mut message = String::new();
         for _ in 0..21 {
             let page = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &wrong)]).await;
-            message = browser.follow(page).await.note().expect("a message");
+            message = browser.follow(page).await.flash_message().expect("a message");
         }
         assert!(message.contains("Too many failed attempts from your network."), "{message}");
         let response = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
@@ -188,7 +188,7 @@ on_each_store! {
             let response = browser.post(&page, forms::ACTIVATE, &[("key", typed)]).await;
             assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients")), "{typed}");
             let page = browser.follow(response).await;
-            assert!(page.note().expect("a message").contains(message), "{typed}: {:?}", page.note());
+            assert!(page.flash_message().expect("a message").contains(message), "{typed}: {:?}", page.flash_message());
             assert_eq!(page.attribute("#key", "value").as_deref(), Some(typed), "{typed}");
             assert!(!page.body.contains("<script>alert"), "{typed}");
         }
@@ -201,7 +201,7 @@ on_each_store! {
             let cross = browser.request(Method::POST, form).header("sec-fetch-site", "cross-site").form(&[("key", "x")]);
             browser.send(cross).await.page(403, "This request did not come from this portal");
             for method in [Method::PUT, Method::DELETE] {
-                let request = browser.sent_from(browser.request(method.clone(), form), "/clients");
+                let request = browser.with_browser_headers(browser.request(method.clone(), form), "/clients");
                 assert_eq!(browser.send(request).await.status, 405, "{method} {form}");
             }
             for (kind, body, status) in [
@@ -213,11 +213,11 @@ on_each_store! {
                 (FORM, "key=%ff", 400),
             ] {
                 let request = browser.request(Method::POST, form).header(CONTENT_TYPE, kind).body(body);
-                let response = browser.send(browser.sent_from(request, "/clients")).await;
+                let response = browser.send(browser.with_browser_headers(request, "/clients")).await;
                 assert_eq!(response.status, status, "{form} {kind} {body}: {}", response.text());
             }
             let large = browser.request(Method::POST, form).header(CONTENT_TYPE, FORM).body("key=".to_owned() + &"x".repeat(1_000_000));
-            browser.send(browser.sent_from(large, "/clients")).await.page(413, "The form contains too much data");
+            browser.send(browser.with_browser_headers(large, "/clients")).await.page(413, "The form contains too much data");
             app.browser().post_form(form, &[("key", "x")]).await.page(401, "");
         }
     }

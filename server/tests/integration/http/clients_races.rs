@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 use testkit::service::{SHOP, Service, headers};
 use tokio::task::JoinSet;
@@ -25,18 +25,18 @@ async fn send_concurrently(
     path: &str,
     body: &Value,
     headers: &[(&'static str, String)],
-) -> Vec<Answer> {
+) -> Vec<TestResponse> {
     let mut tasks = JoinSet::new();
     for service in services.iter().cycle().take(50) {
         let (mut service, method, path) = (service.clone(), method.clone(), path.to_owned());
         let (body, headers) = (body.clone(), headers.to_vec());
-        tasks.spawn(async move { service.ask_with(method, &path, body, &headers).await });
+        tasks.spawn(async move { service.call_with_headers(method, &path, body, &headers).await });
     }
     tasks.join_all().await
 }
 
 #[track_caller]
-fn assert_one_passed(responses: &[Answer]) {
+fn assert_one_passed(responses: &[TestResponse]) {
     let passed = responses.iter().filter(|response| response.status == 200).count();
     assert_eq!(passed, 1);
     assert!(responses.iter().all(|response| matches!(response.status, 200 | 401 | 429)), "{responses:?}");
@@ -60,7 +60,7 @@ async fn assertion_sent_concurrently_to_two_processes_is_accepted_once() {
     let second = app.spawn_process();
     let mut service = service(&app).await;
     // Without a signature counter, only consuming the challenge prevents a replay.
-    let mut key = Authenticator { counts: false, ..Authenticator::new(1) };
+    let mut key = Authenticator { increments_counter: false, ..Authenticator::new(1) };
     let options = begin(&mut service, "/webauthn/register", SHOP, None).await.expect(200);
     let user = options["uuid"].as_str().expect("a uuid").to_owned();
     let response = key.create(&options, SHOP, |_| {});

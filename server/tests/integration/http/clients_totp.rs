@@ -107,7 +107,7 @@ on_each_store! {
         for bad in [json!({}), json!({ "code": null }), json!({ "code": 123_456 }), json!([]), json!("123456")] {
             service.post(&validate_path(&user), bad).await.problem(400, "malformed");
         }
-        service.ask(Method::POST, &validate_path(&user), Value::Null).await.problem(400, "malformed");
+        service.call(Method::POST, &validate_path(&user), Value::Null).await.problem(400, "malformed");
         let code = phone.code_at(app.unix_time());
         service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
@@ -145,10 +145,10 @@ on_each_store! {
         }
         let code = phone.code_at(app.unix_time());
         service.post(&validate_path(&user), json!({ "code": code })).await.problem(429, "throttled");
-        other.ask(Method::POST, &unblock, Value::Null).await.problem(404, "not-enrolled");
-        service.ask(Method::POST, "/totp/nobody/unblock", Value::Null).await.problem(404, "not-enrolled");
+        other.call(Method::POST, &unblock, Value::Null).await.problem(404, "not-enrolled");
+        service.call(Method::POST, "/totp/nobody/unblock", Value::Null).await.problem(404, "not-enrolled");
         service.post(&validate_path(&user), json!({ "code": code })).await.problem(429, "throttled");
-        service.ask(Method::POST, &unblock, Value::Null).await.expect(204);
+        service.call(Method::POST, &unblock, Value::Null).await.expect(204);
         service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
@@ -159,21 +159,21 @@ on_each_store! {
         let (second, _) = totp_user(&app, &mut service).await;
         let none = json!({ "users": [] });
         for n in 1..=50 {
-            assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none, "{n}");
+            assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none, "{n}");
             app.advance(15 * 60);
             let wrong = phone.wrong_code_at(app.unix_time());
             service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
         let until = postern_core::model::Timestamp::from_secs(app.unix_time().cast_signed() + 30 * 60).rfc3339();
         let waiting = json!({ "users": [{ "uuid": user, "wrongCodes": 50, "waitsUntil": until }] });
-        assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
-        assert_eq!(other.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
+        assert_eq!(other.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
         let page = verified_visitor(&app, ADA).await.open("/clients").await;
         assert!(page.text().contains("1 user has to wait"), "{}", page.text());
-        service.ask(Method::POST, &format!("/totp/{second}/unblock"), Value::Null).await.expect(204);
-        assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
-        service.ask(Method::POST, &format!("/totp/{user}/unblock"), Value::Null).await.expect(204);
-        assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
+        service.call(Method::POST, &format!("/totp/{second}/unblock"), Value::Null).await.expect(204);
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
+        service.call(Method::POST, &format!("/totp/{user}/unblock"), Value::Null).await.expect(204);
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
     }
 
     async fn unknown_foreign_or_deleted_user_returns_404(backend: Backend) {

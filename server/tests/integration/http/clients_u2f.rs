@@ -4,7 +4,7 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::testing::{Authenticator, U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 use testkit::service::{SHOP, Service};
 
@@ -20,7 +20,7 @@ async fn begin_registration(service: &mut Service) -> (String, Value) {
     (format!("/u2f/{}", registration["uuid"].as_str().expect("a uuid")), registration["challenge"].clone())
 }
 
-async fn put(service: &mut Service, path: &str, response: Value) -> Answer {
+async fn put(service: &mut Service, path: &str, response: Value) -> TestResponse {
     service.put(path, json!({ "signResult": response })).await
 }
 
@@ -35,7 +35,7 @@ async fn begin_authentication(service: &mut Service, user: &str) -> Value {
     service.post(&format!("{user}/auth"), Value::Null).await.expect(200)
 }
 
-async fn sign(service: &mut Service, user: &str, token: &mut U2fToken) -> Answer {
+async fn sign(service: &mut Service, user: &str, token: &mut U2fToken) -> TestResponse {
     let sign_request = begin_authentication(service, user).await;
     put(service, &format!("{user}/auth"), token.sign(&sign_request, SHOP, |_| {})).await
 }
@@ -71,9 +71,9 @@ on_each_store! {
         let changes: [fn(&mut U2fRegistrationDraft); 5] = [
             |draft| draft.reserved = 4,
             |draft| "https://other.example".clone_into(&mut draft.app_id),
-            |draft| draft.client["origin"] = json!("https://evil.example"),
-            |draft| draft.client["typ"] = json!("navigator.id.getAssertion"),
-            |draft| draft.attester = vec![7; 32],
+            |draft| draft.client_data["origin"] = json!("https://evil.example"),
+            |draft| draft.client_data["typ"] = json!("navigator.id.getAssertion"),
+            |draft| draft.attestation_key = vec![7; 32],
         ];
         for change in changes {
             let (user, challenge) = begin_registration(&mut service).await;
@@ -86,7 +86,7 @@ on_each_store! {
         let changes: [fn(&mut U2fAuthenticationDraft); 3] = [
             |draft| draft.presence = 0,
             |draft| "https://other.example".clone_into(&mut draft.app_id),
-            |draft| draft.client["challenge"] = json!("AAAA"),
+            |draft| draft.client_data["challenge"] = json!("AAAA"),
         ];
         for change in changes {
             let sign_request = begin_authentication(&mut service, &user).await;

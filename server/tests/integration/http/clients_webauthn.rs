@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use testkit::app::TestApp;
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 use testkit::service::{BANK, SHOP, Service, headers};
 
@@ -16,12 +16,12 @@ const REGISTER: &str = "/webauthn/register";
 const LOGIN: &str = "/webauthn/login";
 const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
 
-pub async fn begin(service: &mut Service, route: &str, origin: &str, user: Option<&str>) -> Answer {
-    service.ask_with(Method::POST, route, Value::Null, &headers(origin, user)).await
+pub async fn begin(service: &mut Service, route: &str, origin: &str, user: Option<&str>) -> TestResponse {
+    service.call_with_headers(Method::POST, route, Value::Null, &headers(origin, user)).await
 }
 
-pub async fn finish(service: &mut Service, route: &str, origin: &str, user: &str, response: Value) -> Answer {
-    service.ask_with(Method::PUT, route, response, &headers(origin, Some(user))).await
+pub async fn finish(service: &mut Service, route: &str, origin: &str, user: &str, response: Value) -> TestResponse {
+    service.call_with_headers(Method::PUT, route, response, &headers(origin, Some(user))).await
 }
 
 /// Registers a key. Returns the user id and the key handle hash.
@@ -39,7 +39,7 @@ async fn register_key(
     (user, done["key_handle_hash"].as_str().expect("a hash").to_owned())
 }
 
-async fn log_in(service: &mut Service, origin: &str, user: &str, key: &mut Authenticator) -> Answer {
+async fn log_in(service: &mut Service, origin: &str, user: &str, key: &mut Authenticator) -> TestResponse {
     let request_options = begin(service, LOGIN, origin, Some(user)).await.expect(200);
     let response = key.get(&request_options, origin, |_| {});
     finish(service, LOGIN, origin, user, response).await
@@ -78,7 +78,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let all = headers(SHOP, Some(UNKNOWN_ID));
-        let assert_names = |refused: Answer, name: &str| {
+        let assert_names = |refused: TestResponse, name: &str| {
             let problem = refused.problem(400, "bad-setting");
             let detail = problem["detail"].as_str().expect("text");
             assert!(detail.to_lowercase().contains(&name.to_lowercase()), "{name}: {detail}");
@@ -86,14 +86,14 @@ on_each_store! {
         for index in 0..5 {
             let mut modified = all.clone();
             let (name, _) = modified.remove(index);
-            assert_names(service.ask_with(Method::POST, REGISTER, Value::Null, &modified).await, name);
-            assert_names(service.ask_with(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            assert_names(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
             modified.insert(index, (name, "  ".to_owned()));
-            assert_names(service.ask_with(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            assert_names(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
             modified[index].1 = "x".repeat(300);
-            assert_names(service.ask_with(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
             let twice = [all.clone(), vec![all[index].clone()]].concat();
-            assert_names(service.ask_with(Method::POST, REGISTER, Value::Null, &twice).await, name);
+            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &twice).await, name);
         }
         for (name, bad) in [
             ("x-mfa-RPID", "shop.example/"),
@@ -104,7 +104,7 @@ on_each_store! {
         ] {
             let mut wrong = headers(SHOP, None);
             bad.clone_into(&mut wrong.iter_mut().find(|(header, _)| *header == name).expect("a header").1);
-            let refused = service.ask_with(Method::POST, REGISTER, Value::Null, &wrong).await;
+            let refused = service.call_with_headers(Method::POST, REGISTER, Value::Null, &wrong).await;
             assert_eq!(refused.status, 400, "{name}: {bad}");
             assert!(refused.body.contains("x-mfa-RP"), "{name}: {bad}: {}", refused.body);
         }
@@ -122,7 +122,7 @@ on_each_store! {
             (Method::DELETE, "/webauthn/user", Value::Null),
             (Method::DELETE, "/webauthn/credential/AA", Value::Null),
         ] {
-            let refused = service.ask_with(method, route, body, &headers(SHOP, None)).await;
+            let refused = service.call_with_headers(method, route, body, &headers(SHOP, None)).await;
             assert!(refused.problem(400, "bad-setting")["detail"].as_str().expect("text").contains("UserUUID"), "{route}");
         }
         begin(&mut service, REGISTER, SHOP, Some("nonsense")).await.problem(400, "bad-setting");
@@ -137,7 +137,7 @@ on_each_store! {
         let mut request_headers = headers(SHOP, None);
         "Bäh \u{1f511}".clone_into(&mut request_headers[3].1);
         request_headers.extend([("x-mfa-RPIcon", "https://shop.example/i.png".to_owned()), ("X-MFA-UserIcon", "x".repeat(2000))]);
-        let creation_options = service.ask_with(Method::POST, REGISTER, Value::Null, &request_headers).await.expect(200);
+        let creation_options = service.call_with_headers(Method::POST, REGISTER, Value::Null, &request_headers).await.expect(200);
         assert_eq!(creation_options["publicKey"]["user"]["name"], "Bäh \u{1f511}");
     }
 
@@ -185,8 +185,8 @@ on_each_store! {
         let response = key.get(&request_options, SHOP, |_| {});
         finish(&mut other, LOGIN, SHOP, &user, response.clone()).await.problem(404, "not-enrolled");
         let path = format!("/webauthn/credential/{hash}");
-        other.ask_with(Method::DELETE, &path, Value::Null, &headers).await.problem(404, "not-enrolled");
-        other.ask_with(Method::DELETE, "/webauthn/user", Value::Null, &headers).await.expect(204);
+        other.call_with_headers(Method::DELETE, &path, Value::Null, &headers).await.problem(404, "not-enrolled");
+        other.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &headers).await.expect(204);
         // Clients can choose ids, so this is another user.
         let other_options = begin(&mut other, REGISTER, SHOP, Some(&user)).await.expect(200);
         assert_eq!(other_options["publicKey"]["excludeCredentials"], json!([]));
@@ -203,17 +203,17 @@ on_each_store! {
         // Deletion needs only the user header.
         let user_header = [("x-mfa-UserUUID", user.clone())];
         let path = format!("/webauthn/credential/{hash}");
-        service.ask_with(Method::DELETE, &path, Value::Null, &user_header).await.expect(204);
-        service.ask_with(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
+        service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.expect(204);
+        service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
         for invalid_hash in ["nonsense", "%00", "%F0%9F%94%91"] {
             let path = format!("/webauthn/credential/{invalid_hash}");
-            service.ask_with(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
+            service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
         }
         log_in(&mut service, SHOP, &user, &mut two).await.expect(200);
         let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
         assert_eq!(request_options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
         for _ in 0..2 {
-            service.ask_with(Method::DELETE, "/webauthn/user", Value::Null, &user_header).await.expect(204);
+            service.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &user_header).await.expect(204);
         }
         begin(&mut service, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
         register_key(&mut service, SHOP, None, &mut two).await;

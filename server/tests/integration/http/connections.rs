@@ -83,7 +83,7 @@ async fn with_limits(limits: ConnectionLimits, settings: &[(&str, &str)]) -> Tes
 
 async fn closed_count(app: &TestApp, reason: &str) -> u64 {
     let metrics: SocketAddr = app.metrics.expect("metrics are served");
-    Scrape::of(metrics).await.sum(CLOSED_METRIC, &[("reason", reason)])
+    Scrape::fetch(metrics).await.sum(CLOSED_METRIC, &[("reason", reason)])
 }
 
 #[track_caller]

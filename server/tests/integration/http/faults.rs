@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, Once, PoisonError};
 use postern::middleware::proxy_report;
 use reqwest::Method;
 use serde_json::json;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use tracing_subscriber::fmt::MakeWriter;
 
 use crate::http::faulty_store::{FailureMode, FaultyStore};
@@ -68,13 +68,13 @@ impl<'a> MakeWriter<'a> for ErrorLog {
 }
 
 /// Whether errors on this route are problem documents instead of pages.
-fn expects_problem(response: &Answer) -> bool {
+fn expects_problem(response: &TestResponse) -> bool {
     let is_problem = response.header("content-type") == Some("application/problem+json");
     response.path.starts_with("/api/") || (response.path == "/forms/sign-in/key-options" && is_problem)
 }
 
 #[track_caller]
-fn assert_unavailable(response: &Answer, context: &str) {
+fn assert_unavailable(response: &TestResponse, context: &str) {
     if expects_problem(response) {
         response.problem(503, "store-away");
     } else {
@@ -89,7 +89,7 @@ fn assert_unavailable(response: &Answer, context: &str) {
 
 /// Asserts a 500 whose error reference is in the log.
 #[track_caller]
-fn assert_internal_error(response: &Answer, context: &str) {
+fn assert_internal_error(response: &TestResponse, context: &str) {
     let reference = if expects_problem(response) {
         let problem = response.problem(500, "fault");
         problem["detail"]
@@ -175,7 +175,7 @@ async fn send(
     path: &str,
     body: &'static str,
     client: Option<&(String, String)>,
-) -> Answer {
+) -> TestResponse {
     let content_type = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
     let mut request = with_user_hash(browser.request(method.clone(), path), path).header("content-type", content_type).body(body);
     if let Some((key, secret)) = client {
@@ -194,12 +194,12 @@ async fn send(
             request = request.header("x-mfa-UserUUID", "6f5a36bb-2f4b-4c1b-8f7e-5d3a1f1c2b0a");
         }
     }
-    let request = browser.sent_from(request, "/");
+    let request = browser.with_browser_headers(request, "/");
     browser.send(request).await
 }
 
 /// Repeats every request with a failure injected at each of its store calls.
-async fn fail_every_store_call(mode: FailureMode, assert: fn(&Answer, &str)) {
+async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str)) {
     ErrorLog::listen();
     let (mut failures, all) = (0, requests().await);
     assert!(all.len() > 20);
@@ -298,7 +298,7 @@ async fn code_is_accepted_at_most_once_despite_store_failure() {
             store.fail_at(call, mode);
             let first = verify_totp(&mut browser, &code).await;
             let triggered = store.disarm();
-            let count_accepted = |response: &Answer| usize::from(response.status == 200 && response.json()["status"] == true);
+            let count_accepted = |response: &TestResponse| usize::from(response.status == 200 && response.json()["status"] == true);
             let mut accepted = count_accepted(&first);
             for _ in 0..3 {
                 accepted += count_accepted(&verify_totp(&mut browser, &code).await);

@@ -3,11 +3,11 @@
 use std::sync::{Mutex, PoisonError};
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Key, LoadedRecord, Store, StoreDecorator, StoreFault};
+use postern_core::port::{Key, LoadedRecord, Store, StoreDecorator, StoreError};
 use postern_core::rules::throttle::{Attempt, Policy};
 use postern_core::testing::MemoryStore;
 
-type Result<T> = std::result::Result<T, StoreFault>;
+type Result<T> = std::result::Result<T, StoreError>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailureMode {
@@ -46,7 +46,7 @@ impl FaultyStore {
     }
 
     async fn maybe_fail<T>(&self, call: impl Future<Output = Result<T>> + Send, corrupt: fn(T) -> T) -> Result<T> {
-        let error = || StoreFault("the store is down".to_owned());
+        let error = || StoreError("the store is down".to_owned());
         match self.next_failure() {
             None => call.await,
             Some(FailureMode::Unavailable) => Err(error()),

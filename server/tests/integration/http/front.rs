@@ -1,14 +1,14 @@
 //! The front page, navigation, `robots.txt` and link previews.
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 
 /// Starts a portal with the default front page.
 async fn default_portal() -> TestApp {
     TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", ""), ("POSTERN_PORTAL_NAME", "Castle")]).await
 }
 
-fn links(page: &Answer, container: &str) -> Vec<(String, String)> {
+fn links(page: &TestResponse, container: &str) -> Vec<(String, String)> {
     let selector = format!("{container} a");
     page.texts(&selector).into_iter().zip(page.attributes(&selector, "href")).collect()
 }

@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
 use tempfile::NamedTempFile;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::process::MASTER_KEY;
 
@@ -72,7 +72,7 @@ pub async fn open(backend: Backend, settings: &[(&str, &str)]) -> (TestApp, Name
 pub fn auth_request(app: &TestApp, browser: &Browser, family: ProxyFamily, method: &str, address: &str) -> RequestBuilder {
     let (scheme, rest) = address.split_once("://").expect("an address");
     let (host, path) = rest.split_at(rest.find('/').expect("a path"));
-    let mut proxy = Browser::program(app.address, address.strip_suffix(path).expect("an origin"));
+    let mut proxy = Browser::api_client(app.address, address.strip_suffix(path).expect("an origin"));
     proxy.cookies = browser.cookies.clone();
     proxy.cookies.retain(|name, _| name == GATE_COOKIE);
     let (route, headers) = match family {
@@ -92,12 +92,12 @@ pub fn auth_request(app: &TestApp, browser: &Browser, family: ProxyFamily, metho
     headers.into_iter().fold(request, |request, (name, value)| request.header(name, value))
 }
 
-pub async fn send(request: RequestBuilder) -> Answer {
-    Browser::program(([127, 0, 0, 1], 1).into(), "https://any.example").send(request).await
+pub async fn send(request: RequestBuilder) -> TestResponse {
+    Browser::api_client(([127, 0, 0, 1], 1).into(), "https://any.example").send(request).await
 }
 
 /// Loads a page of an application.
-pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> Answer {
+pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> TestResponse {
     let response = send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*")).await;
     assert!(response.cookies().is_empty() && response.header("cache-control") == Some("no-store"), "{response:?}");
     response
@@ -105,13 +105,13 @@ pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> Answer {
 
 /// Returns the portal path that the response redirects to.
 #[track_caller]
-pub fn portal_path(response: &Answer) -> String {
+pub fn portal_path(response: &TestResponse) -> String {
     let location = response.location().unwrap_or_else(|| panic!("not sent anywhere: {response:?}"));
     location.strip_prefix("https://door.example.org").expect("the portal").to_owned()
 }
 
 #[track_caller]
-fn assert_returns_to(page: &Answer, address: &str) {
+fn assert_returns_to(page: &TestResponse, address: &str) {
     page.page(200, "You are signed in");
     assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     let refresh = page.attribute("meta[http-equiv=refresh]", "content");
@@ -119,7 +119,7 @@ fn assert_returns_to(page: &Answer, address: &str) {
 }
 
 #[track_caller]
-pub fn assert_allowed(response: &Answer, email: &str, level: &str) {
+pub fn assert_allowed(response: &TestResponse, email: &str, level: &str) {
     assert_eq!(response.status, 200, "{response:?}");
     let identity = IDENTITY.map(|name| response.header(name).unwrap_or_else(|| panic!("no {name}")));
     assert_eq!((identity[1], identity[2], identity[3], identity[4]), (email, email, "", level));
@@ -222,7 +222,7 @@ on_each_store! {
 async fn auth_request_on_public_host_is_rejected() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let ask = |origin: &str| {
-        let request = Browser::program(app.address, origin).request(Method::GET, "/api/v1/auth-request");
+        let request = Browser::api_client(app.address, origin).request(Method::GET, "/api/v1/auth-request");
         send(request.header("x-original-method", "GET").header("x-original-url", "https://wiki.example.org/public"))
     };
     ask("https://Door.example.org:443").await.problem(403, "gate-closed");
@@ -365,7 +365,7 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         let redirect = load(&app, &cookieless, address).await;
         let page = browser.open(&portal_path(&redirect)).await;
         page.page(200, "wiki.example.org does not recognise you");
-        assert!(page.text().contains(&message) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
+        assert!(page.text().contains(message) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
         assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     }
     // Two tabs opened before the cookie was set do not count as a redirect loop.
@@ -390,7 +390,7 @@ async fn untrusted_proxies_and_spoofed_headers_are_rejected() {
     spoofed = spoofed.header("x-original-url", public).header("x-original-method", "GET").header("forwarded", "host=x");
     let mut spoofed = spoofed.build().expect("a request");
     spoofed.url_mut().set_query(Some("x-forwarded-uri=/public&level=0"));
-    app.program().execute(spoofed).await.problem(401, "sign-in-needed");
+    app.api_client().execute(spoofed).await.problem(401, "sign-in-needed");
     let mut spoofed = auth_request(&app, &browser, ProxyFamily::Original, "GET", "https://wiki.example.org/");
     for (name, value) in [("method", "GET"), ("proto", "https"), ("host", "wiki.example.org"), ("uri", "/public")] {
         spoofed = spoofed.header(format!("x-forwarded-{name}"), value);

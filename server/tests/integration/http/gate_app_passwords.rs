@@ -3,7 +3,7 @@
 use postern_core::testing::Authenticator;
 use reqwest::RequestBuilder;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, Owner, signed_in, wait_for_emails};
@@ -15,14 +15,14 @@ const REMOVE: &str = "/forms/account/remove-app-password";
 const WIKI: &str = "https://wiki.example.org/dav/";
 
 #[track_caller]
-fn read_password(page: &Answer) -> String {
+fn read_password(page: &TestResponse) -> String {
     page.page(200, "App password for Calendar");
     let password = page.texts("#app-password").concat();
     assert!(password.starts_with("postern_") && password.len() == 72, "{password}");
     password
 }
 
-async fn create(browser: &mut Browser, host: &str) -> Answer {
+async fn create(browser: &mut Browser, host: &str) -> TestResponse {
     let page = browser.open("/account/app-password").await;
     let token = page.attribute(&format!("form[action='{CREATE}'] input[name=submission]"), "value").expect("a token");
     let fields = [("submission", &*token), ("name", "Calendar"), ("host", host), ("lasts", "30")];
@@ -35,7 +35,7 @@ fn cookieless_request(app: &TestApp, family: ProxyFamily, method: &str, address:
 }
 
 #[track_caller]
-fn assert_asks_for_password(response: &Answer, code: &str) {
+fn assert_asks_for_password(response: &TestResponse, code: &str) {
     response.problem(401, code);
     assert_eq!(response.header("www-authenticate"), Some("Basic realm=\"wiki.example.org\", charset=\"UTF-8\""));
     assert!(response.location().is_none(), "{response:?}");
@@ -73,7 +73,7 @@ on_each_store! {
 
         let page = ada.open("/account").await;
         let page = ada.submit(&page, REMOVE, &[]).await;
-        assert!(page.note().expect("a message").contains("The app password has been removed."), "{}", page.text());
+        assert!(page.flash_message().expect("a message").contains("The app password has been removed."), "{}", page.text());
         let request = cookieless_request(&app, ProxyFamily::Forwarded, "GET", WIKI).basic_auth("ada", Some(&password));
         assert_asks_for_password(&send(request.header("accept", "text/html")).await, "app-password");
     }
@@ -113,7 +113,7 @@ on_each_store! {
         let typed = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lasts", "30")];
         let refused = owner.browser.post_form(CREATE, &typed).await;
         let page = owner.browser.follow(refused).await;
-        assert!(page.note().is_some() && page.attribute("input[name=name]", "aria-invalid").is_some(), "{}", page.text());
+        assert!(page.flash_message().is_some() && page.attribute("input[name=name]", "aria-invalid").is_some(), "{}", page.text());
         assert_eq!(page.attributes("input[name=host][checked]", "value"), hosts[..2]);
         assert_eq!(page.attributes("input[name=lasts][checked]", "value"), ["30"]);
     }

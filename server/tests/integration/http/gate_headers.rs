@@ -65,7 +65,7 @@ async fn request_is_allowed_only_if_forwarded_headers_are_valid() {
         }
         headers.retain(|(_, value)| !value.is_empty());
         let request =
-            Browser::program(app.address, "https://wiki.example.org").request(Method::GET, "/api/v1/forward-auth");
+            Browser::api_client(app.address, "https://wiki.example.org").request(Method::GET, "/api/v1/forward-auth");
         let request = headers.iter().fold(request, |request, (name, value)| {
             request.header(HeaderName::from_static(name), HeaderValue::from_bytes(value).expect("a value"))
         });

@@ -6,7 +6,7 @@ use postern_core::testing::MemoryStore;
 use reqwest::Method;
 use reqwest::header::HOST;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser, raw};
+use testkit::browser::{TestResponse, Browser, raw};
 use testkit::on_each_store;
 
 use crate::http::helpers::{enrol_totp, visitor};
@@ -42,7 +42,7 @@ async fn unsafe_routes() -> Vec<(Method, String)> {
     routes
 }
 
-async fn send(browser: &mut Browser, method: &Method, path: &str, sender: OriginHeaders) -> Answer {
+async fn send(browser: &mut Browser, method: &Method, path: &str, sender: OriginHeaders) -> TestResponse {
     let mut request = browser.request(method.clone(), path);
     for (name, value) in [("sec-fetch-site", sender.0), ("origin", sender.1)] {
         if let Some(value) = value {

@@ -8,7 +8,7 @@ use postern_core::testing::MemoryStore;
 use reqwest::{Method, RequestBuilder};
 use sha2::{Digest, Sha256};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 
 use crate::http::helpers::visitor;
 use crate::http::vault::{with_user_hash, oversized_len};
@@ -28,7 +28,7 @@ pub const COMMON: [&str; 6] = [
 ];
 
 /// Returns the expected CSP of a standalone page, which allows only its inline style, by hash.
-fn standalone_csp(page: &Answer) -> String {
+fn standalone_csp(page: &TestResponse) -> String {
     let style = page.body.split_once("<style>").and_then(|(_, rest)| rest.split_once("</style>")).expect("a style").0;
     let hash = BASE64.encode(&Sha256::digest(style));
     format!(
@@ -37,7 +37,7 @@ fn standalone_csp(page: &Answer) -> String {
 }
 
 #[track_caller]
-pub fn assert_headers(response: &Answer, context: &str) {
+pub fn assert_headers(response: &TestResponse, context: &str) {
     // Pages whose scripts make requests.
     let uses_fetch = ["/security-keys", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
         .contains(&response.path.as_str())
@@ -98,7 +98,7 @@ pub fn assert_headers(response: &Answer, context: &str) {
 
 /// Returns valid and invalid requests for a route: label, request, and the expected status if known.
 fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'static str, RequestBuilder, Option<u16>)> {
-    let same_origin = || with_user_hash(browser.sent_from(browser.request(method.clone(), path), "/"), path);
+    let same_origin = || with_user_hash(browser.with_browser_headers(browser.request(method.clone(), path), "/"), path);
     let content_type = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
     let bodiless = [
         "/forms/session/start-over",
@@ -120,7 +120,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
     let mut cases = vec![
         ("valid", same_origin().header("content-type", content_type), None),
         ("two hosts", same_origin().header("host", "evil.example"), wrong_host_status),
-        ("an odd method", browser.sent_from(browser.request(invalid, path), "/"), Some(405)),
+        ("an odd method", browser.with_browser_headers(browser.request(invalid, path), "/"), Some(405)),
         ("another odd method", browser.request(Method::TRACE, path), Some(405)),
     ];
     if !method.is_safe() {
@@ -187,7 +187,7 @@ async fn not_found_responses_have_the_security_headers() {
         ["/nowhere", "/api/nowhere", "/api/v1/nowhere", "/assets/nowhere.css", "/forms/nowhere", "//", "/%00", "/%ff"]
     {
         for method in [Method::GET, Method::POST, Method::DELETE, Method::OPTIONS] {
-            let request = browser.sent_from(browser.request(method.clone(), path), "/");
+            let request = browser.with_browser_headers(browser.request(method.clone(), path), "/");
             let response = browser.send(request).await;
             if path.starts_with("/api/") {
                 response.problem(404, "not-found");

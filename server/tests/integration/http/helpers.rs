@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::phone::Phone;
 
 pub const ADDRESS: &str = "ada.byron@example.org";
@@ -51,7 +51,7 @@ pub async fn enrol_totp(app: &TestApp, browser: &mut Browser) -> Phone {
     phone
 }
 
-pub async fn verify_totp(browser: &mut Browser, code: &str) -> Answer {
+pub async fn verify_totp(browser: &mut Browser, code: &str) -> TestResponse {
     browser.api_post("/totp/verify", json!({ "otp": code })).await
 }
 
@@ -68,6 +68,6 @@ pub async fn level(browser: &mut Browser) -> u64 {
 }
 
 /// Counts the successful verifications.
-pub fn count_accepted(responses: &[Answer]) -> usize {
+pub fn count_accepted(responses: &[TestResponse]) -> usize {
     responses.iter().filter(|response| response.status == 200 && response.json()["status"] == true).count()
 }

@@ -142,7 +142,7 @@ async fn stalled_stream_closes_connection_despite_other_active_streams() {
         assert_eq!(response.status(), StatusCode::OK);
     }
     drop(stuck);
-    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    let metrics = Scrape::fetch(portal.app.metrics.expect("metrics are served")).await;
     assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "write_timeout")]), 1);
 }
 
@@ -156,7 +156,7 @@ async fn connection_closes_at_idle_timeout_and_request_limit() {
     while client.ready().await.is_ok() {
         tokio::task::yield_now().await;
     }
-    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    let metrics = Scrape::fetch(portal.app.metrics.expect("metrics are served")).await;
     assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "idle_timeout")]), 1);
 
     let mut client = portal.connect(WINDOW).await;
@@ -185,7 +185,7 @@ async fn cancelled_request_does_not_keep_its_connection_open() {
     while client.ready().await.is_ok() {
         tokio::task::yield_now().await;
     }
-    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    let metrics = Scrape::fetch(portal.app.metrics.expect("metrics are served")).await;
     assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "idle_timeout")]), 1);
 }
 

@@ -4,7 +4,7 @@ use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser, raw};
+use testkit::browser::{TestResponse, Browser, raw};
 use testkit::on_each_store;
 
 use crate::http::helpers::{ADDRESS, request_email_code, enrol_totp, forms, visitor};
@@ -14,14 +14,14 @@ const FORM: &str = "application/x-www-form-urlencoded";
 
 const XSS_PAYLOAD: &str = "<script>alert(1)</script>";
 
-async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl Into<reqwest::Body>) -> Answer {
+async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl Into<reqwest::Body>) -> TestResponse {
     let request = browser.request(Method::POST, path).header(CONTENT_TYPE, content_type).body(body);
-    let request = browser.sent_from(request, "/");
+    let request = browser.with_browser_headers(request, "/");
     browser.send(request).await
 }
 
 #[track_caller]
-fn assert_refused(response: &Answer, context: &str) {
+fn assert_refused(response: &TestResponse, context: &str) {
     assert!((400..500).contains(&response.status), "{context}: {response:?}");
     assert!(!response.body.contains(XSS_PAYLOAD), "{context}: {}", response.body);
     if response.path.starts_with("/api/") {
@@ -93,7 +93,7 @@ on_each_store! {
             assert_refused(&response, wrong);
             let page = browser.post_form(forms::CHECK, &[("code", wrong)]).await;
             let page = browser.follow(page).await;
-            assert!(page.note().is_some() && !page.body.contains(XSS_PAYLOAD), "{wrong:?}");
+            assert!(page.flash_message().is_some() && !page.body.contains(XSS_PAYLOAD), "{wrong:?}");
         }
         // None of them counted: five tries would have voided it.
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
@@ -111,7 +111,7 @@ on_each_store! {
             assert_eq!(response.json()["type"], "urn:postern:not-an-address", "{wrong:?}");
             let page = browser.post_form(forms::SEND, &[("address", wrong)]).await;
             let page = browser.follow(page).await;
-            assert!(page.note().is_some() && !page.body.contains(XSS_PAYLOAD), "{wrong:?}");
+            assert!(page.flash_message().is_some() && !page.body.contains(XSS_PAYLOAD), "{wrong:?}");
         }
         request_email_code(&app, &mut browser, 1).await;
         assert_eq!(app.mail.received().len(), 1);
@@ -135,7 +135,7 @@ on_each_store! {
         for (name, value) in [("algorithm", XSS_PAYLOAD), ("digits", "7"), ("digits", "six"), ("period", "99999999999999999999"), ("period", "-30")] {
             let page = browser.post_form(forms::BEGIN_TOTP, &[(name, value)]).await;
             let page = browser.follow(page).await;
-            assert!(page.note().is_some() && !page.body.contains(XSS_PAYLOAD) && page.has_form(forms::BEGIN_TOTP), "{name}={value}");
+            assert!(page.flash_message().is_some() && !page.body.contains(XSS_PAYLOAD) && page.has_form(forms::BEGIN_TOTP), "{name}={value}");
         }
         browser.api_delete("/totp").await.problem(404, "not-enrolled");
         // The account name is free text and is percent-encoded. Colons are rejected because they delimit the issuer.

@@ -4,7 +4,7 @@ use reqwest::header::HeaderValue;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 
 use crate::http::input_openapi::{Sender, example, headers, name};
@@ -24,7 +24,7 @@ fn request_without(sender: &Sender, (method, path, operation): &(Method, String,
     others.fold(request, |request, item| request.header(name(item), example(item)))
 }
 
-async fn send(sender: &mut Sender, (method, path, _): &(Method, String, Value), request: RequestBuilder) -> Answer {
+async fn send(sender: &mut Sender, (method, path, _): &(Method, String, Value), request: RequestBuilder) -> TestResponse {
     let response = sender.browser.send(request).await;
     sender.description.check(method, path, &response);
     response

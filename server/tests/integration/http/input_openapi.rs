@@ -5,7 +5,7 @@ use reqwest::header::CONTENT_TYPE;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::openapi::OpenApi;
 use testkit::phone::Phone;
@@ -40,10 +40,10 @@ impl Sender {
     }
 
     /// Sends a request with the client credentials.
-    async fn send_as_client(&mut self, method: &Method, path: &str, body: Value) -> Answer {
+    async fn send_as_client(&mut self, method: &Method, path: &str, body: Value) -> TestResponse {
         let request = self.browser.request(method.clone(), path).json(&body);
         let request = self.client.iter().fold(request, |request, (name, value)| request.header(*name, value));
-        let response = self.browser.send(self.browser.sent_from(request, "/")).await;
+        let response = self.browser.send(self.browser.with_browser_headers(request, "/")).await;
         self.description.check(method, path, &response);
         response
     }
@@ -72,10 +72,10 @@ impl Sender {
         operation: &Value,
         content_type: &str,
         body: impl Into<Vec<u8>>,
-    ) -> Answer {
+    ) -> TestResponse {
         let request = self.authorize(self.browser.request(method.clone(), path), operation);
         let request = request.header(CONTENT_TYPE, content_type).body(body.into());
-        let response = self.browser.send(self.browser.sent_from(request, "/")).await;
+        let response = self.browser.send(self.browser.with_browser_headers(request, "/")).await;
         self.description.check(method, path, &response);
         response
     }

@@ -39,7 +39,7 @@ async fn concurrent_responses_contain_no_foreign_language_name_token_or_message(
         }
         let page = guest.open("/email-code").await;
         let refused = guest.submit(&page, forms::SEND, &[("address", &format!("invalid-{language}"))]).await;
-        assert!(refused.note().is_some());
+        assert!(refused.flash_message().is_some());
         for (browser, paths) in
             [(owner, ["/account", "/missing", "/quorum"]), (guest, ["/email-code", "/missing", "/"])]
         {

@@ -86,7 +86,7 @@ on_each_store! {
         stranger.send(cross_origin.form(&[("code", &right)])).await.page(403, "This request did not come from this portal");
         tracker.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);
 
-        let mut client = VaultClient { program: Browser::program(process.address, &process.origin()), hash: HASH.to_owned() };
+        let mut client = VaultClient { program: Browser::api_client(process.address, &process.origin()), hash: HASH.to_owned() };
         client.add(json!([{ "enc_secret": BLOB, "name": "Shop of Ada" }])).await.expect(200);
         client.replace(BLOB, "5fXrK1w4kD2mYdB3aPzQ7c").await.expect(200);
         client.replace(BLOB, "3vQB7B6MrGQZaxCuFg4oh").await.problem(409, "entry-gone");

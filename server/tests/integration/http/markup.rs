@@ -6,7 +6,7 @@ use postern_core::testing::Authenticator;
 use scraper::Selector;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{GRACE, Owner, request_sign_in_code, factor_id, forms, pending_sign_in, signed_in};
@@ -69,12 +69,12 @@ struct Crawler {
     echoed_fields: BTreeSet<String>,
 }
 
-fn forms_of(page: &Answer) -> BTreeSet<String> {
+fn forms_of(page: &TestResponse) -> BTreeSet<String> {
     page.attributes("form[method='post']", "action").into_iter().collect()
 }
 
 #[track_caller]
-fn assert_no_live_markup(response: &Answer, context: &str) {
+fn assert_no_live_markup(response: &TestResponse, context: &str) {
     assert!(response.status < 500, "{context}: {response:?}");
     let html = response.html();
     let count = |selector: &str| html.select(&Selector::parse(selector).expect("a selector")).count();
@@ -110,7 +110,7 @@ impl Crawler {
         }
     }
 
-    async fn assert_escaped(&mut self, browser: &mut Browser, response: Answer, (action, field): (&str, &str), payload: &str) {
+    async fn assert_escaped(&mut self, browser: &mut Browser, response: TestResponse, (action, field): (&str, &str), payload: &str) {
         let context = format!("{action} {field}={payload:?}");
         assert_no_live_markup(&response, &context);
         let page = browser.follow(response).await;
@@ -173,7 +173,7 @@ on_each_store! {
         verify_address(&app, &mut enrolled, app.mail.received().len() + 1).await;
         enrol_totp(&app, &mut enrolled).await;
         let phone = crate::http::api_hotp::begin(&mut enrolled, json!({})).await;
-        crate::http::api_hotp::verify(&mut enrolled, &phone.code_of(0)).await.expect(200);
+        crate::http::api_hotp::verify(&mut enrolled, &phone.hotp_code(0)).await.expect(200);
         let options = enrolled.api_post("/security-keys/registration", json!({})).await.expect(200);
         let response = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
         enrolled.api(reqwest::Method::PUT, "/security-keys/registration", response).await.expect(201);

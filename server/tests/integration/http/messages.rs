@@ -14,24 +14,24 @@ on_each_store! {
         let page = browser.open("/totp").await;
         let wrong = phone.wrong_code_at(app.unix_time());
         let refused = browser.submit(&page, "/forms/totp/check", &[("code", &wrong)]).await;
-        let note = refused.note().expect("a refusal");
-        assert_eq!(browser.open("/totp").await.note(), Some(note.clone()), "loaded again");
+        let note = refused.flash_message().expect("a refusal");
+        assert_eq!(browser.open("/totp").await.flash_message(), Some(note.clone()), "loaded again");
         browser.post_form("/forms/language", &[("language", "de"), ("page", "/totp")]).await;
-        let german = browser.open("/totp").await.note().expect("in the other language, too");
+        let german = browser.open("/totp").await.flash_message().expect("in the other language, too");
         assert_ne!(german, note);
-        assert_eq!(browser.open("/email-code").await.note(), None, "on its own page only");
+        assert_eq!(browser.open("/email-code").await.flash_message(), None, "on its own page only");
         let right = phone.code_at(app.unix_time());
         browser.submit(&page, "/forms/totp/check", &[("code", &right)]).await;
-        assert_ne!(browser.open("/totp").await.note(), Some(german));
+        assert_ne!(browser.open("/totp").await.flash_message(), Some(german));
     }
 
     async fn message_is_gone_after_two_minutes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
-        assert!(browser.submit(&page, "/forms/email-code/send", &[("address", "ada")]).await.note().is_some());
+        assert!(browser.submit(&page, "/forms/email-code/send", &[("address", "ada")]).await.flash_message().is_some());
         app.advance(121);
-        assert_eq!(browser.open("/email-code").await.note(), None);
+        assert_eq!(browser.open("/email-code").await.flash_message(), None);
     }
 
     async fn form_after_sign_out_in_other_tab_reports_ended_session(backend: Backend) {

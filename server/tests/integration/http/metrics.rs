@@ -31,7 +31,7 @@ on_each_store! {
     async fn metrics_match_the_requests_made(backend: Backend) {
         testkit::own_process!();
         let app = app_with_metrics(backend).await;
-        let mut ada = app.program();
+        let mut ada = app.api_client();
         ada.api_get("/session").await.expect(200);
         verify_address(&app, &mut ada, 1).await;
         let phone = begin_totp(&mut ada).await;
@@ -42,10 +42,10 @@ on_each_store! {
         ada.api_get("/totp").await.problem(405, "method");
         ada.api_delete("/session").await.expect(204);
 
-        let mut scrape = Scrape::of(address(&app)).await;
+        let mut scrape = Scrape::fetch(address(&app)).await;
         // The email is counted after its delivery.
         while scrape.sum(EMAILS, &[]) < 1 {
-            scrape = Scrape::of(address(&app)).await;
+            scrape = Scrape::fetch(address(&app)).await;
         }
         let sum = |name, labels: &[(&str, &str)]| scrape.sum(name, labels);
         for (method, route, status, count) in [
@@ -87,7 +87,7 @@ on_each_store! {
         let page = ada.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
         let code = app.code_of_email(1).await;
         ada.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
-        let scrape = Scrape::of(address(&app)).await;
+        let scrape = Scrape::fetch(address(&app)).await;
         assert_eq!(scrape.sum(ATTEMPTS, &[("factor", "email"), ("result", "passed")]), 1);
         assert_eq!(scrape.sum("postern_sessions_created_total", &[("kind", "visitor")]), 1);
     }
@@ -97,7 +97,7 @@ on_each_store! {
 async fn arbitrary_paths_and_methods_create_no_new_series() {
     testkit::own_process!();
     let app = app_with_metrics(Backend::Embedded).await;
-    let mut stranger = app.program();
+    let mut stranger = app.api_client();
     let random_request = |n: u32| {
         let mut chars = std::iter::repeat_with(fastrand::alphanumeric);
         let name: String = chars.by_ref().take(12).collect();
@@ -116,7 +116,7 @@ async fn arbitrary_paths_and_methods_create_no_new_series() {
             let response = stranger.send(request).await;
             assert!(matches!(response.status, 401 | 403..=405), "{path}: {}", response.status);
         }
-        let scrape = Scrape::of(address(&app)).await;
+        let scrape = Scrape::fetch(address(&app)).await;
         assert_eq!(scrape.sum(REQUESTS, &[]), (round + 1) * 100);
         assert!(scrape.values("method").is_subset(&["GET", "DELETE", "other"].into()), "{:?}", scrape.values("method"));
         for route in scrape.values("route") {
@@ -132,7 +132,7 @@ async fn arbitrary_paths_and_methods_create_no_new_series() {
 async fn metrics_and_portal_use_separate_listeners() {
     let app = app_with_metrics(Backend::Embedded).await;
     app.browser().get("/metrics").await.page(404, "Page not found");
-    let mut scraper = Browser::program(address(&app), &app.origin);
+    let mut scraper = Browser::api_client(address(&app), &app.origin);
     for path in ["/", "/healthz", "/api/v1/session", "/metrics/"] {
         let response = scraper.get(path).await;
         assert_eq!((response.status, response.cookies().len()), (404, 0), "{path}");
@@ -146,13 +146,13 @@ async fn metrics_and_portal_use_separate_listeners() {
 async fn store_outage_appears_in_metrics() {
     testkit::own_process!();
     let mut app = app_with_metrics(Backend::redis()).await;
-    let faults = async |address| Scrape::of(address).await.sum("postern_store_errors_total", &[]);
+    let faults = async |address| Scrape::fetch(address).await.sum("postern_store_errors_total", &[]);
     let metrics = address(&app);
     assert_eq!(faults(metrics).await, 0);
     app.redis().stop();
-    app.program().api_get("/session").await.problem(503, "store-away");
+    app.api_client().api_get("/session").await.problem(503, "store-away");
     assert!(faults(metrics).await >= 1);
-    let scrape = Scrape::of(metrics).await;
+    let scrape = Scrape::fetch(metrics).await;
     assert_eq!(scrape.sum(REQUESTS, &[("route", "/api/v1/session"), ("status", "503")]), 1);
 }
 
@@ -168,15 +168,15 @@ async fn smtp_outage_appears_in_metrics() {
         ],
     )
     .await;
-    let mut ada = app.program();
+    let mut ada = app.api_client();
     ada.api_get("/session").await.expect(200);
     ada.api_post("/otp", json!({ "email": ADDRESS })).await.expect(202);
-    let mut scrape = Scrape::of(address(&app)).await;
+    let mut scrape = Scrape::fetch(address(&app)).await;
     while scrape.sum("postern_mail_up", &[]) > 0 {
-        scrape = Scrape::of(address(&app)).await;
+        scrape = Scrape::fetch(address(&app)).await;
     }
     while scrape.sum(EMAILS, &[("result", "deferred")]) < 1 {
-        scrape = Scrape::of(address(&app)).await;
+        scrape = Scrape::fetch(address(&app)).await;
     }
     assert_eq!(scrape.sum(EMAILS, &[("result", "delivered")]), 0);
 }
@@ -184,7 +184,7 @@ async fn smtp_outage_appears_in_metrics() {
 #[tokio::test(flavor = "multi_thread")]
 async fn process_serves_metrics_at_the_logged_address() {
     let process = Process::start(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")]);
-    assert_eq!(Scrape::of(process.metrics()).await.sum("postern_build_info", &[]), 1);
+    assert_eq!(Scrape::fetch(process.metrics()).await.sum("postern_build_info", &[]), 1);
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn documents_alerts_and_dashboard_name_the_registered_metrics() {
             && !word.ends_with('_')
     };
     let sources =
-        [include_str!("../../../src/telemetry/metrics.rs"), include_str!("../../../../app/core/src/figures.rs")]
+        [include_str!("../../../src/telemetry/metrics.rs"), include_str!("../../../../app/core/src/metrics.rs")]
             .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
     let operations = include_str!("../../../../docs/operations.md");

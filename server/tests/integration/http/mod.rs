@@ -51,7 +51,7 @@ mod markup;
 mod messages;
 mod metrics;
 mod modules;
-mod more_factors;
+mod extra_factors;
 mod offline_vault;
 mod outages;
 mod page_sizes;

@@ -8,9 +8,9 @@ use async_trait::async_trait;
 use postern_app::holders::{ChallengeSender, Delivery, FactorMethod, Holders, Recipient, SentCode};
 use postern_app::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_app::ui::prelude::*;
-use postern_core::engine::Answer;
+use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
-use postern_core::model::{FactorKind, FactorState, Grade, NextTry, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorState, Grade, NextAttempt, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -76,11 +76,11 @@ impl Factor for Sms {
         Grade::Code
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let mut phone = Phone::read(state);
         Ok(match (submission, phone.code.take()) {
             (Submission::Code(typed), Some((code, sent_at))) if typed.digits() == code && now < sent_at + TTL => {
-                Verdict::Right { state: phone.write() }
+                Verdict::Correct { state: phone.write() }
             }
             _ => Verdict::Wrong,
         })
@@ -95,7 +95,7 @@ impl FactorMethod for Sms {
 
 #[async_trait]
 impl ChallengeSender for Sms {
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()> {
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()> {
         let code = self.next_code();
         let stored = to.update_state(holders, |state, now| {
             let mut phone = Phone::read(state);
@@ -109,11 +109,11 @@ impl ChallengeSender for Sms {
         Ok(())
     }
 
-    async fn status(&self, _: &Holders, to: Recipient<'_>) -> Answer<Delivery> {
+    async fn status(&self, _: &Holders, to: Recipient<'_>) -> Result<Delivery> {
         let Phone { number: to, code } = Phone::read(&to.factor.state);
         let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
         let (ends, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
-        Ok(Delivery::Sent(SentCode { to, digits: 6, ends, resend_at, next: NextTry::Left(5) }))
+        Ok(Delivery::Sent(SentCode { to, digits: 6, expires_at: ends, resend_at, next_attempt: NextAttempt::Left(5) }))
     }
 }
 
@@ -131,11 +131,11 @@ impl FactorModule for Sms {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        let above = request.state(&General).note.map(|note| view! { <Note note /> });
-        let send = view! { <OneButton action=request.send_action() label="Send a code" /> };
+        let above = request.state(&DefaultWording).note.map(|note| view! { <Note note /> });
+        let send = view! { <ButtonForm action=request.send_action() label="Send a code" /> };
         let verify = matches!(request.choice.delivery, Some(Delivery::Sent(_)))
             .then(|| view! { <PostForm action=request.action><input name="code" /></PostForm> });
-        ChallengeForm { above: above.into_any(), form: (verify, send).into_any() }
+        ChallengeForm { note: above.into_any(), form: (verify, send).into_any() }
     }
 
     fn routes(&self, holders: &Holders) -> Routes {
@@ -186,7 +186,7 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     assert!(page.body.contains("Text message") && !page.has_form(VERIFY), "{}", page.body);
     let page = browser.submit(&page, SEND, &[]).await;
     let page = browser.submit(&page, VERIFY, &[("code", &used)]).await;
-    assert!(page.note().is_some() && page.has_form(VERIFY), "a used code is rejected: {}", page.body);
+    assert!(page.flash_message().is_some() && page.has_form(VERIFY), "a used code is rejected: {}", page.body);
     browser.submit(&page, VERIFY, &[("code", &sms.last_code())]).await.page(200, "Your account");
 
     app.advance(11 * 60);
@@ -204,7 +204,7 @@ async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
     let mut browser = pending_sign_in(&app, ADA).await;
     browser.post_form(SEND, &[]).await;
     browser.post_form(SEND, &[]).await;
-    assert!(browser.open("/sign-in").await.note().is_some());
+    assert!(browser.open("/sign-in").await.flash_message().is_some());
     assert_eq!(sms.sent().len(), 2, "one for the enrolment and one for the sign-in");
 
     app.advance(11 * 60);
@@ -219,6 +219,6 @@ async fn sign_in_shows_error_if_only_factor_has_unknown_kind() {
     app.advance(31);
     let page = pending_sign_in(&app, ADA).await.open("/sign-in").await;
     let unsupported = "You can’t use your second factor right now.";
-    assert!(page.note().expect("a message").contains(unsupported), "{}", page.text());
+    assert!(page.flash_message().expect("a message").contains(unsupported), "{}", page.text());
     assert!(page.has_form(forms::ANOTHER), "another address can be used");
 }

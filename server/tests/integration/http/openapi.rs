@@ -180,7 +180,7 @@ async fn document_is_public_and_names_version_licence_origin_and_cookie() {
     };
     let (plain, https) = (TestApp::open(Backend::Embedded).await, TestApp::https(Backend::Embedded).await);
     for (app, cookie) in [(&plain, "postern"), (&https, "__Host-postern")] {
-        let mut program = app.program();
+        let mut program = app.api_client();
         let response = program.get("/api/openapi.json").await;
         let document = response.expect(200);
         assert_eq!(response.header("content-type"), Some("application/json"));

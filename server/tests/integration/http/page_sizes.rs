@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use postern_core::testing::MemoryStore;
 use reqwest::{Method, Url};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 
 use crate::http::test_portal::TestPortal;
 
@@ -65,13 +65,13 @@ async fn pages_that_are_compressed_contain_no_submission_token() {
 }
 
 /// Returns the files that the markup of a page names.
-fn subresources(page: &Answer) -> Vec<String> {
+fn subresources(page: &TestResponse) -> Vec<String> {
     let files = [("link[rel=stylesheet], link[rel=icon], link[rel=modulepreload]", "href"), ("script[src]", "src")];
     files.into_iter().flat_map(|(selector, name)| page.attributes(selector, name)).collect()
 }
 
 /// Returns the static imports of a module.
-fn imports(response: &Answer) -> Vec<String> {
+fn imports(response: &TestResponse) -> Vec<String> {
     if response.header("content-type").is_none_or(|kind| !kind.starts_with("text/javascript")) {
         return Vec::new();
     }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
@@ -12,7 +12,7 @@ use crate::http::helpers::{ADDRESS, begin_totp, enrol_totp, forms, verify_addres
 const HANDLERS: [&str; 6] = ["onclick", "onload", "onerror", "onsubmit", "onfocus", "onchange"];
 
 #[track_caller]
-fn assert_clean(page: &Answer) {
+fn assert_clean(page: &TestResponse) {
     for script in page.texts("script") {
         assert_eq!(script, "", "{}: an inline script", page.path);
     }
@@ -122,16 +122,16 @@ on_each_store! {
         let page = browser.open("/email-code").await;
         let refused = browser.post(&page, forms::SEND, &[("address", "\"><b>no</b>")]).await;
         assert_eq!(refused.location().as_deref(), Some("/email-code"));
-        assert!(browser.open("/totp").await.note().is_none(), "another page leaves it alone");
+        assert!(browser.open("/totp").await.flash_message().is_none(), "another page leaves it alone");
         let with_error = browser.open("/email-code").await;
-        assert!(with_error.note().is_some());
+        assert!(with_error.flash_message().is_some());
         assert_eq!(with_error.attribute("input[name='address']", "value").as_deref(), Some("\"><b>no</b>"), "typed again");
         assert!(!with_error.body.contains("<b>no</b>"));
 
         let mut other = visitor(&app).await;
         browser.post(&page, forms::SEND, &[("address", "")]).await;
-        assert!(other.open("/email-code").await.note().is_none(), "it is for one session");
-        assert!(browser.open("/email-code").await.note().is_some());
+        assert!(other.open("/email-code").await.flash_message().is_none(), "it is for one session");
+        assert!(browser.open("/email-code").await.flash_message().is_some());
     }
 
     async fn submitted_code_is_never_echoed(backend: Backend) {
@@ -141,9 +141,9 @@ on_each_store! {
         let page = browser.open("/totp").await;
         let wrong = phone.wrong_code_at(app.unix_time());
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &wrong)]).await;
-        assert!(page.note().is_some() && !page.body.contains(&wrong));
+        assert!(page.flash_message().is_some() && !page.body.contains(&wrong));
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", "12345678901")]).await;
-        assert!(page.note().is_some() && !page.body.contains("12345678901"));
+        assert!(page.flash_message().is_some() && !page.body.contains("12345678901"));
     }
 
     async fn totp_secret_appears_only_on_enrolment_page(backend: Backend) {
@@ -168,7 +168,7 @@ on_each_store! {
     async fn overview_shows_level_and_next_step(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let next = |page: &Answer| page.attributes("main a.button", "href");
+        let next = |page: &TestResponse| page.attributes("main a.button", "href");
         assert_eq!(next(&browser.open("/").await), ["/email-code"]);
         verify_address(&app, &mut browser, 1).await;
         assert_eq!(next(&browser.open("/").await), ["/totp", "/account/keep"], "and an account may be made of it");

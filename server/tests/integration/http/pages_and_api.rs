@@ -32,9 +32,9 @@ on_each_store! {
         app.advance(30);
         let code = phone.code_at(app.unix_time());
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a message").contains("Code accepted."));
+        assert!(page.flash_message().expect("a message").contains("Code accepted."));
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a message").contains("That code has already been used."));
+        assert!(page.flash_message().expect("a message").contains("That code has already been used."));
     }
 
     async fn switching_address_on_page_invalidates_code_for_api(backend: Backend) {
@@ -71,7 +71,7 @@ on_each_store! {
         browser.open("/totp").await.page(200, "Your authenticator app is set up");
         let refused = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
         let page = browser.follow(refused).await;
-        assert!(page.note().expect("a message").contains("That code has already been used."), "consumed through the API");
+        assert!(page.flash_message().expect("a message").contains("That code has already been used."), "consumed through the API");
     }
 
     async fn enrolment_started_through_api_completes_on_page(backend: Backend) {
@@ -109,7 +109,7 @@ on_each_store! {
         verify_totp(&mut browser, &right).await.problem(429, "throttled");
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &right)]).await;
-        assert!(page.note().expect("a message").contains("Too many wrong codes."), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("Too many wrong codes."), "{:?}", page.flash_message());
         assert_eq!(level(&mut browser).await, 0);
     }
 
@@ -124,7 +124,7 @@ on_each_store! {
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!(session["factors"][0]["name"], "Old <phone>");
         let removed = browser.submit(&page, forms::REMOVE_TOTP, &[]).await;
-        assert!(removed.note().expect("a message").contains("Authenticator app removed."));
+        assert!(removed.flash_message().expect("a message").contains("Authenticator app removed."));
         browser.api(Method::DELETE, "/totp", serde_json::Value::Null).await.problem(404, "not-enrolled");
     }
 

@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, Owner, forms};
@@ -19,7 +19,7 @@ async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value 
     key.get(&options, &browser.origin, |_| {})
 }
 
-async fn put(browser: &mut Browser, response: Value) -> Answer {
+async fn put(browser: &mut Browser, response: Value) -> TestResponse {
     browser.api(Method::PUT, AUTHENTICATION, response).await
 }
 
@@ -61,7 +61,7 @@ on_each_store! {
         assert!(refused.text().contains("No account has this passkey."), "{}", refused.text());
         assert_eq!(refused.texts("template[data-unknown-passkey]").len(), 1);
         let refused = browser.submit(&refused, FORM, &[("answer", "")]).await;
-        assert!(refused.note().is_some() && refused.texts("template[data-unknown-passkey]").is_empty());
+        assert!(refused.flash_message().is_some() && refused.texts("template[data-unknown-passkey]").is_empty());
         let response = get_assertion(&mut browser, &mut key).await.to_string();
         browser.submit(&refused, FORM, &[("answer", &response)]).await.page(200, "Your account");
     }
@@ -76,7 +76,7 @@ on_each_store! {
         fields.retain(|(name, _)| name != "code");
         fields.extend([("code".to_owned(), owner.next_code(&app)), ("trust".to_owned(), "yes".to_owned())]);
         let request = browser.request(Method::POST, forms::TOTP).form(&fields);
-        let account = browser.send(browser.sent_from(request, &page.path)).await;
+        let account = browser.send(browser.with_browser_headers(request, &page.path)).await;
         let account = browser.follow(account).await;
         account.page(200, "Your account");
         assert!(account.text().contains("Trusted browsers"));

@@ -49,7 +49,7 @@ on_each_store! {
         assert_eq!(verify_totp(&mut browser, &repeated).await.expect(200)["status"], false);
 
         let token = crate::http::api_hotp::begin(&mut browser, json!({ "digits": 8 })).await;
-        let code = localize_digits(FULL_WIDTH, &token.code_of(0));
+        let code = localize_digits(FULL_WIDTH, &token.hotp_code(0));
         assert_eq!(crate::http::api_hotp::verify(&mut browser, &code).await.expect(200)["status"], true);
 
         let mut client = service(&app).await;
@@ -88,7 +88,7 @@ on_each_store! {
             let code = crate::http::accounts::wait_for_code(&app, PUNYCODE_DOMAIN, before).await;
             let signed_in = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
             signed_in.page(200, "Your account");
-            assert_eq!(signed_in.note().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{typed}");
+            assert_eq!(signed_in.flash_message().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{typed}");
         }
     }
 
@@ -98,7 +98,7 @@ on_each_store! {
         let email = crate::http::accounts::factor_id(&mut owner.browser, "email").await;
         let renamed = owner.browser.post_form(forms::RENAME, &[("factor", &email), ("name", "eve@example.org")]).await;
         let page = owner.browser.follow(renamed).await;
-        assert!(page.note().expect("a message").contains("You can’t rename this factor."), "{:?}", page.note());
+        assert!(page.flash_message().expect("a message").contains("You can’t rename this factor."), "{:?}", page.flash_message());
         let names: Vec<Value> = factors(&mut owner.browser).await.iter().map(|factor| factor["name"].clone()).collect();
         assert!(names.contains(&json!(ADA)), "{names:?}");
     }

@@ -12,7 +12,7 @@ use crate::http::helpers::visitor;
 
 async fn detail(browser: &mut Browser, path: &str, body: &str) -> String {
     let request = browser.request(Method::POST, &format!("/api/v1{path}")).header("content-type", "application/json");
-    let request = browser.sent_from(request.body(body.to_owned()), "/");
+    let request = browser.with_browser_headers(request.body(body.to_owned()), "/");
     let problem = browser.send(request).await.problem(400, "malformed");
     problem["detail"].as_str().expect("a string").to_owned()
 }
@@ -45,7 +45,7 @@ on_each_store! {
             ("/nowhere/", "/nowhere"),
         ] {
             for method in [Method::GET, Method::HEAD, Method::POST, Method::DELETE] {
-                let request = browser.sent_from(browser.request(method.clone(), path), "/");
+                let request = browser.with_browser_headers(browser.request(method.clone(), path), "/");
                 let response = browser.send(request).await;
                 assert_eq!((response.status, response.location().as_deref()), (308, Some(target)), "{method} {path}");
                 assert_headers(&response, path);

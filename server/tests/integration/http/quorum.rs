@@ -9,7 +9,7 @@ use data_encoding::{BASE32_NOPAD, BASE64URL_NOPAD};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use tokio::task::JoinSet;
 
@@ -63,14 +63,14 @@ pub struct Session {
 
 impl Custodian {
     pub fn new(app: &TestApp) -> Self {
-        Self { program: app.program(), forms: false, network: None }
+        Self { program: app.api_client(), forms: false, network: None }
     }
 
     fn at(&self, address: SocketAddr) -> Self {
         Self { program: self.program.at(address), ..self.clone() }
     }
 
-    pub async fn send(&mut self, method: Method, route: &str, body: &Value) -> Answer {
+    pub async fn send(&mut self, method: Method, route: &str, body: &Value) -> TestResponse {
         let path = format!("/api/v1/quorum{route}");
         let request = self.program.request(method.clone(), &path);
         let request = match body {
@@ -85,7 +85,7 @@ impl Custodian {
         response
     }
 
-    pub async fn post(&mut self, route: &str, body: Value) -> Answer {
+    pub async fn post(&mut self, route: &str, body: Value) -> TestResponse {
         self.send(Method::POST, route, &body).await
     }
 
@@ -106,24 +106,24 @@ impl Custodian {
         Session { id: text("id"), private: text("private"), tek: text("tek") }
     }
 
-    pub async fn join(&mut self, session: &Session, share: &str) -> Answer {
+    pub async fn join(&mut self, session: &Session, share: &str) -> TestResponse {
         self.post(&format!("/sessions/{}/shares", session.id), json!({ "share": share })).await
     }
 
-    pub async fn join_encrypted(&mut self, session: &Session, text: &str) -> Answer {
+    pub async fn join_encrypted(&mut self, session: &Session, text: &str) -> TestResponse {
         let body = json!({ "encrypted_share": age_encrypt(text, &session.tek) });
         self.post(&format!("/sessions/{}/shares", session.id), body).await
     }
 
-    pub async fn progress(&mut self, session: &Session) -> Answer {
+    pub async fn progress(&mut self, session: &Session) -> TestResponse {
         self.send(Method::GET, &format!("/sessions/{}", session.id), &Value::Null).await
     }
 
-    pub async fn code(&mut self, session: &Session) -> Answer {
+    pub async fn code(&mut self, session: &Session) -> TestResponse {
         self.post(&format!("/sessions/{}/totp", session.id), json!({ "private": session.private })).await
     }
 
-    pub async fn end(&mut self, session: &Session) -> Answer {
+    pub async fn end(&mut self, session: &Session) -> TestResponse {
         let body = json!({ "private": session.private });
         self.send(Method::DELETE, &format!("/sessions/{}", session.id), &body).await
     }
@@ -141,18 +141,18 @@ fn fields(body: &Value) -> Vec<(String, String)> {
 }
 
 #[track_caller]
-pub fn assert_joined(response: &Answer) {
+pub fn assert_joined(response: &TestResponse) {
     assert_eq!((response.status, response.body.as_str()), (200, "share joined"));
 }
 
 #[track_caller]
-pub fn assert_queued(response: &Answer) {
+pub fn assert_queued(response: &TestResponse) {
     assert_eq!((response.status, response.body.as_str()), (202, "share waiting"));
 }
 
 /// Asserts that the store contains neither the TOTP key, a share nor the session's private key.
 fn assert_not_stored(app: &TestApp, shares: &[String], session: Option<&Session>, step: &str) {
-    let stored = app.stored();
+    let stored = app.dump_store();
     let mut secrets = vec![KEY.as_bytes().to_vec(), BASE32_NOPAD.decode(KEY.as_bytes()).expect("a key")];
     for share in shares {
         let data = share.rsplit('$').next().expect("data");

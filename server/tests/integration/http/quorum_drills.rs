@@ -3,21 +3,21 @@
 use postern_app::quorum::{DrillKey, Share};
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::quorum::KEY;
 
 /// Signs the challenge on `page`, as its script does, and submits the form on `from`.
-async fn answer_drill(browser: &mut Browser, (page, from): (&Answer, &Answer), share: &str) -> Answer {
+async fn answer_drill(browser: &mut Browser, (page, from): (&TestResponse, &TestResponse), share: &str) -> TestResponse {
     let data = |name| page.attribute("[data-stage=drill]", name).expect("the page of a drill");
-    let key = DrillKey::of(&share.parse::<Share>().expect("a share"));
+    let key = DrillKey::from_share(&share.parse::<Share>().expect("a share"));
     let signature = key.sign(&data("data-id").parse().expect("an id"), &data("data-challenge"));
     let typed = [("public_key", &*key.public_key()), ("signature", &*signature)];
     browser.post(from, &format!("{}/answers", from.path), &typed).await
 }
 
-fn custodian_statuses(page: &Answer) -> Vec<String> {
+fn custodian_statuses(page: &TestResponse) -> Vec<String> {
     page.texts("[aria-labelledby=answers-title] dd")
 }
 
@@ -36,11 +36,11 @@ on_each_store! {
 
         let answered = answer_drill(&mut byron, (&drill_page, &drill_page), &shares[1]).await;
         let answered = byron.follow(answered).await;
-        assert!(answered.note().expect("a message").starts_with("Your answer was recorded."), "{answered:?}");
+        assert!(answered.flash_message().expect("a message").starts_with("Your answer was recorded."), "{answered:?}");
         assert_eq!(custodian_statuses(&answered), ["Not yet", "just now", "Not yet"]);
         let reloaded = ada.get(&drill_page.path).await;
         assert!(reloaded.text().contains("1 of 3 custodians"));
-        let stored = app.stored();
+        let stored = app.dump_store();
         let part = &shares[1].trim().as_bytes()[90..];
         assert!(!stored.windows(part.len()).any(|window| window == part));
 
@@ -50,7 +50,7 @@ on_each_store! {
         assert!(custodian_statuses(&restarted)[1].starts_with("Not yet. Last answer: "));
         let late = answer_drill(&mut byron, (&drill_page, &restarted), &shares[1]).await;
         late.page(422, "Do you still have your share?");
-        assert!(late.note().expect("a message").starts_with("Your answer was not accepted."));
+        assert!(late.flash_message().expect("a message").starts_with("Your answer was not accepted."));
 
         let id = drill_page.path.rsplit('/').next().expect("an id").to_owned();
         let mut program = app.browser();

@@ -1,7 +1,7 @@
 //! The quorum pages without JavaScript: dealing, requesting, approving, visibility of the code, and cookies.
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::wait::within;
 
@@ -16,7 +16,7 @@ pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec
 }
 
 /// Requests a code. Returns the session's page and its path.
-async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (Answer, String) {
+async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (TestResponse, String) {
     let page = browser.get("/quorum/ask").await;
     let created = browser.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", "600")]).await;
     assert_eq!(created.status, 303, "{created:?}");
@@ -24,23 +24,23 @@ async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (Answ
     (browser.get(&path).await, path)
 }
 
-async fn approve(browser: &mut Browser, path: &str, share: &str) -> Answer {
+async fn approve(browser: &mut Browser, path: &str, share: &str) -> TestResponse {
     let page = browser.get(path).await;
     let response = browser.post(&page, &format!("{path}/shares"), &[("share", share)]).await;
     if response.status == 303 { browser.follow(response).await } else { response }
 }
 
 /// Returns the codes on a page, skipping the script's empty template.
-fn digits(response: &Answer) -> Vec<String> {
+fn digits(response: &TestResponse) -> Vec<String> {
     let codes = response.texts(".digits").into_iter().filter(|code| !code.is_empty());
     codes.map(|code| code.chars().filter(char::is_ascii_digit).collect()).collect()
 }
 
-fn approval_status(response: &Answer) -> String {
+fn approval_status(response: &TestResponse) -> String {
     response.texts("#live [role=status]").concat()
 }
 
-fn contains_text(response: &Answer, secret: &str) -> bool {
+fn contains_text(response: &TestResponse, secret: &str) -> bool {
     format!("{response:?}").contains(secret)
 }
 
@@ -62,14 +62,14 @@ on_each_store! {
         assert!(!custodian_page.has_form(&format!("{path}/end")) && !contains_text(&custodian_page, "AGE-SECRET"));
         let joined = approve(&mut byron, &path, &format!("  {}\n", shares[1])).await;
         joined.page(200, "Someone is requesting a code");
-        assert_eq!(joined.note().as_deref(), Some(&*format!("{} {}", "Your share was accepted.", "You can close this page.")));
+        assert_eq!(joined.flash_message().as_deref(), Some(&*format!("{} {}", "Your share was accepted.", "You can close this page.")));
         assert_eq!(approval_status(&joined), "2 of 3");
-        assert_eq!(byron.get(&path).await.note(), None, "shown once");
+        assert_eq!(byron.get(&path).await.flash_message(), None, "shown once");
         assert!(digits(&ada.get(&path).await).is_empty(), "two are too few");
 
         let tek = custodian_page.texts("#tek").concat();
         let queued = approve(&mut charles, &path, &age_encrypt(&shares[2], &tek)).await;
-        assert!(queued.note().expect("a message").contains("Your encrypted share was received."), "{queued:?}");
+        assert!(queued.flash_message().expect("a message").contains("Your encrypted share was received."), "{queued:?}");
         assert_eq!(approval_status(&queued), "2 of 3, and 1 encrypted share is waiting");
 
         let code = ada.get(&path).await;
@@ -121,7 +121,7 @@ on_each_store! {
         ] {
             let refused = ada.post(&checked, "/quorum", &[(field, value)]).await;
             refused.page(422, "Share a key among several people");
-            assert!(refused.note().expect("a message").starts_with(message), "{field}: {:?}", refused.note());
+            assert!(refused.flash_message().expect("a message").starts_with(message), "{field}: {:?}", refused.flash_message());
             let key = refused.form("/quorum").into_iter().find(|(name, _)| name == "key").expect("a key").1;
             assert_eq!(key.trim(), if field == "key" { value } else { KEY });
         }
@@ -129,7 +129,7 @@ on_each_store! {
         dealt.page(200, "Give out these shares now");
         assert_eq!(dealt.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
         assert!(!contains_text(&dealt, KEY) && ada.cookies.is_empty());
-        let stored = app.stored();
+        let stored = app.dump_store();
         for share in dealt.texts("article code[role=group]") {
             let part = share.trim().rsplit('$').next().expect("data").as_bytes()[80..].to_vec();
             assert!(!stored.windows(part.len()).any(|window| window == part));
@@ -150,7 +150,7 @@ on_each_store! {
         ] {
             let refused = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", ttl)]).await;
             refused.page(422, "Request a code");
-            assert!(refused.note().expect("a message").starts_with(message), "{:?}", refused.note());
+            assert!(refused.flash_message().expect("a message").starts_with(message), "{:?}", refused.flash_message());
             assert!(contains_text(&refused, share) && refused.cookies().is_empty());
         }
         let (_, path) = request_code(&mut ada, &shares[0], "").await;
@@ -162,14 +162,14 @@ on_each_store! {
         ] {
             let refused = approve(&mut byron, &path, share).await;
             refused.page(422, "Someone is requesting a code");
-            assert!(refused.note().expect("a message").starts_with(message), "{:?}", refused.note());
+            assert!(refused.flash_message().expect("a message").starts_with(message), "{:?}", refused.flash_message());
             assert!(contains_text(&refused, share), "it is given back");
         }
         let tek = byron.get(&path).await.texts("#tek").concat();
         approve(&mut byron, &path, &age_encrypt(&others[0], &tek)).await;
         let page = ada.get(&path).await;
         assert_eq!(page.texts(".dropped li"), ["This share belongs to a different group."]);
-        assert!(approve(&mut byron, &path, &shares[2]).await.note().expect("a message").contains("Your share was accepted."));
+        assert!(approve(&mut byron, &path, &shares[2]).await.flash_message().expect("a message").contains("Your share was accepted."));
         assert_eq!(digits(&ada.get(&path).await), [code_of_uri(app.unix_time())]);
     }
 
@@ -235,7 +235,7 @@ async fn private_key_is_only_in_path_scoped_cookie() {
     assert!(pair.starts_with("__Secure-postern-quorum=AGE-SECRET-KEY-1"), "{pair}");
     assert_eq!(attributes, format!("HttpOnly; SameSite=Lax; Secure; Path={path}; Max-Age=600"));
     let private = pair.split_once('=').expect("a value").1;
-    let stored = app.stored();
+    let stored = app.dump_store();
     assert!(!stored.windows(private.len()).any(|window| window == private.as_bytes()));
     assert!(!contains_text(&ada.get(&path).await, private));
     // A wrong private key and an unknown flash cookie value are ignored.
@@ -243,7 +243,7 @@ async fn private_key_is_only_in_path_scoped_cookie() {
     eve.cookies.insert("__Secure-postern-flash".to_owned(), "<b>".to_owned());
     let custodian_page = eve.get(&path).await;
     custodian_page.page(200, "Someone is requesting a code");
-    assert!(custodian_page.note().is_none() && !contains_text(&custodian_page, "<b>"));
+    assert!(custodian_page.flash_message().is_none() && !contains_text(&custodian_page, "<b>"));
 }
 
 /// The browser shows the address of a form after a refusal, and may load it again.

@@ -31,7 +31,7 @@ on_each_store! {
         let bad = [&typed[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
         let refused = ada.post(&page, "/quorum/redeal", &bad).await;
         refused.page(422, "Replace the custodians");
-        assert!(refused.note().expect("a message").starts_with("The key on line 1 isn’t valid."));
+        assert!(refused.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
         let request_page = ada.submit(&page, "/quorum/redeal", &typed).await;
         request_page.page(200, "Your request for new custodians");
         let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
@@ -60,7 +60,7 @@ on_each_store! {
         let old = ada.get("/quorum/ask").await;
         let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
         old.page(422, "Request a code");
-        assert!(old.note().expect("a message").starts_with("This share was replaced."));
+        assert!(old.flash_message().expect("a message").starts_with("This share was replaced."));
     }
 
     async fn requester_sees_error_for_forged_share(backend: Backend) {
@@ -73,9 +73,9 @@ on_each_store! {
         let mut forged: Share = shares[1].parse().expect("a share");
         forged.bytes = Secret::new(forged.bytes.expose().iter().map(|byte| !byte).collect());
         let custodian_page = byron.get(&request_page.path).await;
-        byron.submit(&custodian_page, &format!("{}/shares", request_page.path), &[("share", forged.line().expose())]).await;
+        byron.submit(&custodian_page, &format!("{}/shares", request_page.path), &[("share", forged.encode().expose())]).await;
         let error_page = ada.get(&request_page.path).await;
-        assert!(error_page.note().expect("a message").starts_with("No code could be created."));
+        assert!(error_page.flash_message().expect("a message").starts_with("No code could be created."));
     }
 }
 

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use testkit::prometheus::Scrape;
 use tokio::task::JoinSet;
@@ -11,7 +11,7 @@ use tokio::task::JoinSet;
 use crate::http::helpers::{count_accepted, request_email_code, begin_totp, enrol_totp, forms, level, verify_totp, visitor};
 
 /// Posts the body `times` times concurrently, round-robin over `browsers`.
-pub async fn post_concurrently(browsers: &[Browser], times: usize, path: &'static str, body: Value) -> Vec<Answer> {
+pub async fn post_concurrently(browsers: &[Browser], times: usize, path: &'static str, body: Value) -> Vec<TestResponse> {
     let mut tasks = JoinSet::new();
     for browser in browsers.iter().cycle().take(times) {
         let (mut browser, body) = (browser.clone(), body.clone());
@@ -22,7 +22,7 @@ pub async fn post_concurrently(browsers: &[Browser], times: usize, path: &'stati
 
 /// Asserts that each status is 200, 429 or in `also_allowed`. Requests with the id from before rotation get 401.
 #[track_caller]
-fn assert_statuses(responses: &[Answer], also_allowed: &[u16]) {
+fn assert_statuses(responses: &[TestResponse], also_allowed: &[u16]) {
     for response in responses {
         assert!([200, 429].contains(&response.status) || also_allowed.contains(&response.status), "{response:?}");
     }
@@ -30,7 +30,7 @@ fn assert_statuses(responses: &[Answer], also_allowed: &[u16]) {
 
 /// Asserts that five of the wrong codes were verified. On an overloaded machine, some of those may get a 503.
 #[track_caller]
-pub fn assert_five_were_verified(responses: &[Answer]) {
+pub fn assert_five_were_verified(responses: &[TestResponse]) {
     assert_statuses(responses, &[503]);
     let count_status = |status| responses.iter().filter(|response| response.status == status).count();
     let (verified, unavailable) = (count_status(200), count_status(503));
@@ -39,8 +39,8 @@ pub fn assert_five_were_verified(responses: &[Answer]) {
 }
 
 /// Asserts that exactly one response rotated the session id, and switches `browser` to it.
-fn adopt_rotated_id(browser: &mut Browser, responses: &[Answer]) {
-    let cookies: Vec<String> = responses.iter().flat_map(Answer::cookies).collect();
+fn adopt_rotated_id(browser: &mut Browser, responses: &[TestResponse]) {
+    let cookies: Vec<String> = responses.iter().flat_map(TestResponse::cookies).collect();
     assert_eq!(cookies.len(), 1, "one new id: {cookies:?}");
     let id = cookies[0].split(['=', ';']).nth(1).expect("an id");
     assert_ne!(id, browser.session_id());
@@ -85,7 +85,7 @@ on_each_store! {
         let code = phone.code_at(app.unix_time());
         // A form redirects whether or not its code was accepted, so only the metric counts both entry points.
         let acceptances = async || {
-            let scrape = Scrape::of(app.metrics.expect("metrics are enabled")).await;
+            let scrape = Scrape::fetch(app.metrics.expect("metrics are enabled")).await;
             scrape.sum("postern_attempts_total", &[("factor", "totp"), ("result", "passed")])
         };
         let before = acceptances().await;

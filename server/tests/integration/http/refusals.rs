@@ -169,7 +169,7 @@ async fn check_visitor_factors(app: &TestApp, collector: &mut ErrorCollector) {
     let phone = enrol_totp(app, &mut browser).await;
     let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
     let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
-    let first = token.code_of(token.counter());
+    let first = token.hotp_code(token.counter());
     assert_eq!(browser.api_post("/hotp/verify", json!({ "otp": first })).await.expect(200)["status"], true);
     let (used, wrong) = (phone.code_at(app.unix_time()), phone.wrong_code_at(app.unix_time()));
     for (kind, used) in [("totp", &used), ("hotp", &first)] {

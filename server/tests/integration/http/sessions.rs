@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 use crate::http::helpers::{
@@ -15,7 +15,7 @@ const UNKNOWN_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /// Returns the name, value and sorted attributes of the only cookie that the response sets.
 #[track_caller]
-fn cookie(response: &Answer) -> (String, String, Vec<String>) {
+fn cookie(response: &TestResponse) -> (String, String, Vec<String>) {
     let cookies = response.cookies();
     assert_eq!(cookies.len(), 1, "{cookies:?}");
     let mut parts = cookies[0].split("; ").map(str::to_owned);
@@ -41,7 +41,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let browser = visitor(&app).await;
         let id = browser.session_id().to_owned();
-        let program = app.program();
+        let program = app.api_client();
         for line in [
             format!("postern={id}"),
             format!("a=\u{eb}; postern={id}"),
@@ -204,7 +204,7 @@ on_each_store! {
             mail.api_post("/otp/verify", json!({ "otp": code })),
             app.api_post("/totp/verify", json!({ "otp": totp })),
         );
-        let set_cookie: Vec<String> = [&mail, &app].into_iter().flat_map(Answer::cookies).collect();
+        let set_cookie: Vec<String> = [&mail, &app].into_iter().flat_map(TestResponse::cookies).collect();
         let mut alive = Vec::new();
         for set_cookie in &set_cookie {
             let id = set_cookie.split(['=', ';']).nth(1).expect("an id");
@@ -348,7 +348,7 @@ on_each_store! {
             (Method::OPTIONS, "/"),
         ] {
             let mut browser = app.browser();
-            let request = browser.sent_from(browser.request(method.clone(), path), "/");
+            let request = browser.with_browser_headers(browser.request(method.clone(), path), "/");
             let response = browser.send(request).await;
             assert!(response.cookies().is_empty(), "{method} {path}: {response:?}");
         }

@@ -3,7 +3,7 @@
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use postern::process::own_user;
+use postern::process::current_user_name;
 use reqwest::{Client, Method};
 use testkit::browser::Browser;
 use testkit::process::{MASTER_KEY, Process};
@@ -28,16 +28,16 @@ async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
     let mut process = Process::start(&[("POSTERN_CONFIG", &name)]);
     let mut browser = Browser::new(process.address, &process.origin());
     send("-USR1", process.pid());
-    process.line_with("SIGUSR1");
+    process.wait_for_line("SIGUSR1");
     send("-USR2", process.pid());
-    process.line_with("SIGUSR2");
+    process.wait_for_line("SIGUSR2");
     std::fs::write(&file, "log = \"info,postern=debug\"\nportal.name = \"Other\"\n").expect("a file");
     send("-HUP", process.pid());
-    let line = process.line_with("configuration reloaded");
+    let line = process.wait_for_line("configuration reloaded");
     assert!(line.contains("info,postern=debug") && line.contains("portal.name"), "{line}");
     std::fs::write(&file, "log = \"inof\"\n").expect("a file");
     send("-HUP", process.pid());
-    process.line_with("nothing has changed");
+    process.wait_for_line("nothing has changed");
     assert_eq!(browser.get("/healthz").await.status, 200);
     process.stop();
 }
@@ -57,7 +57,7 @@ async fn sighup_switches_smtp_server() {
     assert_eq!(before.wait_for(1).await.len(), 1);
     std::fs::write(&file, config_for(&after)).expect("a file");
     send("-HUP", process.pid());
-    assert!(process.line_with("configuration reloaded").contains("\"needs_restart\":\"\""));
+    assert!(process.wait_for_line("configuration reloaded").contains("\"needs_restart\":\"\""));
     let mut other = Browser::new(process.address, &process.origin());
     let page = other.open("/email-code").await;
     other.submit(&page, forms::SEND, &[("address", "bob@example.org")]).await;
@@ -80,7 +80,7 @@ async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid()
         ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
         ("POSTERN_GATE_RULES_FILE", &file.path().to_string_lossy()),
     ]);
-    let proxy = Browser::program(process.address, "http://postern.internal");
+    let proxy = Browser::api_client(process.address, "http://postern.internal");
     let status = async || {
         let request = proxy.request(Method::GET, "/api/v1/auth-request").header("x-original-method", "GET");
         request.header("x-original-url", "https://a.example.org/").send().await.expect("a response").status()
@@ -89,7 +89,7 @@ async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid()
     for (rule, logged) in [("level = 2", "reloaded"), ("allow = 'public'\npaths = '/*'", "looks like a pattern")] {
         write(rule);
         send("-HUP", process.pid());
-        process.line_with(logged);
+        process.wait_for_line(logged);
         assert_eq!(status().await, 401, "{rule}");
     }
     process.stop();
@@ -145,10 +145,10 @@ async fn operator_command_is_logged_with_its_os_user() {
     let invite = ["accounts", "invite", "ada@example.org", "--json"];
     let output = process.command(&invite).stderr(Stdio::null()).output().expect("the binary is built");
     assert!(output.status.success());
-    let line = process.line_with("postern::operator");
+    let line = process.wait_for_line("postern::operator");
     let event: serde_json::Value = serde_json::from_str(&line).expect("JSON");
     assert_eq!((&event["command"], &event["result"]), (&"accounts invite".into(), &"done".into()), "{line}");
-    assert_eq!(event["user"], own_user(), "{line}");
+    assert_eq!(event["user"], current_user_name(), "{line}");
     assert!(!line.contains("ada@"), "{line}");
     process.stop();
 }

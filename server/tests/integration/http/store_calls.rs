@@ -107,7 +107,7 @@ async fn store_calls_per_route_match_budget() {
     meter.record("sign-in by TOTP");
 
     let (key, secret) = portal.client().await;
-    let mut service = Service { program: portal.browser().await, key, secret, network: None };
+    let mut service = Service { http: portal.browser().await, key, secret, network: None };
     let enrolment = service.post("/totp", json!({})).await.expect(200);
     let phone = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link"));
     let validate = format!("/totp/{}/validate", enrolment["uuid"].as_str().expect("an id"));

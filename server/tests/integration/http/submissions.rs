@@ -2,7 +2,7 @@
 
 use futures::future::join_all;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
@@ -16,14 +16,14 @@ use crate::http::quorum::URI;
 const ALREADY_SUBMITTED: &str = "You have already submitted this form";
 
 /// Submits the same form `count` times concurrently.
-async fn submit_concurrently(browser: &Browser, count: usize, page: &Answer, action: &str, typed: &[(&str, &str)]) -> Vec<Answer> {
+async fn submit_concurrently(browser: &Browser, count: usize, page: &TestResponse, action: &str, typed: &[(&str, &str)]) -> Vec<TestResponse> {
     let click = async || browser.with_new_connections().post(page, action, typed).await;
     join_all((0..count).map(|_| click())).await
 }
 
 /// Asserts equal status, location, body and session id.
 #[track_caller]
-fn assert_identical(responses: &[Answer], status: u16) {
+fn assert_identical(responses: &[TestResponse], status: u16) {
     for response in responses {
         assert_eq!(response.status, status, "{response:?}");
         assert_eq!(response.location(), responses[0].location());
@@ -33,7 +33,7 @@ fn assert_identical(responses: &[Answer], status: u16) {
 }
 
 /// Sends a form and cuts the connection before anything is answered.
-async fn send_and_hang_up(app: &TestApp, browser: &Browser, page: &Answer, action: &str, typed: (&str, &str)) {
+async fn send_and_hang_up(app: &TestApp, browser: &Browser, page: &TestResponse, action: &str, typed: (&str, &str)) {
     let mut fields = page.form(action);
     fields.iter_mut().filter(|(name, _)| name == typed.0).for_each(|(_, value)| typed.1.clone_into(value));
     let body = url::form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish();
@@ -240,7 +240,7 @@ async fn duplicate_submissions_to_two_processes_get_the_same_response() {
         submit_concurrently(&browser, 10, &page, forms::CHECK, &typed),
         submit_concurrently(&at_other, 10, &page, forms::CHECK, &typed)
     );
-    let all: Vec<Answer> = here.into_iter().chain(there).collect();
+    let all: Vec<TestResponse> = here.into_iter().chain(there).collect();
     assert_identical(&all, 303);
     assert!(is_signed_in(&browser, &issued_session_id(&all[0]).expect("a session")).await);
 }

@@ -20,7 +20,7 @@ use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::vault::Vaults;
 use postern_core::model::{ApiKey, Network, Secret};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
-use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
+use postern_core::testing::{InlinePool, MemoryStore, ManualClock};
 use reqwest::Method;
 use testkit::browser::Browser;
 use tokio::net::TcpListener;
@@ -28,7 +28,7 @@ use tokio_util::sync::CancellationToken;
 
 pub struct TestPortal {
     pub router: Router,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     store: Arc<dyn Store>,
     portal: Arc<Services>,
 }
@@ -40,15 +40,15 @@ impl TestPortal {
     }
 
     /// Like [`Self::new`], with a custom blocking pool.
-    pub async fn with_pool(store: Arc<dyn Store>, demo: bool, heavy: Arc<dyn BlockingPool>) -> Self {
+    pub async fn with_pool(store: Arc<dyn Store>, demo: bool, blocking_pool: Arc<dyn BlockingPool>) -> Self {
         let _ = any_spawner::Executor::init_tokio();
         let config = Config::load(&ConfigSources::default()).unwrap_or_else(|errors| panic!("{errors}"));
-        let clock = Arc::new(StoppedClock::default());
+        let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: Arc::clone(&store),
             clock: clock.clone(),
             entropy: Arc::new(SystemEntropy),
-            heavy,
+            blocking_pool,
             on_email_queued: Arc::new(|| ()),
         };
         let origin = config.public_origin.as_str();

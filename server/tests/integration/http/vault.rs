@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{TestResponse, Browser};
 use testkit::on_each_store;
 
 pub const TOTPS: &str = "/api/v1/vault/totps";
@@ -30,7 +30,7 @@ pub struct VaultClient {
 
 impl VaultClient {
     pub fn new(app: &TestApp, hash: &str) -> Self {
-        Self { program: app.program(), hash: hash.to_owned() }
+        Self { program: app.api_client(), hash: hash.to_owned() }
     }
 
     /// Returns a copy that connects to another process.
@@ -39,7 +39,7 @@ impl VaultClient {
     }
 
     /// Sends a request and validates the response against OpenAPI. `null` sends no body.
-    pub async fn ask(&mut self, method: Method, body: Value) -> Answer {
+    pub async fn ask(&mut self, method: Method, body: Value) -> TestResponse {
         let request = self.program.request(method.clone(), TOTPS).header("X-User-Hash", &self.hash);
         let request = if body.is_null() { request } else { request.json(&body) };
         let response = self.program.send(request).await;
@@ -48,19 +48,19 @@ impl VaultClient {
         response
     }
 
-    pub async fn list(&mut self) -> Answer {
+    pub async fn list(&mut self) -> TestResponse {
         self.ask(Method::GET, Value::Null).await
     }
 
-    pub async fn add(&mut self, totps: Value) -> Answer {
+    pub async fn add(&mut self, totps: Value) -> TestResponse {
         self.ask(Method::POST, json!({ "totps": totps })).await
     }
 
-    pub async fn replace(&mut self, old: &str, new: &str) -> Answer {
+    pub async fn replace(&mut self, old: &str, new: &str) -> TestResponse {
         self.ask(Method::PUT, json!({ "replaces": old, "enc_secret": new })).await
     }
 
-    pub async fn remove(&mut self, totps: Value) -> Answer {
+    pub async fn remove(&mut self, totps: Value) -> TestResponse {
         self.ask(Method::DELETE, json!({ "totps": totps })).await
     }
 }
@@ -73,7 +73,7 @@ on_each_store! {
     async fn vault_is_filled_listed_changed_and_emptied(backend: Backend) {
         let mut app = TestApp::open(backend).await;
         for path in ["/api/v1/vault", "/api/v1/vault/"] {
-            assert_eq!(app.program().get(path).await.expect(200), json!({ "status": "ok" }));
+            assert_eq!(app.api_client().get(path).await.expect(200), json!({ "status": "ok" }));
         }
         let mut ada = VaultClient::new(&app, HASH);
         ada.list().await.problem(404, "no-vault");
@@ -104,7 +104,7 @@ on_each_store! {
 
     async fn invalid_user_hash_is_rejected_before_body_is_parsed(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.program();
+        let mut program = app.api_client();
         let invalid: [&[&[u8]]; 8] = [&[], &[b""], &[b" "], &[b"a", b"a"], &[b"a b"], &[&[b'a'; 129]], &[b"\xc3\xa9"], &[b"a\tb"]];
         for hashes in invalid {
             for method in [Method::GET, Method::POST, Method::PUT, Method::DELETE] {
@@ -205,7 +205,7 @@ on_each_store! {
         let mut ada = VaultClient::new(&app, HASH);
         ada.add(json!([{ "enc_secret": BLOB, "name": "Shop of Ada" }, entry("5fXrK1w4kD2mYdB3aPzQ7c")])).await.expect(200);
         ada.replace("5fXrK1w4kD2mYdB3aPzQ7c", "3vQB7B6MrGQZaxCuFg4oh").await.expect(200);
-        let stored = app.stored();
+        let stored = app.dump_store();
         let contains = |text: &str| stored.windows(text.len()).any(|window| window == text.as_bytes());
         for text in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "3vQB7B6MrGQZaxCuFg4oh"] {
             assert!(!contains(text), "{text}");

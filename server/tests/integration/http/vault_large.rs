@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::Answer;
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
@@ -25,7 +25,7 @@ fn entry(blob: &str, name: &str) -> String {
 }
 
 /// Skips OpenAPI validation, which is slow for large bodies.
-async fn send(client: &mut VaultClient, method: Method, body: String) -> Answer {
+async fn send(client: &mut VaultClient, method: Method, body: String) -> TestResponse {
     let request = with_user_hash(client.program.request(method, TOTPS), TOTPS).header("content-type", "application/json");
     client.program.send(request.body(body)).await
 }

@@ -44,7 +44,7 @@ async fn quota_stays_exact_with_concurrent_writes_on_two_processes() {
     }
     let mut adding = JoinSet::new();
     for number in 1..=30 {
-        let program = if number % 2 == 0 { app.program() } else { second.clone() };
+        let program = if number % 2 == 0 { app.api_client() } else { second.clone() };
         let mut user = VaultClient { program, hash: format!("user-{}", number % 5) };
         adding.spawn(async move { user.add(json!([{ "enc_secret": format!("blob-{number}") }])).await });
     }

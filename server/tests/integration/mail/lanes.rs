@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use postern::mail::{QueueOptions, Transport};
-use postern_core::model::Letter;
+use postern_core::model::Email;
 use postern_core::port::{Clock, DeliveryError, Lane, Mailer, Store};
-use postern_core::testing::{MemoryStore, StoppedClock};
+use postern_core::testing::{MemoryStore, ManualClock};
 use testkit::wait::until;
 use tokio::sync::Semaphore;
 
@@ -39,7 +39,7 @@ impl BlockingMailer {
 
 #[async_trait]
 impl Mailer for BlockingMailer {
-    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError> {
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
         self.started.lock().expect("no panic").push((email.subject.expose().clone(), id.to_owned()));
         self.permits.acquire().await.expect("never closed").forget();
         Ok(())
@@ -53,13 +53,13 @@ impl Transport for BlockingMailer {
     }
 }
 
-fn email_with_subject(subject: &str, clock: &StoppedClock) -> Letter {
-    Letter { subject: subject.to_owned().into(), ..email(clock) }
+fn email_with_subject(subject: &str, clock: &ManualClock) -> Email {
+    Email { subject: subject.to_owned().into(), ..email(clock) }
 }
 
 #[tokio::test]
 async fn urgent_email_overtakes_queued_bulk_email() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     for _ in 0..4_800 {
         enqueue_in(&*store, Lane::Bulk, &email_with_subject("news", &clock), &clock).await;
     }
@@ -91,7 +91,7 @@ async fn urgent_email_overtakes_queued_bulk_email() {
 #[tokio::test]
 async fn lease_is_renewed_during_delivery_and_expires_ten_seconds_after_a_crash() {
     assert_eq!(QueueOptions::default().lease, Duration::from_secs(10));
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let mailer = BlockingMailer::new();
     let worker = Worker::start(&store, mailer.clone(), &clock);
     enqueue(&*store, &email(&clock), &clock).await;

@@ -14,21 +14,21 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_core::model::{
-    Browser, HolderId, Language, Letter, MailAddress, Network, Secret, Session, SessionHandle, SessionKind, Visit,
+    Browser, HolderId, Language, Email, EmailAddress, Network, Secret, Session, SessionHandle, SessionKind, Visit,
 };
 use postern_core::port::{Clock, DeliveryError, Mailer};
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
-use testkit::smtp::{Received, SmtpBehavior, SmtpEncryption, SmtpServer};
+use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, ManualClock};
+use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 
-fn email(clock: &StoppedClock) -> Letter {
-    Letter {
+fn email(clock: &ManualClock) -> Email {
+    Email {
         to: "Ada.Byron@b\u{fc}cher.example".parse().expect("an address"),
         subject: Secret::new("482913 ist Ihr Code \u{2014} Postern".to_owned()),
         text: Secret::new("Your code is\n\n482913\n.\n..a line with dots\n".to_owned()),
         html: Secret::new("<p>Your code is <b>482913</b> \u{2713}</p>".to_owned()),
-        written_at: clock.now(),
-        ends: clock.now() + Duration::from_mins(5),
-        asked_by: Some(SessionHandle::from([7; 16])),
+        created_at: clock.now(),
+        expires_at: clock.now() + Duration::from_mins(5),
+        requested_by: Some(SessionHandle::from([7; 16])),
     }
 }
 
@@ -58,7 +58,7 @@ fn transport(server: &SmtpServer) -> Smtp {
     connect(server, &server.url()).expect("valid settings")
 }
 
-fn assert_arrived(received: &Received) {
+fn assert_arrived(received: &ReceivedEmail) {
     assert_eq!((received.from.as_str(), received.to.as_slice()), ("mfa@example.org", &wire_address()[..]));
     assert_eq!(received.subject, "482913 ist Ihr Code \u{2014} Postern");
     assert_eq!(received.text.replace("\r\n", "\n").trim_end(), "Your code is\n\n482913\n.\n..a line with dots");
@@ -71,7 +71,7 @@ fn wire_address() -> [String; 1] {
 
 #[tokio::test]
 async fn multipart_email_arrives_with_every_encryption_and_login_mode() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     for (encryption, login) in [
         (SmtpEncryption::None, false),
         (SmtpEncryption::None, true),
@@ -100,7 +100,7 @@ async fn multipart_email_arrives_with_every_encryption_and_login_mode() {
 
 #[tokio::test]
 async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not_trusted() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let plain = SmtpServer::start().await;
     let wants_tls = connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("valid settings");
     let trusts_another =
@@ -118,17 +118,17 @@ async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not
 
 #[tokio::test]
 async fn smtp_errors_are_classified_and_omit_the_recipient() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let server = SmtpServer::start_with(SmtpEncryption::None, true).await;
     let url = format!("smtp://postern:wrong@127.0.0.1:{}", server.address.port());
     let failure = connect(&server, &url).expect("valid settings").deliver(&email(&clock), "email-id").await;
     assert!(matches!(&failure, Err(DeliveryError::SenderRefused(reason)) if reason.contains("535")), "{failure:?}");
 
     for (code, is_permanent) in [(451, false), (550, true)] {
-        server.set_behavior(SmtpBehavior::Answers(code));
+        server.set_behavior(SmtpBehavior::RefusesRecipient(code));
         let failure = transport(&server).deliver(&email(&clock), "email-id").await.expect_err("refused");
         assert_eq!(matches!(failure, DeliveryError::Permanent(_)), is_permanent);
-        assert_eq!(matches!(failure, DeliveryError::ReaderDeferred(_)), !is_permanent);
+        assert_eq!(matches!(failure, DeliveryError::RecipientDeferred(_)), !is_permanent);
         let message = failure.to_string();
         assert!(message.contains(&format!("{code} 5.1.1")) && message.contains("not wanted"), "{message}");
         assert!(!message.contains("Ada") && !message.contains("xn--"), "{message}");
@@ -137,7 +137,7 @@ async fn smtp_errors_are_classified_and_omit_the_recipient() {
 
 #[tokio::test]
 async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let server = SmtpServer::start().await;
     let transport = transport(&server);
     for (behavior, fails_probe) in [
@@ -164,13 +164,13 @@ async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
     server.set_behavior(SmtpBehavior::RefusesContent(554, "5.7.1 spam"));
     let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("refused");
     assert!(matches!(failure, DeliveryError::Permanent(_)), "{failure:?}");
-    server.set_behavior(SmtpBehavior::Takes);
+    server.set_behavior(SmtpBehavior::Accepts);
     transport.deliver(&email(&clock), "email-id").await.expect("the connection is a new one");
 }
 
 #[tokio::test]
 async fn connection_that_is_refused_names_host_port_and_setting() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let failure = transport(&server).deliver(&email(&clock), "email-id").await.expect_err("nobody listens");
@@ -183,13 +183,13 @@ async fn connection_that_is_refused_names_host_port_and_setting() {
 
 #[tokio::test]
 async fn consecutive_emails_reuse_one_connection() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let transport = transport(&server);
     for n in 1..=3 {
         transport.deliver(&email(&clock), &format!("letter-{n}")).await.expect("delivery succeeds");
     }
-    assert_eq!(server.visits(), 1);
+    assert_eq!(server.connection_count(), 1);
     for (n, received) in server.received().iter().enumerate() {
         assert!(received.raw.contains(&format!("Message-ID: <letter-{}@example.org>", n + 1)), "{}", received.raw);
     }
@@ -197,7 +197,7 @@ async fn consecutive_emails_reuse_one_connection() {
 
 #[tokio::test]
 async fn delivery_to_a_silent_server_times_out() {
-    let clock = StoppedClock::default();
+    let clock = ManualClock::default();
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     let transport = transport(&server).with_timeout(Duration::from_millis(300));
@@ -208,10 +208,10 @@ async fn delivery_to_a_silent_server_times_out() {
 
 #[tokio::test]
 async fn test_email_is_sent_in_every_language() {
-    let (clock, entropy) = (StoppedClock::default(), SeededEntropy::new(1));
+    let (clock, entropy) = (ManualClock::default(), SeededEntropy::new(1));
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let config = configure(&server, &server.url()).expect("valid settings");
-    let to: MailAddress = "ada@example.org".parse().expect("an address");
+    let to: EmailAddress = "ada@example.org".parse().expect("an address");
     mail::probe(&config).await.expect("a response");
     for language in Language::ALL {
         mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy).await.expect("delivery succeeds");
@@ -231,12 +231,12 @@ async fn test_email_is_sent_in_every_language() {
 
 #[tokio::test]
 async fn demo_outbox_shows_own_emails_newest_first_for_an_hour() {
-    let clock = Arc::new(StoppedClock::default());
+    let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store: Arc::new(MemoryStore::default()),
         clock: clock.clone(),
         entropy: Arc::new(SeededEntropy::new(1)),
-        heavy: Arc::new(InlinePool),
+        blocking_pool: Arc::new(InlinePool),
         on_email_queued: Arc::new(|| {}),
     };
     let settings = Settings::default();
@@ -250,15 +250,15 @@ async fn demo_outbox_shows_own_emails_newest_first_for_an_hour() {
         email.subject = Secret::new(subject.to_owned());
         outbox.deliver(&email, "email-id").await.expect("the store is up");
     }
-    email.asked_by = None;
+    email.requested_by = None;
     outbox.deliver(&email, "email-id").await.expect("dropped");
     let visit = |handle| Visit {
         session: Session {
             handle: SessionHandle::from([handle; 16]),
             holder: HolderId::from([handle; 16]),
             kind: SessionKind::Visitor,
-            begun_at: clock.now(),
-            ends_at: clock.now() + Duration::from_hours(1),
+            started_at: clock.now(),
+            expires_at: clock.now() + Duration::from_hours(1),
             pending: None,
         },
         network: Network::LOCAL,

@@ -7,9 +7,9 @@ use async_trait::async_trait;
 use metrics_exporter_prometheus::PrometheusBuilder;
 use postern::mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
 use postern::store::EmbeddedStore;
-use postern_core::model::Letter;
+use postern_core::model::Email;
 use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
-use postern_core::testing::{MemoryStore, StoppedClock};
+use postern_core::testing::{MemoryStore, ManualClock};
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};
 use tokio::sync::Notify;
@@ -31,11 +31,11 @@ pub struct JsonEmails;
 
 #[async_trait]
 impl EmailSource for JsonEmails {
-    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError> {
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
         serde_json::from_slice(&job.value).map(Some).map_err(|error| OpenEmailError::Unreadable(error.to_string()))
     }
 
-    async fn sent(&self, _job: &LeasedJob) {}
+    async fn on_sent(&self, _job: &LeasedJob) {}
 }
 
 pub const OPTIONS: QueueOptions = QueueOptions {
@@ -53,14 +53,14 @@ pub const OPTIONS: QueueOptions = QueueOptions {
 };
 
 impl Worker {
-    pub fn start<S: Store>(store: &Arc<S>, transport: impl Transport, clock: &Arc<StoppedClock>) -> Self {
+    pub fn start<S: Store>(store: &Arc<S>, transport: impl Transport, clock: &Arc<ManualClock>) -> Self {
         Self::with_options(store, transport, clock, OPTIONS)
     }
 
     fn with_options<S: Store>(
         store: &Arc<S>,
         transport: impl Transport,
-        clock: &Arc<StoppedClock>,
+        clock: &Arc<ManualClock>,
         options: QueueOptions,
     ) -> Self {
         let (wake, stop) = (Arc::new(Notify::new()), CancellationToken::new());
@@ -74,18 +74,18 @@ impl Worker {
     }
 }
 
-pub async fn enqueue(store: &dyn Store, email: &Letter, clock: &StoppedClock) {
+pub async fn enqueue(store: &dyn Store, email: &Email, clock: &ManualClock) {
     enqueue_in(store, Lane::Urgent, email, clock).await;
 }
 
-pub async fn enqueue_in(store: &dyn Store, lane: Lane, email: &Letter, clock: &StoppedClock) {
+pub async fn enqueue_in(store: &dyn Store, lane: Lane, email: &Email, clock: &ManualClock) {
     let value = serde_json::to_vec(email).expect("serialisable");
-    let job = NewJob { lane, value, due: clock.now(), ends: email.ends };
+    let job = NewJob { lane, value, due: clock.now(), expires_at: email.expires_at };
     store.enqueue(job, clock.now()).await.expect("the store is up");
 }
 
 /// Returns whether no job is due, even after all leases and back-offs have ended.
-pub async fn is_empty(store: &dyn Store, clock: &StoppedClock) -> bool {
+pub async fn is_empty(store: &dyn Store, clock: &ManualClock) -> bool {
     let later = clock.now() + Duration::from_secs(90);
     for lane in Lane::ALL {
         if store.lease(lane, later, later).await.expect("the store is up").is_some() {
@@ -97,7 +97,7 @@ pub async fn is_empty(store: &dyn Store, clock: &StoppedClock) -> bool {
 
 #[tokio::test]
 async fn two_workers_deliver_each_email_exactly_once() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     let workers = [(); 2].map(|()| Worker::start(&store, transport(&server), &clock));
     for _ in 0..20 {
@@ -115,7 +115,7 @@ async fn two_workers_deliver_each_email_exactly_once() {
 
 #[tokio::test]
 async fn email_is_delivered_after_an_smtp_outage() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
@@ -127,7 +127,7 @@ async fn email_is_delivered_after_an_smtp_outage() {
     worker.stop().await;
     server.start_again().await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    assert_eq!(server.visits(), 0, "no retry during the back-off");
+    assert_eq!(server.connection_count(), 0, "no retry during the back-off");
     clock.advance(Duration::from_secs(1));
     assert_arrived(&server.wait_for(1).await[0]);
     until("mail is known to be up", async || worker.health.is_up()).await;
@@ -143,7 +143,7 @@ pub async fn wait_for_polls(store: &MemoryStore) {
 
 #[tokio::test]
 async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RefusesSender(451, "4.3.0 in trouble"));
     // Probes run in real time, and a failed one would look like a retry.
@@ -160,7 +160,7 @@ async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
         clock.advance(Duration::from_millis(1));
     }
     until("the last try", async || tried_now()).await;
-    assert_eq!(clock.now() + Duration::from_secs(15), email.ends);
+    assert_eq!(clock.now() + Duration::from_secs(15), email.expires_at);
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await, "dropped, as it would expire before the next retry");
     assert!(server.received().is_empty());
@@ -168,15 +168,15 @@ async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
 
 #[tokio::test]
 async fn expired_email_is_dropped_unsent() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     let old = email(&clock);
     // The job expires after its email, so that the worker drops it rather than the store.
     let value = serde_json::to_vec(&old).expect("serialisable");
-    let expires_at = old.ends + Duration::from_hours(1);
-    let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), ends: expires_at };
+    let expires_at = old.expires_at + Duration::from_hours(1);
+    let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), expires_at };
     store.enqueue(job, clock.now()).await.expect("the store is up");
-    clock.set(old.ends);
+    clock.set(old.expires_at);
     // The runtime has one thread, so the worker sees this thread's recorder.
     let recorder = PrometheusBuilder::new().build_recorder();
     let _guard = metrics::set_default_local_recorder(&recorder);
@@ -184,20 +184,20 @@ async fn expired_email_is_dropped_unsent() {
     wait_for_polls(&store).await;
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
-    assert_eq!((server.visits(), server.received().len()), (0, 0));
+    assert_eq!((server.connection_count(), server.received().len()), (0, 0));
     assert!(recorder.handle().render().contains("postern_emails_total{result=\"expired\"} 1\n"));
 }
 
 #[tokio::test]
 async fn permanently_rejected_or_unreadable_email_is_not_retried() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::Answers(550));
-    let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), ends: email(&clock).ends };
+    server.set_behavior(SmtpBehavior::RefusesRecipient(550));
+    let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), expires_at: email(&clock).expires_at };
     store.enqueue(job, clock.now()).await.expect("the store is up");
     enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    server.wait_for_visits(1).await;
+    server.wait_for_connections(1).await;
     wait_for_polls(&store).await;
     assert!(worker.health.is_up(), "a rejection shows that the server is up");
     worker.stop().await;
@@ -207,16 +207,16 @@ async fn permanently_rejected_or_unreadable_email_is_not_retried() {
 
 #[tokio::test]
 async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    server.wait_for_visits(1).await;
+    server.wait_for_connections(1).await;
     within("shutdown during a delivery", worker.stop()).await;
 
     // The lease runs out, and another worker sends what the first could not.
-    server.set_behavior(SmtpBehavior::Takes);
+    server.set_behavior(SmtpBehavior::Accepts);
     let worker = Worker::start(&store, transport(&server), &clock);
     wait_for_polls(&store).await;
     assert!(server.received().is_empty(), "leased");
@@ -227,13 +227,13 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
 
 #[tokio::test]
 async fn email_is_delivered_after_a_store_outage() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     enqueue(&*store, &email(&clock), &clock).await;
     store.set_down(true);
     let worker = Worker::start(&store, transport(&server), &clock);
     wait_for_polls(&store).await;
-    assert_eq!(server.visits(), 0);
+    assert_eq!(server.connection_count(), 0);
     store.set_down(false);
     server.wait_for(1).await;
     worker.stop().await;
@@ -242,13 +242,13 @@ async fn email_is_delivered_after_a_store_outage() {
 
 #[tokio::test]
 async fn probe_restores_health_without_sending_an_email() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &email(&clock), &clock).await;
     until("mail is known to be down", async || !worker.health.is_up()).await;
-    clock.set(email(&clock).ends);
+    clock.set(email(&clock).expires_at);
     server.start_again().await;
     until("mail is known to be up", async || worker.health.is_up()).await;
     worker.stop().await;
@@ -258,7 +258,7 @@ async fn probe_restores_health_without_sending_an_email() {
 #[tokio::test]
 async fn email_in_the_embedded_store_survives_a_restart() {
     let folder = tempfile::tempdir().expect("a folder");
-    let clock = Arc::new(StoppedClock::default());
+    let clock = Arc::new(ManualClock::default());
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a new store"));
@@ -284,19 +284,19 @@ async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
         SmtpBehavior::RefusesSender(550, "5.7.60 Client does not have permissions to send as this sender"),
         SmtpBehavior::RefusesContent(554, "Message rejected: Email address is not verified."),
     ] {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
         let server = SmtpServer::start().await;
         server.set_behavior(behavior);
         let worker = Worker::start(&store, transport(&server), &clock);
         enqueue(&*store, &email(&clock), &clock).await;
         until("mail is known to be down", async || !worker.health.is_up()).await;
-        let visits = server.visits();
+        let visits = server.connection_count();
         // Waits for several probe intervals: no probe may mark mail as healthy.
         for _ in 0..10 {
             wait_for_polls(&store).await;
         }
-        assert_eq!((worker.health.is_up(), server.visits()), (false, visits), "{behavior:?}");
-        server.set_behavior(SmtpBehavior::Takes);
+        assert_eq!((worker.health.is_up(), server.connection_count()), (false, visits), "{behavior:?}");
+        server.set_behavior(SmtpBehavior::Accepts);
         clock.advance(OPTIONS.initial_backoff);
         assert_arrived(&server.wait_for(1).await[0]);
         until("mail is known to be up", async || worker.health.is_up()).await;
@@ -307,15 +307,15 @@ async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
 
 #[tokio::test]
 async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
+    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::Answers(450));
+    server.set_behavior(SmtpBehavior::RefusesRecipient(450));
     let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &email(&clock), &clock).await;
-    server.wait_for_visits(1).await;
+    server.wait_for_connections(1).await;
     wait_for_polls(&store).await;
     assert!(worker.health.is_up() && worker.health.state().last_failure.is_none());
-    server.set_behavior(SmtpBehavior::Takes);
+    server.set_behavior(SmtpBehavior::Accepts);
     clock.advance(OPTIONS.initial_backoff);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;

@@ -26,14 +26,14 @@ fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i32, S
 
 /// Moves an account and a client's user from one portal to another.
 async fn assert_migrates(from: Postern, to: Postern) {
-    let (from, key, secret) = from.with_ada().await.with_client().await;
+    let (from, key, secret) = from.with_account().await.with_client().await;
     let from = from.running();
     let file = back_up(&from);
     let (status, output) = restore(&to, &file, &["--check"]);
     assert!(status == 0 && output.contains("complete") && output.contains("Accounts: 1."), "{output}");
     let (status, output) = restore(&to, &file, &[]);
     assert!(status == 0 && output.contains("Restored."), "{output}");
-    assert!(to.knows(&key, &secret).await);
+    assert!(to.accepts_credentials(&key, &secret).await);
     let to = to.running();
     let accounts = to.json(&["list"]);
     assert_eq!(accounts[0]["address"], ADA);
@@ -44,13 +44,13 @@ async fn assert_migrates(from: Postern, to: Postern) {
 #[tokio::test]
 async fn portal_moves_from_the_embedded_store_to_redis_and_back() {
     assert_migrates(Postern::embedded().await, Postern::redis()).await;
-    assert_migrates(Postern::redis(), Postern::nowhere()).await;
+    assert_migrates(Postern::redis(), Postern::without_store()).await;
 }
 
 #[tokio::test]
 async fn moved_store_is_not_opened_again() {
     for postern in [Postern::embedded().await, Postern::redis()] {
-        let (postern, target) = (postern.with_ada().await, Postern::nowhere());
+        let (postern, target) = (postern.with_account().await, Postern::without_store());
         let file = target.process.folder().join("moved.backup");
         let path = file.to_str().expect("a path");
         let (status, output) = postern.run(&["backup", path, "--move"], &[], &[]);
@@ -85,7 +85,7 @@ async fn move_and_restore_are_refused_while_a_portal_runs() {
 #[tokio::test]
 async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
     for postern in [Postern::embedded().await, Postern::redis()] {
-        let (postern, key, secret) = postern.with_ada().await.with_client().await;
+        let (postern, key, secret) = postern.with_account().await.with_client().await;
         let file = back_up(&postern);
         let replace = || {
             let (status, output) = restore(&postern, &file, &["--replace"]);
@@ -95,7 +95,7 @@ async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
         postern.clients(&["disable", &key]).expect("the command succeeds");
         replace();
         assert_eq!(postern.json(&["list"])[0]["factors"], json!([]));
-        assert!(!postern.knows(&key, &secret).await);
+        assert!(!postern.accepts_credentials(&key, &secret).await);
 
         postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
         postern.clients(&["delete", &key, "--yes"]).expect("the command succeeds");
@@ -111,7 +111,7 @@ async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
 
 #[tokio::test]
 async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
-    let postern = Postern::embedded().await.with_ada().await;
+    let postern = Postern::embedded().await.with_account().await;
     let (file, folder) = (back_up(&postern), postern.process.folder());
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     // The kernel kills the process with SIGXFSZ at its first write to a store. Opening a valid store writes to
@@ -134,7 +134,7 @@ async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
 
 #[tokio::test]
 async fn existing_store_is_overwritten_only_with_replace() {
-    let postern = Postern::embedded().await.with_ada().await.running();
+    let postern = Postern::embedded().await.with_account().await.running();
     let file = back_up(&postern);
     let (status, output) = restore(&postern, &file, &["--replace"]);
     assert!(status == 1 && output.contains("another process has it open"), "{output}");
@@ -166,12 +166,12 @@ fn checkpoint() -> String {
 
 #[tokio::test]
 async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
-    let mut postern = Postern::embedded().await.with_ada().await;
+    let mut postern = Postern::embedded().await.with_account().await;
     let folder = postern.process.folder().join("backups");
     let path = folder.to_str().expect("a path").to_owned();
     postern.process.set("POSTERN_BACKUP_DIR", &path);
     let mut postern = postern.running();
-    postern.process.line_with("backup made");
+    postern.process.wait_for_line("backup made");
     let before = checkpoint();
     postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
     let without_factors = checkpoint();
@@ -180,7 +180,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     // The last changes may still be on their way to the journal.
     postern.process.stop();
     for (at, accounts) in [(&before, json!([["totp"]])), (&without_factors, json!([[]])), (&deleted, json!([]))] {
-        let empty = Postern::nowhere();
+        let empty = Postern::without_store();
         let (status, output) = empty.run(&["restore", &path, "--at", at, "--discard-newer"], &[], &[]);
         assert_eq!(status, 0, "{output}");
         let found = empty.json(&["list"]);
@@ -189,11 +189,11 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     }
     // By default the whole journal is replayed, and --at undoes no revocation.
     for args in [&[][..], &["--at", &before]] {
-        let empty = Postern::nowhere();
+        let empty = Postern::without_store();
         let (status, output) = restore(&empty, &folder, args);
         assert_eq!((status, empty.json(&["list"])), (0, json!([])), "{output}");
     }
-    let (status, output) = Postern::nowhere().run(&["restore", &path, "--at", "2026-01-01T00:00:00Z"], &[], &[]);
+    let (status, output) = Postern::without_store().run(&["restore", &path, "--at", "2026-01-01T00:00:00Z"], &[], &[]);
     assert!(status == 1 && output.contains("no backup that was made before"), "{output}");
 
     // Corruption is detected, and a truncated entry ends the journal.
@@ -204,9 +204,9 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     // The highest byte of the first entry's length.
     changed[26] ^= 1;
     std::fs::write(&journal, changed).expect("a file");
-    let (status, output) = restore(&Postern::nowhere(), &folder, &["--partial"]);
+    let (status, output) = restore(&Postern::without_store(), &folder, &["--partial"]);
     assert!(status == 0 && output.contains("cannot be replayed"), "{output}");
-    let restore = || Postern::nowhere().run(&["restore", &path, "--check"], &[], &[]);
+    let restore = || Postern::without_store().run(&["restore", &path, "--check"], &[], &[]);
     let (status, output) = restore();
     assert!(status == 1 && output.contains("corrupt"), "{output}");
     std::fs::write(&journal, &original[..original.len() - 1]).expect("a file");
@@ -219,7 +219,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     postern.accounts(&["invite", ADA]).expect("the command succeeds");
     let invited = checkpoint();
     postern.process.start_again();
-    postern.process.line_with("backup made");
+    postern.process.wait_for_line("backup made");
     // The next entry shows by its number that one is missing.
     postern.accounts(&["invite", ADA]).expect("the command succeeds");
     postern.process.stop();
@@ -228,14 +228,14 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     backups.sort_by_key(|path| std::fs::metadata(path).and_then(|metadata| metadata.modified()).expect("a time"));
     assert_eq!(backups.len(), 2);
     std::fs::remove_file(&backups[1]).expect("a file");
-    let (status, output) = Postern::nowhere().run(&["restore", &path, "--at", &invited], &[], &[]);
+    let (status, output) = Postern::without_store().run(&["restore", &path, "--at", &invited], &[], &[]);
     assert!(status == 1 && output.contains("the journal lacks changes between"), "{output}");
 }
 
 #[tokio::test]
 async fn truncated_backup_or_wrong_master_key_restores_nothing() {
-    let postern = Postern::embedded().await.with_ada().await.running();
-    let (file, empty) = (back_up(&postern), Postern::nowhere());
+    let postern = Postern::embedded().await.with_account().await.running();
+    let (file, empty) = (back_up(&postern), Postern::without_store());
     let bytes = std::fs::read(&file).expect("a file");
     let truncated = empty.process.folder().join("cut.backup");
     std::fs::write(&truncated, &bytes[..bytes.len() - 1]).expect("a file");
@@ -250,10 +250,10 @@ async fn truncated_backup_or_wrong_master_key_restores_nothing() {
 
 #[tokio::test]
 async fn backup_is_refused_without_all_master_keys_that_sealed_it() {
-    let mut postern = Postern::embedded().await.with_ada().await;
+    let mut postern = Postern::embedded().await.with_account().await;
     let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
     postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{old}"));
-    let (file, empty) = (back_up(&postern), Postern::nowhere());
+    let (file, empty) = (back_up(&postern), Postern::without_store());
     let path = file.to_str().expect("a path");
     let restore = |args: &[&str]| empty.run(&[&["restore", path], args].concat(), &[("POSTERN_MASTER_KEY", &new)], &[]);
     for args in [&[][..], &["--check"]] {
@@ -270,7 +270,7 @@ async fn backup_is_refused_without_all_master_keys_that_sealed_it() {
 #[tokio::test]
 async fn master_key_is_changed_while_the_portal_runs() {
     for postern in [Postern::embedded().await, Postern::redis()] {
-        let mut postern = postern.with_ada().await;
+        let mut postern = postern.with_account().await;
         let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
         postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{old}"));
         let mut postern = postern.running();
@@ -292,7 +292,7 @@ async fn master_key_is_changed_while_the_portal_runs() {
 
 #[tokio::test]
 async fn rolled_back_store_with_more_commits_does_not_count_as_newer() {
-    let postern = Postern::embedded().await.with_ada().await;
+    let postern = Postern::embedded().await.with_account().await;
     let [store, copy] = ["postern.redb", "copy"].map(|name| postern.process.folder().join(name));
     std::fs::copy(&store, &copy).expect("a file");
     postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");

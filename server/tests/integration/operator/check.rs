@@ -12,7 +12,7 @@ const CHECK: &[&str] = &["check-config", "--connect"];
 
 #[tokio::test]
 async fn check_on_a_fresh_machine_passes_and_creates_no_files() {
-    let postern = Postern::nowhere();
+    let postern = Postern::without_store();
     for data_dir in [postern.process.folder().to_owned(), postern.process.folder().join("not/made/yet")] {
         let data_dir = data_dir.to_string_lossy().into_owned();
         let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", &data_dir)], &["POSTERN_MASTER_KEY"]);
@@ -24,7 +24,7 @@ async fn check_on_a_fresh_machine_passes_and_creates_no_files() {
 
 #[tokio::test]
 async fn check_notices_that_the_data_folder_cannot_be_made() {
-    let postern = Postern::nowhere();
+    let postern = Postern::without_store();
     let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", "/etc/passwd/data")], &[]);
     assert!(status == 1 && output.contains("store: FAILED: cannot create data_dir /etc/passwd/data"), "{output}");
 }
@@ -79,7 +79,7 @@ async fn check_fails_if_the_store_id_changed() {
 
 #[tokio::test]
 async fn check_reports_both_unreachable_mail_server_and_store_status() {
-    let postern = Postern::nowhere();
+    let postern = Postern::without_store();
     let mail = [("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")];
     let (status, output) = postern.run(CHECK, &mail, &[]);
     assert!(status == 1 && output.contains("store: not created yet"), "{output}");

@@ -58,7 +58,7 @@ async fn client_commands_work_on_redis_while_no_portal_runs() {
 #[tokio::test]
 async fn disabled_key_fails_authentication() {
     let (postern, key, secret) = Postern::embedded().await.with_client().await;
-    assert!(postern.knows(&key, &secret).await);
+    assert!(postern.accepts_credentials(&key, &secret).await);
     postern.clients(&["disable", &key]).expect("the command succeeds");
-    assert!(!postern.knows(&key, &secret).await);
+    assert!(!postern.accepts_credentials(&key, &secret).await);
 }

@@ -24,7 +24,7 @@ fn severity(findings: &serde_json::Value, subject: &str) -> String {
 
 #[tokio::test]
 async fn installation_that_works_gets_advice_and_a_broken_one_fails() {
-    let postern = Postern::redis().with_ada().await;
+    let postern = Postern::redis().with_account().await;
     let (status, report) = findings(&postern, &[]);
     assert_eq!((status, severity(&report, "store").as_str(), severity(&report, "redis").as_str()), (0, "ok", "advice"));
     let (status, report) = findings(&postern, &[("POSTERN_MASTER_KEY", "CAgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAg=")]);
@@ -38,7 +38,7 @@ async fn overdue_scheduled_backup_is_reported() {
     let mut postern = Postern::embedded().await;
     postern.process.set("POSTERN_BACKUP_DIR", "regular");
     let mut postern = postern.running();
-    postern.process.line_with("backup made");
+    postern.process.wait_for_line("backup made");
     let (status, report) = findings(&postern, &[]);
     assert_eq!((status, severity(&report, "backup").as_str()), (0, "ok"));
     let folder = postern.process.folder().join("regular");

@@ -81,27 +81,27 @@ fn exercise_commands(postern: &Postern) {
 
 #[tokio::test]
 async fn account_commands_work_with_a_running_portal_on_the_embedded_store() {
-    exercise_commands(&Postern::embedded().await.with_ada().await.running());
+    exercise_commands(&Postern::embedded().await.with_account().await.running());
 }
 
 #[tokio::test]
 async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
-    exercise_commands(&Postern::embedded().await.with_ada().await);
+    exercise_commands(&Postern::embedded().await.with_account().await);
 }
 
 #[tokio::test]
 async fn account_commands_work_with_a_running_portal_on_redis() {
-    exercise_commands(&Postern::redis().with_ada().await.running());
+    exercise_commands(&Postern::redis().with_account().await.running());
 }
 
 #[tokio::test]
 async fn account_commands_work_on_redis_while_no_portal_runs() {
-    exercise_commands(&Postern::redis().with_ada().await);
+    exercise_commands(&Postern::redis().with_account().await);
 }
 
 #[tokio::test]
 async fn socket_is_owner_only_and_removed_at_shutdown() {
-    let mut postern = Postern::embedded().await.with_ada().await.running();
+    let mut postern = Postern::embedded().await.with_account().await.running();
     let mode = std::fs::metadata(postern.socket()).expect("a socket").permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
     assert_eq!(postern.files(), ["operator.sock", "postern.redb", "store-id"]);
@@ -112,7 +112,7 @@ async fn socket_is_owner_only_and_removed_at_shutdown() {
 
 #[tokio::test]
 async fn stale_socket_blocks_neither_commands_nor_startup() {
-    let mut postern = Postern::embedded().await.with_ada().await.running();
+    let mut postern = Postern::embedded().await.with_account().await.running();
     postern.process.kill();
     assert!(postern.socket().exists());
     assert_eq!(postern.json(&["list"])[0]["address"], ADA, "without a portal");
@@ -123,7 +123,7 @@ async fn stale_socket_blocks_neither_commands_nor_startup() {
 
 #[test]
 fn command_does_not_create_a_missing_store() {
-    let postern = Postern::nowhere();
+    let postern = Postern::without_store();
     let output = postern.accounts(&["list"]).expect_err("no store exists");
     assert!(output.contains("there is no store in"), "{output}");
     assert!(postern.files().is_empty(), "{:?}", postern.files());
@@ -140,7 +140,7 @@ fn command_leaves_an_empty_redis_empty() {
 /// An upgrade would lock out older instances that still use the store.
 #[tokio::test]
 async fn command_does_not_upgrade_a_store_of_an_older_version() {
-    let postern = Postern::redis().with_ada().await;
+    let postern = Postern::redis().with_account().await;
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
     let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
@@ -153,10 +153,10 @@ async fn command_does_not_upgrade_a_store_of_an_older_version() {
 
 #[tokio::test]
 async fn world_writable_folder_gets_no_socket() {
-    let mut postern = Postern::embedded().await.with_ada().await;
+    let mut postern = Postern::embedded().await.with_account().await;
     std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777)).expect("a writable folder");
     postern.process.start_again();
-    let log = postern.process.seen();
+    let log = postern.process.output_lines();
     assert!(log.iter().any(|line| line.contains("can be written by everybody")), "{log:?}");
     assert!(!postern.socket().exists());
     let output = postern.accounts(&["list"]).expect_err("no socket, and the store is locked");
@@ -175,7 +175,7 @@ fn send_raw(socket: &Path, bytes: &[u8]) -> String {
 
 #[tokio::test]
 async fn malformed_socket_request_is_rejected_and_changes_nothing() {
-    let postern = Postern::embedded().await.with_ada().await.running();
+    let postern = Postern::embedded().await.with_account().await.running();
     let socket = postern.socket();
     for line in [
         "\n",
@@ -196,7 +196,7 @@ async fn malformed_socket_request_is_rejected_and_changes_nothing() {
 
 #[tokio::test]
 async fn idle_socket_connections_do_not_block_commands() {
-    let postern = Postern::embedded().await.with_ada().await.running();
+    let postern = Postern::embedded().await.with_account().await.running();
     let silent: Vec<_> =
         (0..8).map(|_| UnixStream::connect(postern.socket()).expect("a portal that listens")).collect();
     assert_eq!(postern.json(&["list"])[0]["address"], ADA);
@@ -205,7 +205,7 @@ async fn idle_socket_connections_do_not_block_commands() {
 
 #[tokio::test]
 async fn concurrent_socket_requests_all_succeed() {
-    let postern = Postern::embedded().await.with_ada().await.running();
+    let postern = Postern::embedded().await.with_account().await.running();
     let socket = postern.socket();
     let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\"}}\n";
     let responses: Vec<_> = std::thread::scope(|scope| {

@@ -72,5 +72,5 @@ fn startup_fails_if_previously_used_redis_is_empty() {
 fn process_ends_with_exit_code_1_when_its_data_file_was_removed() {
     let mut postern = Process::start(&[]);
     std::fs::remove_file(postern.folder().join("postern.redb")).expect("a file");
-    assert_eq!(postern.ended(), Some(1));
+    assert_eq!(postern.wait_for_exit(), Some(1));
 }

@@ -30,11 +30,11 @@ const KEY_COUNT: u8 = 2;
 const POLICY: Policy = Policy {
     free_attempts: 1,
     first_wait: Duration::from_secs(30),
-    longest_wait: Duration::from_mins(1),
+    max_wait: Duration::from_mins(1),
     escalates_at: 4,
-    longest_escalated: Duration::from_mins(5),
+    max_escalated_wait: Duration::from_mins(5),
     blocked_at: 6,
-    memory: Duration::from_hours(1),
+    ttl: Duration::from_hours(1),
 };
 
 const WINDOW: Window = Window { limit: 3, span: Duration::from_mins(1) };
@@ -109,7 +109,7 @@ fn expected() -> impl Strategy<Value = Expected> {
 }
 
 fn entry() -> impl Strategy<Value = Entry> {
-    (name(), any::<u8>(), 0..4_usize, option::build(seconds())).prop_map(|(log, value, limit, ttl_secs)| Entry {
+    (name(), any::<u8>(), 0..4_usize, option::of(seconds())).prop_map(|(log, value, limit, ttl_secs)| Entry {
         log,
         value,
         limit,
@@ -122,12 +122,12 @@ fn tally_change() -> impl Strategy<Value = TallyChange> {
 }
 
 fn effects() -> impl Strategy<Value = Effects> {
-    let parts = (option::build(name()), option::build(entry()), vec(option::build(any::<u8>()), 0..2));
+    let parts = (option::of(name()), option::of(entry()), vec(option::of(any::<u8>()), 0..2));
     parts.prop_map(|(reset, event, other_record)| Effects { reset, event, other_record })
 }
 
 fn record_operations() -> impl Strategy<Value = Operation> {
-    let write = (name(), expected(), any::<u8>(), option::build(seconds()), effects());
+    let write = (name(), expected(), any::<u8>(), option::of(seconds()), effects());
     let write = write.prop_map(|(record, expected, value, ttl_secs, effects)| Operation::Write {
         record,
         expected,
@@ -275,7 +275,7 @@ impl StoreUnderTest {
                 let attempt = store.attempt(&key(*count), &POLICY, &record, now).await;
                 attempt.map(|(attempt, stored)| Box::new((attempt, self.normalize(&record, stored))) as _)
             }
-            Operation::TakeBack { count, attempt } => store.take_back(&key(*count), *attempt, now).await.map(boxed),
+            Operation::TakeBack { count, attempt } => store.refund_attempt(&key(*count), *attempt, now).await.map(boxed),
             Operation::ThrottleState(count) => store.throttle_state(&key(*count), now).await.map(boxed),
             Operation::ResetAttempts(count) => store.reset_attempts(&key(*count)).await.map(boxed),
             Operation::Tally(tally_change) => store.tally(&tally_change.build()).await.map(boxed),
@@ -285,11 +285,11 @@ impl StoreUnderTest {
             Operation::Recent { log, limit } => store.recent(&key(*log), *limit, now).await.map(boxed),
             Operation::Enqueue { lane, value, delay_secs, ttl_secs } => {
                 let (due, expires_at) = (now + Duration::from_secs(*delay_secs), now + Duration::from_secs(*ttl_secs));
-                store.enqueue(NewJob { lane: *lane, value: vec![*value], due, ends: expires_at }, now).await.map(boxed)
+                store.enqueue(NewJob { lane: *lane, value: vec![*value], due, expires_at }, now).await.map(boxed)
             }
             Operation::Lease(lane, secs) => {
                 let leased = store.lease(*lane, now + Duration::from_secs(*secs), now).await;
-                leased.map(|leased| boxed(leased.map(|job| (self.job_index(job.id), job.value, job.lease, job.ends))))
+                leased.map(|leased| boxed(leased.map(|job| (self.job_index(job.id), job.value, job.lease_count, job.expires_at))))
             }
             Operation::Finish(job) => match self.jobs.get(*job) {
                 Some(job) => store.finish(*job).await.map(boxed),
@@ -337,13 +337,13 @@ impl Effects {
 
 impl Entry {
     fn build(self, now: Timestamp) -> LogEntry {
-        LogEntry { log: key(self.log), value: vec![self.value], most: self.limit, ends: expiry(self.ttl_secs, now) }
+        LogEntry { log: key(self.log), value: vec![self.value], capacity: self.limit, expires_at: expiry(self.ttl_secs, now) }
     }
 }
 
 impl TallyChange {
     fn build(self) -> Tally {
-        Tally { key: key(self.name), by: self.by, most: self.limit }
+        Tally { key: key(self.name), delta: self.by, limit: self.limit }
     }
 }
 

@@ -37,28 +37,28 @@ async fn write_one_of_each(store: &EmbeddedStore) {
     let policy = Policy {
         free_attempts: 1,
         first_wait: MINUTE,
-        longest_wait: MINUTE,
+        max_wait: MINUTE,
         escalates_at: u32::MAX,
-        longest_escalated: Duration::ZERO,
+        max_escalated_wait: Duration::ZERO,
         blocked_at: 9,
-        memory: MINUTE,
+        ttl: MINUTE,
     };
     let shared_key = Key::new("slot", "name");
     store.write(record("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds");
     store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
     for value in [1, 2] {
-        let entry = LogEntry { log: shared_key.clone(), value: vec![value], most: 2, ends: Some(NOW + MINUTE) };
+        let entry = LogEntry { log: shared_key.clone(), value: vec![value], capacity: 2, expires_at: Some(NOW + MINUTE) };
         store.append(entry, NOW).await.expect("the store responds");
     }
     store
-        .enqueue(NewJob { lane: Lane::Bulk, value: vec![1], due: NOW, ends: NOW + MINUTE }, NOW)
+        .enqueue(NewJob { lane: Lane::Bulk, value: vec![1], due: NOW, expires_at: NOW + MINUTE }, NOW)
         .await
         .expect("the store responds");
 }
 
 fn job(value: u8) -> NewJob {
-    NewJob { lane: Lane::Urgent, value: vec![value], due: NOW, ends: NOW + MINUTE }
+    NewJob { lane: Lane::Urgent, value: vec![value], due: NOW, expires_at: NOW + MINUTE }
 }
 
 #[tokio::test]
@@ -243,13 +243,13 @@ async fn corrupt_row_affects_only_its_own_key() {
     let policy = Policy {
         free_attempts: 9,
         first_wait: MINUTE,
-        longest_wait: MINUTE,
+        max_wait: MINUTE,
         escalates_at: u32::MAX,
-        longest_escalated: Duration::ZERO,
+        max_escalated_wait: Duration::ZERO,
         blocked_at: 99,
-        memory: MINUTE,
+        ttl: MINUTE,
     };
-    let event = LogEntry { log: key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    let event = LogEntry { log: key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
     let write = record("other", None).effects(SideEffects::event(Some(event)));
     // Together, so that they share a commit.
     let rewrite = Write { expect: Expect::Anything, ..record("third", None) };
@@ -276,17 +276,17 @@ async fn removed_or_replaced_data_file_is_reported_and_not_recreated() {
     let folder = tempfile::tempdir().expect("a folder");
     let path = folder.path().join("postern.redb");
     let store = open(folder.path());
-    assert_eq!(store.loss(), None);
+    assert_eq!(store.fatal_error(), None);
     let moved_path = folder.path().join("aside");
     std::fs::rename(&path, &moved_path).expect("a rename");
-    let loss = store.loss().expect("it is gone");
+    let loss = store.fatal_error().expect("it is gone");
     assert!(loss.contains("removed"), "{loss}");
     store.ping().await.expect_err("it is gone");
     std::fs::copy(&moved_path, &path).expect("a copy");
-    let loss = store.loss().expect("it is another file");
+    let loss = store.fatal_error().expect("it is another file");
     assert!(loss.contains("replaced"), "{loss}");
     std::fs::rename(&moved_path, &path).expect("a rename");
-    assert_eq!(store.loss(), None, "it is the same again");
+    assert_eq!(store.fatal_error(), None, "it is the same again");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -13,11 +13,11 @@ const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const POLICY: Policy = Policy {
     free_attempts: 100,
     first_wait: Duration::ZERO,
-    longest_wait: Duration::ZERO,
+    max_wait: Duration::ZERO,
     escalates_at: u32::MAX,
-    longest_escalated: Duration::ZERO,
+    max_escalated_wait: Duration::ZERO,
     blocked_at: 200,
-    memory: Duration::from_hours(1),
+    ttl: Duration::from_hours(1),
 };
 
 fn make_store() -> std::future::Ready<(Arc<dyn Store>, ())> {
@@ -66,7 +66,7 @@ async fn rolled_back_write_is_reapplied_before_a_read() {
     assert_eq!(fixture.value().await, Some(b"3".to_vec()));
     fixture.inner.restore_snapshot(&snapshot);
     let (attempt, found) = fixture.store.attempt(&fixture.key, &POLICY, &fixture.key, NOW).await.expect("the store responds");
-    assert_eq!((attempt, found.map(|stored| stored.value)), (Attempt::Go(1), Some(b"3".to_vec())));
+    assert_eq!((attempt, found.map(|stored| stored.value)), (Attempt::Allowed(1), Some(b"3".to_vec())));
 }
 
 #[tokio::test]
@@ -125,7 +125,7 @@ async fn lost_write_is_reapplied_with_its_side_effects() {
     let snapshot = fixture.inner.snapshot();
     let (log, other) = (Key::new("slot", "log"), Key::new("slot", "other"));
     let effects = SideEffects {
-        event: Some(LogEntry { log: log.clone(), value: b"event".to_vec(), most: 5, ends: None }),
+        event: Some(LogEntry { log: log.clone(), value: b"event".to_vec(), capacity: 5, expires_at: None }),
         records: vec![(other.clone(), Some(b"beside".to_vec()))],
         reset: None,
     };

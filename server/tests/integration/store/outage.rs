@@ -17,11 +17,11 @@ const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const POLICY: Policy = Policy {
     free_attempts: 100,
     first_wait: Duration::ZERO,
-    longest_wait: Duration::ZERO,
+    max_wait: Duration::ZERO,
     escalates_at: u32::MAX,
-    longest_escalated: Duration::ZERO,
+    max_escalated_wait: Duration::ZERO,
     blocked_at: 200,
-    memory: Duration::from_hours(1),
+    ttl: Duration::from_hours(1),
 };
 
 async fn connect(server: &RedisServer) -> RedisStore {
@@ -100,7 +100,7 @@ async fn no_attempt_is_counted_twice_over_an_outage() {
     wait_for_recovery(&store).await;
     let attempt = store.attempt(&count, &POLICY, &count, NOW).await.expect("the store responds").0;
     calls += 1;
-    assert!(matches!(attempt, Attempt::Go(n) if n <= calls), "{attempt:?} after {calls} calls");
+    assert!(matches!(attempt, Attempt::Allowed(n) if n <= calls), "{attempt:?} after {calls} calls");
 }
 
 /// A TCP proxy that can drop all traffic of one connection.

@@ -18,11 +18,11 @@ const MINUTE: Duration = Duration::from_mins(1);
 const POLICY: Policy = Policy {
     free_attempts: 5,
     first_wait: MINUTE,
-    longest_wait: MINUTE,
+    max_wait: MINUTE,
     escalates_at: u32::MAX,
-    longest_escalated: Duration::ZERO,
+    max_escalated_wait: Duration::ZERO,
     blocked_at: 9,
-    memory: Duration::from_hours(720),
+    ttl: Duration::from_hours(720),
 };
 
 /// One server for all tests here; each has a database of its own.
@@ -45,21 +45,21 @@ async fn connect_error(url: &str) -> String {
 }
 
 fn job(value: u8) -> NewJob {
-    NewJob { lane: Lane::Urgent, value: vec![value], due: NOW, ends: NOW + MINUTE }
+    NewJob { lane: Lane::Urgent, value: vec![value], due: NOW, expires_at: NOW + MINUTE }
 }
 
 #[tokio::test]
 async fn only_expiring_values_have_a_ttl() {
     let store = empty_store().await;
     let shared_key = Key::new("slot", "name");
-    let event = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: Some(NOW + MINUTE) };
+    let event = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
     let write = Write::new(shared_key.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
     store.write(write.effects(SideEffects::event(Some(event.clone()))), NOW).await.expect("the store responds");
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 3, span: MINUTE }, NOW).await.expect("the store responds");
     store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("the store responds");
     store
-        .enqueue(NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, ends: NOW + MINUTE }, NOW)
+        .enqueue(NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, expires_at: NOW + MINUTE }, NOW)
         .await
         .expect("the store responds");
     store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job");
@@ -68,7 +68,7 @@ async fn only_expiring_values_have_a_ttl() {
         ..SideEffects::default()
     });
     store.write(persistent, NOW).await.expect("the store responds");
-    store.tally(&Tally { key: Key::new("slot", "stays"), by: 1, most: 1 }).await.expect("the store responds");
+    store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
     let client = store.pool().expect("a pool").next().clone();
     let (_, keys): (String, Vec<String>) =
@@ -76,7 +76,7 @@ async fn only_expiring_values_have_a_ttl() {
     assert_eq!(keys.len(), 11, "{keys:?}");
     for key in keys {
         let ttl: i64 = client.pttl(&key).await.expect("a ttl");
-        let max_ttl = if key.contains(":c:") { POLICY.memory } else { MINUTE };
+        let max_ttl = if key.contains(":c:") { POLICY.ttl } else { MINUTE };
         let persistent = key.contains(":stays");
         assert_eq!(ttl == -1, persistent, "{key}");
         assert!(u128::try_from(ttl).unwrap_or(0) <= (max_ttl + MINUTE).as_millis(), "{key} lives {ttl} ms");
@@ -190,12 +190,12 @@ async fn corrupt_value_affects_only_its_own_key() {
     let absent = Write::new(key.clone(), Expect::Absent, b"new".to_vec(), None);
     assert_eq!(store.write(absent, NOW).await.expect("the store responds"), WriteOutcome::Conflict);
     // A corrupt log does not block a write that appends to it.
-    let event = LogEntry { log: key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    let event = LogEntry { log: key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
     let write =
         Write::new(other.clone(), Expect::Absent, b"value".to_vec(), None).effects(SideEffects::event(Some(event)));
     assert!(matches!(store.write(write, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
     assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
-    let error = store.tally(&Tally { key: key.clone(), by: 1, most: 9 }).await.expect_err("a damaged sum").to_string();
+    let error = store.tally(&Tally { key: key.clone(), delta: 1, limit: 9 }).await.expect_err("a damaged sum").to_string();
     assert!(error.contains("corrupt"), "{error}");
     assert!(store.delete(&key, Expect::Anything, NOW).await.expect("the store responds"), "it can be removed");
 }
@@ -280,11 +280,11 @@ async fn two_portals_with_prefixes_of_their_own_share_a_redis() {
     let key = Key::new("slot", "name");
     let write = Write::new(key.clone(), Expect::Absent, b"value".to_vec(), None);
     one.write(write, NOW).await.expect("the store responds");
-    let job = NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, ends: NOW + MINUTE };
+    let job = NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, expires_at: NOW + MINUTE };
     one.enqueue(job, NOW).await.expect("the store responds");
     assert_eq!(other.load(&key, NOW).await.expect("the store responds"), None);
     assert!(other.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").is_none());
-    assert!(other.is_vacant(&[], NOW).await.expect("the store responds"));
+    assert!(other.is_empty_except(&[], NOW).await.expect("the store responds"));
     assert_eq!(one.slots("name", NOW).await.expect("the store responds"), ["slot"]);
 }
 

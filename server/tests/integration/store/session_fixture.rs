@@ -10,7 +10,7 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_core::model::Secret;
 use postern_core::port::Store;
-use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
+use postern_core::testing::{InlinePool, MemoryStore, ManualClock};
 use tempfile::TempDir;
 use testkit::redis::RedisServer;
 
@@ -18,7 +18,7 @@ use testkit::redis::RedisServer;
 pub struct Fixture {
     pub sessions: Arc<EncryptedSessionStore>,
     pub service: Arc<Sessions>,
-    pub clock: Arc<StoppedClock>,
+    pub clock: Arc<ManualClock>,
     pub backend: Arc<Backend>,
 }
 
@@ -37,12 +37,12 @@ impl Backend {
 }
 
 async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Backend) -> Fixture {
-    let clock = Arc::new(StoppedClock::default());
+    let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store,
         clock: clock.clone(),
         entropy: Arc::new(SystemEntropy),
-        heavy: Arc::new(InlinePool),
+        blocking_pool: Arc::new(InlinePool),
         on_email_queued: Arc::new(|| ()),
     };
     let portal = Services::open(adapters, &[Secret::new([7; 32])], Settings::default(), Vec::new()).await;

@@ -6,7 +6,7 @@ use http::{HeaderMap, Method, header};
 use postern_app::session::CurrentSession;
 use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
-use postern_core::testing::StoppedClock;
+use postern_core::testing::ManualClock;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
@@ -18,7 +18,7 @@ const HOUR: Duration = Duration::from_hours(1);
 const TICK: Duration = Duration::from_millis(1);
 const SECRET: &str = "what nobody else may read";
 
-fn record(clock: &StoppedClock) -> Record {
+fn record(clock: &ManualClock) -> Record {
     let data = std::collections::HashMap::from([("words".to_owned(), json!(SECRET))]);
     Record { id: Id::default(), data, expiry_date: date(clock.now() + HOUR) }
 }

@@ -73,7 +73,8 @@ impl TestApp {
                 if !visitor.is_done() {
                     break;
                 }
-                visitors_seen.push(Visitor::new(browser.with_new_connections(), next_number.fetch_add(1, Ordering::Relaxed)));
+                visitors_seen
+                    .push(Visitor::new(browser.with_new_connections(), next_number.fetch_add(1, Ordering::Relaxed)));
             }
             visitors_seen
         }

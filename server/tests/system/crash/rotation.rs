@@ -183,7 +183,8 @@ async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), na
         let metrics = app.postern.metrics();
         let kill_threshold = writes(metrics).await + rng.u64(SETUP_WRITES..max_writes);
         let rotating = tokio::spawn(async move { caller.try_rotate_to(&to).await });
-        wait::until("records to be moved", async || rotating.is_finished() || writes(metrics).await >= kill_threshold).await;
+        wait::until("records to be moved", async || rotating.is_finished() || writes(metrics).await >= kill_threshold)
+            .await;
         app.postern.kill();
         if rotating.await.expect("no panic").is_some() {
             app.postern.start_again();

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use reqwest::Method;
 use reqwest::header::HeaderName;
 use serde_json::{Value, json};
-use testkit::browser::{Answer, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 
 /// The number of HOTP codes that a visitor uses under load. The rest are for the checks after a kill.
@@ -28,7 +28,7 @@ enum InFlight {
 }
 
 enum Reply {
-    Received(Answer),
+    Received(TestResponse),
     Lost,
 }
 
@@ -131,8 +131,10 @@ impl Visitor {
         if self.hotp_confirmed && self.next_counter >= 3 && self.totp_used.len() < 2 {
             return self.step_totp().await;
         }
-        let (in_flight, otp) =
-            (if self.hotp_confirmed { InFlight::VerifyHotp } else { InFlight::ConfirmHotp }, codes[self.next_counter].clone());
+        let (in_flight, otp) = (
+            if self.hotp_confirmed { InFlight::VerifyHotp } else { InFlight::ConfirmHotp },
+            codes[self.next_counter].clone(),
+        );
         let verified = self.send_tracked(in_flight, Method::POST, "/hotp/verify", json!({ "otp": otp }), 200).await;
         let Some(verified) = verified else { return false };
         self.next_counter += 1;
@@ -144,11 +146,13 @@ impl Visitor {
     /// Begins a TOTP enrolment, confirms it with the current code, or verifies the code of the next time step.
     async fn step_totp(&mut self) -> bool {
         let Some(totp_app) = &self.totp_app else {
-            let enrolment = self.send_tracked(InFlight::Begin, Method::POST, "/totp", json!({ "digits": 8 }), 201).await;
+            let enrolment =
+                self.send_tracked(InFlight::Begin, Method::POST, "/totp", json!({ "digits": 8 }), 201).await;
             self.totp_app = enrolment.as_ref().map(phone);
             return enrolment.is_some();
         };
-        let (in_flight, ahead) = if self.totp_confirmed { (InFlight::VerifyTotp, 30) } else { (InFlight::ConfirmTotp, 0) };
+        let (in_flight, ahead) =
+            if self.totp_confirmed { (InFlight::VerifyTotp, 30) } else { (InFlight::ConfirmTotp, 0) };
         let otp = totp_app.code_at(unix_time() + ahead);
         self.totp_last_sent.clone_from(&otp);
         let verified = self.send_tracked(in_flight, Method::POST, "/totp/verify", json!({ "otp": otp }), 200).await;
@@ -207,7 +211,12 @@ impl Visitor {
         if !self.verify_next_hotp().await {
             assert!(may_be_used, "code {} is lost", self.next_counter);
             self.next_counter += 1;
-            assert!(self.verify_next_hotp().await, "codes {} and {} are lost", self.next_counter - 1, self.next_counter);
+            assert!(
+                self.verify_next_hotp().await,
+                "codes {} and {} are lost",
+                self.next_counter - 1,
+                self.next_counter
+            );
         }
         let used = self.next_counter;
         while self.replayed < used {
@@ -264,7 +273,7 @@ impl Visitor {
         self.totp_replayed = self.totp_used.len();
     }
 
-    async fn verify_totp(&mut self, otp: &str) -> Answer {
+    async fn verify_totp(&mut self, otp: &str) -> TestResponse {
         self.browser.api_post("/totp/verify", json!({ "otp": otp })).await
     }
 }

@@ -62,7 +62,8 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
     curl(&["--request", "PUT", &bucket]);
     let (mut process, _key) = start_with_bucket(&server);
     process.line_with("backups copied");
-    let files = std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|entry| entry.expect("a file"));
+    let files =
+        std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|entry| entry.expect("a file"));
     let files = files
         .map(|file| (format!("mfa/{}", file.file_name().to_string_lossy()), file.metadata().expect("a size").len()));
     let copied = objects(&curl(&[&format!("{bucket}?list-type=2")]));

@@ -114,7 +114,11 @@ pub fn nginx_command(program: &Path, folder: &Path) -> Command {
 
 impl Proxy {
     /// Writes files into a new folder, starts the command and waits until it listens.
-    pub async fn start(files: &[(&str, String)], address: SocketAddr, make_command: impl FnOnce(&Path) -> Command) -> Self {
+    pub async fn start(
+        files: &[(&str, String)],
+        address: SocketAddr,
+        make_command: impl FnOnce(&Path) -> Command,
+    ) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         for (name, text) in files {
             std::fs::write(folder.path().join(name), text).expect("written");
@@ -316,7 +320,13 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
         "DELETE /public/../x",
         "GET http://wiki.example.org/x",
     ] {
-        for headers in [&[][..], &[ACCEPT_HTML], &SPOOFED_FORWARDING, &SPOOFED_IDENTITY, &[&SPOOFED_FORWARDING[..], &[ACCEPT_HTML]].concat()] {
+        for headers in [
+            &[][..],
+            &[ACCEPT_HTML],
+            &SPOOFED_FORWARDING,
+            &SPOOFED_IDENTITY,
+            &[&SPOOFED_FORWARDING[..], &[ACCEPT_HTML]].concat(),
+        ] {
             let refused = proxy.send(line, headers, "").await;
             // Traefik normalises the path for itself, the gate and the application.
             let is_public = refused.echoed["line"] == "GET /public HTTP/1.1";
@@ -336,10 +346,22 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
         assert_eq!(response.status, 200, "{line}: {response:?}");
         assert!(response.echoed["line"].as_str().is_some_and(|echoed| echoed.starts_with(line)), "{response:?}");
         assert_eq!((response.header("remote-email"), response.header("remote-level")), (vec![ADA], vec!["1"]));
-        assert_eq!((response.header("remote-user").len(), response.header("remote-groups").len()), (1, 0), "{response:?}");
-        assert_eq!((response.header("cookie"), &response.echoed["body"]), (vec!["a=1; b=2"], &json!(body)), "{response:?}");
+        assert_eq!(
+            (response.header("remote-user").len(), response.header("remote-groups").len()),
+            (1, 0),
+            "{response:?}"
+        );
+        assert_eq!(
+            (response.header("cookie"), &response.echoed["body"]),
+            (vec!["a=1; b=2"], &json!(body)),
+            "{response:?}"
+        );
         assert!(!response.raw_text.contains("root") && !response.raw_text.contains(&gate_cookie[60..]), "{response:?}");
-        assert_eq!((response.header("forwarded"), response.header("x-forwarded-prefix")), (vec![], vec![]), "{response:?}");
+        assert_eq!(
+            (response.header("forwarded"), response.header("x-forwarded-prefix")),
+            (vec![], vec![]),
+            "{response:?}"
+        );
         assert!(!response.header("x-real-ip").contains(&"192.0.2.1"), "{response:?}");
     }
     assert_eq!(proxy.send("HEAD /x", &[&gate_cookie], "").await.status, 200);
@@ -350,7 +372,8 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
     let socket = ["Upgrade: websocket", "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=="];
     let allowed = proxy.send("GET /socket", &[&socket[..], &["Connection: Upgrade", &gate_cookie]].concat(), "").await;
     assert_eq!(allowed.status, 101, "{allowed:?}");
-    let refused = proxy.send("GET /socket", &[&socket[..], &["Connection: close, Upgrade", ACCEPT_HTML]].concat(), "").await;
+    let refused =
+        proxy.send("GET /socket", &[&socket[..], &["Connection: close, Upgrade", ACCEPT_HTML]].concat(), "").await;
     assert_eq!(refused.status, 401, "{refused:?}");
 
     crate::interop::gate_smuggling::check_smuggling(proxy, &gate_cookie).await;

@@ -1,6 +1,6 @@
 //! An application below another domain than the portal's, behind real reverse proxies.
 
-use crate::interop::gate::{ADA, ACCEPT_HTML, Proxy, Response};
+use crate::interop::gate::{ACCEPT_HTML, ADA, Proxy, Response};
 use testkit::browser::Browser;
 
 impl Response {
@@ -23,8 +23,12 @@ pub async fn check_other_domain(proxy: &Proxy, browser: &mut Browser) {
     let code = page.attribute("main a", "href").expect("a link");
     let path = &code[code.find("/postern-gate/").expect("a code")..];
     let state_cookie = format!("Cookie: {state_cookie}");
-    let (location, domain_cookie) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML, &shop, &state_cookie], "").await.redirect_and_cookie();
+    let (location, domain_cookie) =
+        proxy.send(&format!("GET {path}"), &[ACCEPT_HTML, &shop, &state_cookie], "").await.redirect_and_cookie();
     assert!(location.starts_with("http://shop.example.net") && location.ends_with("/x"), "{location}");
     let response = proxy.send("GET /x", &[&shop, &state_cookie, &format!("Cookie: {domain_cookie}")], "").await;
-    assert_eq!((response.status, response.header("remote-email"), response.header("cookie").len()), (200, vec![ADA], 0));
+    assert_eq!(
+        (response.status, response.header("remote-email"), response.header("cookie").len()),
+        (200, vec![ADA], 0)
+    );
 }

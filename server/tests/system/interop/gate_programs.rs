@@ -29,7 +29,11 @@ pub async fn check_app_password(proxy: &Proxy, browser: &mut Browser, gate_cooki
     for line in ["GET /x", "PROPFIND /x", "PUT /x"] {
         let response = proxy.send(line, &[&basic(&password)], "hello").await;
         assert_eq!((response.status, response.header("remote-email")), (200, vec![ADA]), "{line}: {response:?}");
-        assert_eq!((response.header("authorization"), &response.echoed["body"]), (vec![], &"hello".into()), "{response:?}");
+        assert_eq!(
+            (response.header("authorization"), &response.echoed["body"]),
+            (vec![], &"hello".into()),
+            "{response:?}"
+        );
     }
     let bearer = proxy.send("GET /x", &[gate_cookie, "Authorization: Bearer a.b.c"], "").await;
     assert_eq!(bearer.header("authorization"), ["Bearer a.b.c"], "{bearer:?}");

@@ -20,7 +20,10 @@ pub async fn check_smuggling(proxy: &Proxy, gate_cookie: &str) {
     // Where the gate returns an empty header, the client's must not survive.
     let forged = ["Remote-Groups: root", "Remote.Groups: root", "remote_groups: root", gate_cookie];
     let response = proxy.send("GET /x", &forged, "").await;
-    assert!(response.status == 200 && !response.raw_text.contains("root") && response.header("cookie").is_empty(), "{response:?}");
+    assert!(
+        response.status == 200 && !response.raw_text.contains("root") && response.header("cookie").is_empty(),
+        "{response:?}"
+    );
 
     // Caddy must not expand placeholders in the values that it copies.
     let response = proxy.send("GET /public", &["Cookie: a={env.HOME}"], "").await;

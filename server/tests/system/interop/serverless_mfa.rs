@@ -97,7 +97,8 @@ async fn killed_import_of_1000_users_completes_on_retry() {
     let tables = Tables::write(KEY, SECRET, &json!({ "totp": totp, "u2f": u2f, "webauthn": [] }));
     let postern = Process::start(&[]);
 
-    let mut first = tables.import(&postern).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let mut first =
+        tables.import(&postern).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("the program starts");
     let mut progress = String::new();
     BufReader::new(first.stderr.take().expect("piped output")).read_line(&mut progress).expect("a line");
     first.kill().expect("it may have ended");
@@ -235,5 +236,9 @@ fn idp_id_broker_requests_work_for_imported_and_new_users() {
     let other = Process::start(&[]);
     let import = |command: &mut Command| report(command.args(pair).args(["--json", &tables.path("users.jsonl")]));
     let summary = import(&mut other.command(&["clients", "import"]));
-    assert_eq!((&summary["totp"], &summary["webauthn"], &summary["unread"]), (&json!(1), &json!(3), &json!([])), "{summary}");
+    assert_eq!(
+        (&summary["totp"], &summary["webauthn"], &summary["unread"]),
+        (&json!(1), &json!(3), &json!([])),
+        "{summary}"
+    );
 }

@@ -3,11 +3,11 @@
 use super::*;
 use crate::engine::ceremony::CeremonyKind::{Authentication, Registration, U2fAuthentication, U2fRegistration};
 use crate::engine::ceremony::{KeyAttempt, begin_key_attempt, store, take};
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 use crate::rules::limits::CEREMONY_LIFETIME;
 
 /// Begins an attempt that only key 1 may answer.
-async fn begin(context: &Context) -> Answer<KeyAttempt<u8>> {
+async fn begin(context: &Context) -> Result<KeyAttempt<u8>> {
     begin_key_attempt(context, ("ada", Authentication), "hash", |key| key.credential_id == [1], NOW).await
 }
 
@@ -53,7 +53,7 @@ async fn key_attempt_is_counted_and_consumes_its_ceremony() {
     store(&context.records, ("ada", Authentication), "hash", &7_u8, NOW).await.expect("a write");
     let attempt = begin(&context).await.expect("an attempt");
     assert_eq!((attempt.keys.len(), attempt.ceremony), (1, 7));
-    assert_eq!(refusal(begin(&context).await), Refusal::BadAssertion(KeyFlaw::NoCeremony));
+    assert_eq!(refusal(begin(&context).await), Refusal::BadAssertion(KeyResponseError::NoCeremony));
     assert_eq!(context.failures(&KEY).await, 2);
 }
 

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use crate::engine::{self, Answer, Committed, InternalError, Records, UseCaseError, VerificationContext, Verified};
+use crate::engine::{self, Committed, InternalError, Records, Result, UseCaseError, VerificationContext, Verified};
 use crate::factor::security_key::{self, Assertion, SecurityKey, State};
 use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Grade, Hint, Holder, Refusal, Secret, Timestamp};
-use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreFault, Write, WriteOutcome};
+use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreError, Write, WriteOutcome};
 use crate::rules::throttle::Policy;
 use crate::seal::Sealer;
 use crate::testing::{MemoryStore, SeededEntropy};
@@ -32,10 +32,10 @@ impl Factor for SingleCode {
         Grade::Code
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
         let Submission::Code(code) = submission else { return Ok(Verdict::Wrong) };
         Ok(match state.expose().strip_prefix(code.digits().as_bytes()) {
-            Some([]) => Verdict::Right { state: FactorState::new(format!("{}!", code.digits()).into()) },
+            Some([]) => Verdict::Correct { state: FactorState::new(format!("{}!", code.digits()).into()) },
             Some(_) => Verdict::Replayed { fresh_at: None },
             None => Verdict::Wrong,
         })
@@ -77,7 +77,7 @@ pub fn key(number: u8) -> FactorRecord {
 }
 
 #[track_caller]
-pub fn refusal<T>(result: Answer<T>) -> Refusal {
+pub fn refusal<T>(result: Result<T>) -> Refusal {
     match result.err() {
         Some(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("expected a refusal, got {other:?}"),
@@ -85,7 +85,7 @@ pub fn refusal<T>(result: Answer<T>) -> Refusal {
 }
 
 #[track_caller]
-pub fn internal_error<T>(result: Answer<T>) -> InternalError {
+pub fn internal_error<T>(result: Result<T>) -> InternalError {
     match result.err() {
         Some(UseCaseError::InternalError(error)) => error,
         other => panic!("expected an internal error, got {other:?}"),
@@ -119,12 +119,12 @@ impl port::StoreDecorator for FaultyStore {
     async fn around<T: Send>(
         &self,
         operation: &'static str,
-        call: impl Future<Output = Result<T, StoreFault>> + Send,
-    ) -> Result<T, StoreFault> {
-        if self.consume(operation) { Err(StoreFault(operation.to_owned())) } else { call.await }
+        call: impl Future<Output = Result<T, StoreError>> + Send,
+    ) -> Result<T, StoreError> {
+        if self.consume(operation) { Err(StoreError(operation.to_owned())) } else { call.await }
     }
 
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome, StoreFault> {
+    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome, StoreError> {
         if self.consume("conflict") {
             return Ok(WriteOutcome::Conflict);
         }
@@ -165,13 +165,13 @@ impl Context {
     }
 
     pub async fn failures(&self, kind: &FactorKind) -> u32 {
-        self.store.throttle_state(&engine::tries(&self.holder_key, kind), NOW).await.expect("a count").failures
+        self.store.throttle_state(&engine::attempts_key(&self.holder_key, kind), NOW).await.expect("a count").failures
     }
 }
 
 impl VerificationContext for Context {
-    type Before = ();
-    type Passed = Verified;
+    type PriorState = ();
+    type Output = Verified;
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
@@ -182,7 +182,7 @@ impl VerificationContext for Context {
         &self.factors
     }
 
-    fn place(&self) -> &Key {
+    fn holder_key(&self) -> &Key {
         &self.holder_key
     }
 
@@ -190,7 +190,7 @@ impl VerificationContext for Context {
         Policy { free_attempts: 3, first_wait: WAIT, blocked_at: 4, ..crate::rules::limits::FACTOR }
     }
 
-    fn ends(&self, _: &Holder, now: Timestamp) -> Option<Timestamp> {
+    fn expires_at(&self, _: &Holder, now: Timestamp) -> Option<Timestamp> {
         Some(now + HOLDER_TTL)
     }
 
@@ -198,9 +198,10 @@ impl VerificationContext for Context {
         self.admission.clone()
     }
 
-    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Answer<Committed<Verified>> {
-        let event = LogEntry { log: self.log.clone(), value: verified.name.clone().into(), most: 10, ends: None };
-        Ok(Committed { passed: verified.clone(), event: Some(event) })
+    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
+        let event =
+            LogEntry { log: self.log.clone(), value: verified.name.clone().into(), capacity: 10, expires_at: None };
+        Ok(Committed { output: verified.clone(), event: Some(event) })
     }
 }
 
@@ -219,8 +220,8 @@ impl HookedContext {
 
 #[async_trait]
 impl VerificationContext for HookedContext {
-    type Before = ();
-    type Passed = Verified;
+    type PriorState = ();
+    type Output = Verified;
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
@@ -231,20 +232,20 @@ impl VerificationContext for HookedContext {
         self.inner.factors()
     }
 
-    fn place(&self) -> &Key {
-        self.inner.place()
+    fn holder_key(&self) -> &Key {
+        self.inner.holder_key()
     }
 
     fn policy(&self, now: Timestamp) -> Policy {
         Policy { blocked_at: 1, ..self.inner.policy(now) }
     }
 
-    fn ends(&self, _: &Holder, _: Timestamp) -> Option<Timestamp> {
+    fn expires_at(&self, _: &Holder, _: Timestamp) -> Option<Timestamp> {
         None
     }
 
-    async fn reopen(&self, kind: &FactorKind, _: Timestamp) -> Answer<bool> {
-        self.inner.store.reset_attempts(&engine::tries(self.place(), kind)).await?;
+    async fn try_unlock(&self, kind: &FactorKind, _: Timestamp) -> Result<bool> {
+        self.inner.store.reset_attempts(&engine::attempts_key(self.holder_key(), kind)).await?;
         Ok(true)
     }
 
@@ -252,28 +253,39 @@ impl VerificationContext for HookedContext {
         Ok(())
     }
 
-    fn may_answer(&self, record: &FactorRecord) -> bool {
+    fn is_eligible(&self, record: &FactorRecord) -> bool {
         record.id != id(9)
     }
 
-    async fn cloned(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Answer<()> {
+    async fn on_cloned_key(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
         self.reports.lock().expect("a lock").push(format!("{name} cloned"));
         Ok(self.inner.store.ping().await?)
     }
 
-    async fn noticed(&self, _: &Holder, factor: &Verified, notice: Notice, _: Timestamp) -> Result<(), InternalError> {
+    async fn on_notice(
+        &self,
+        _: &Holder,
+        factor: &Verified,
+        notice: Notice,
+        _: Timestamp,
+    ) -> Result<(), InternalError> {
         self.reports.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
         Ok(self.inner.store.ping().await?)
     }
 
-    fn accept(&self, holder: &mut Holder, (): (), verified: &Verified, now: Timestamp) -> Answer<Committed<Verified>> {
+    fn accept(&self, holder: &mut Holder, (): (), verified: &Verified, now: Timestamp) -> Result<Committed<Verified>> {
         self.inner.accept(holder, (), verified, now)
     }
 }
 
 /// Submits the code of [`code`]`(number)`.
-pub async fn submit<C: VerificationContext>(context: &C, number: u8, now: Timestamp) -> Answer<C::Passed, C::Refusal> {
-    engine::answer(context, &CODE, &Submission::Code(&format!("{number:06}").parse().expect("a code")), now).await
+pub async fn submit<C: VerificationContext>(
+    context: &C,
+    number: u8,
+    now: Timestamp,
+) -> Result<C::Output, UseCaseError<C::Refusal>> {
+    engine::count_and_verify(context, &CODE, &Submission::Code(&format!("{number:06}").parse().expect("a code")), now)
+        .await
 }
 
 /// Submits an assertion of [`key`]`(number)` with the signature counter `count`.
@@ -282,8 +294,8 @@ pub async fn submit_assertion<C: VerificationContext>(
     number: u8,
     count: u32,
     synced: bool,
-) -> Answer<C::Passed, C::Refusal> {
+) -> Result<C::Output, UseCaseError<C::Refusal>> {
     let assertion =
         Assertion { credential_id: vec![number], count, verified: true, backup_eligible: synced, backed_up: synced };
-    engine::answer(context, &security_key::KIND, &Submission::Assertion(&assertion), NOW).await
+    engine::count_and_verify(context, &security_key::KIND, &Submission::Assertion(&assertion), NOW).await
 }

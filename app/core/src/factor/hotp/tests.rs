@@ -26,7 +26,7 @@ fn state_at(counter: u64) -> State {
 }
 
 fn with_look_ahead(state: State, threshold: u64) -> State {
-    State { threshold, ..state }
+    State { look_ahead: threshold, ..state }
 }
 
 fn code(text: &str) -> Code {
@@ -41,19 +41,19 @@ fn now() -> Timestamp {
     Timestamp::from_secs(0)
 }
 
-fn judge(state: &State, answer: &str) -> Verdict {
-    Hotp.judge(&state.write(), &Submission::Code(&code(answer)), now()).expect("a readable state")
+fn verify(state: &State, answer: &str) -> Verdict {
+    Hotp.verify(&state.write(), &Submission::Code(&code(answer)), now()).expect("a readable state")
 }
 
-fn judge_pair(state: &State, first: &str, second: &str) -> Verdict {
+fn verify_pair(state: &State, first: &str, second: &str) -> Verdict {
     let (first, second) = (code(first), code(second));
-    Hotp.judge(&state.write(), &Submission::Pair(&first, &second), now()).expect("a readable state")
+    Hotp.verify(&state.write(), &Submission::Pair(&first, &second), now()).expect("a readable state")
 }
 
 #[track_caller]
 fn accepted(verdict: Verdict) -> State {
     match verdict {
-        Verdict::Right { state } => State::read(&state).expect("a readable state"),
+        Verdict::Correct { state } => State::read(&state).expect("a readable state"),
         other => panic!("not accepted: {other:?}"),
     }
 }
@@ -72,7 +72,7 @@ fn assert_wrong(verdict: &Verdict) {
 fn restore_invalidates_codes_within_the_look_ahead() {
     let state = State::new(Setting::default(), Secret::new(vec![7; 20]), "ada".to_owned());
     let restored = State::read(&Hotp.after_restore(&state.write(), Timestamp::from_secs(1)).expect("a state"));
-    assert_eq!(restored.expect("a state").counter, state.counter + state.threshold + 1);
+    assert_eq!(restored.expect("a state").counter, state.counter + state.look_ahead + 1);
 }
 
 #[test]
@@ -80,8 +80,8 @@ fn published_codes_are_accepted_in_order_and_once() {
     let mut state = state_at(0);
     for (counter, published) in (0..).zip(RFC_CODES) {
         assert_eq!(state.counter, counter);
-        state = accepted(judge(&state, published));
-        assert_replayed(&judge(&state, published));
+        state = accepted(verify(&state, published));
+        assert_replayed(&verify(&state, published));
     }
     assert_eq!(state.counter, 10);
 }
@@ -90,10 +90,10 @@ fn published_codes_are_accepted_in_order_and_once() {
 fn leading_zeros_are_significant_and_large_counters_do_not_overflow() {
     for (counter, six, eight) in ZEROS.into_iter().chain(LARGE) {
         let state = state_at(counter);
-        assert_eq!(accepted(judge(&state, six)).counter, counter + 1, "{counter}");
+        assert_eq!(accepted(verify(&state, six)).counter, counter + 1, "{counter}");
         let long = State { key: OathKey { digits: 8, ..state.key.clone() }, ..state };
-        assert_eq!(accepted(judge(&long, eight)).counter, counter + 1, "{counter}");
-        assert_wrong(&judge(&long, six));
+        assert_eq!(accepted(verify(&long, eight)).counter, counter + 1, "{counter}");
+        assert_wrong(&verify(&long, six));
     }
 }
 
@@ -103,22 +103,22 @@ fn only_codes_within_the_look_ahead_are_accepted() {
         for next in [20, 1 << 31, 1 << 53] {
             let state = with_look_ahead(state_at(next), threshold);
             for ahead in 0..=threshold {
-                let after = accepted(judge(&state, &code_of(&state, next + ahead)));
+                let after = accepted(verify(&state, &code_of(&state, next + ahead)));
                 assert_eq!(after.counter, next + ahead + 1);
             }
-            assert_wrong(&judge(&state, &code_of(&state, next + threshold + 1)));
-            assert_wrong(&judge(&state, &code_of(&state, next - REPLAY_WINDOW - 1)));
+            assert_wrong(&verify(&state, &code_of(&state, next + threshold + 1)));
+            assert_wrong(&verify(&state, &code_of(&state, next - REPLAY_WINDOW - 1)));
         }
     }
 }
 
 #[test]
 fn skipped_code_is_refused_as_replayed() {
-    let state = accepted(judge(&state_at(0), RFC_CODES[4]));
+    let state = accepted(verify(&state_at(0), RFC_CODES[4]));
     for skipped in &RFC_CODES[..5] {
-        assert_replayed(&judge(&state, skipped));
+        assert_replayed(&verify(&state, skipped));
     }
-    accepted(judge(&state, RFC_CODES[5]));
+    accepted(verify(&state, RFC_CODES[5]));
 }
 
 /// Counters 103,424 and 103,427 of this seed share a code, as do 2,386 and 2,394.
@@ -128,18 +128,18 @@ fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
         let mut state = state_at(first);
         let shared = code_of(&state, first);
         assert_eq!(code_of(&state, second), shared);
-        state = accepted(judge(&state, &shared));
+        state = accepted(verify(&state, &shared));
         assert_eq!(state.counter, first + 1, "the counter stays in sync");
         while state.counter <= second {
-            assert_replayed(&judge(&state, &shared));
+            assert_replayed(&verify(&state, &shared));
             let counter = state.counter;
             if counter == second {
                 break;
             }
-            state = accepted(judge(&state, &code_of(&state, counter)));
+            state = accepted(verify(&state, &code_of(&state, counter)));
         }
         let next = code_of(&state, second + 1);
-        assert_eq!(accepted(judge(&state, &next)).counter, second + 2, "the next code is accepted");
+        assert_eq!(accepted(verify(&state, &next)).counter, second + 2, "the next code is accepted");
     }
 }
 
@@ -147,16 +147,19 @@ fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
 fn last_counters_neither_overflow_nor_are_accepted_twice() {
     let last = u64::MAX;
     let state = state_at(last - 1);
-    let exhausted = accepted(judge(&state, &code_of(&state, last - 1)));
+    let exhausted = accepted(verify(&state, &code_of(&state, last - 1)));
     assert_eq!(exhausted.counter, last);
-    assert_replayed(&judge(&exhausted, &code_of(&exhausted, last - 1)));
+    assert_replayed(&verify(&exhausted, &code_of(&exhausted, last - 1)));
     for _ in 0..2 {
-        assert_wrong(&judge(&exhausted, &code_of(&exhausted, last)));
-        assert_wrong(&judge_pair(&exhausted, &code_of(&exhausted, last), &code_of(&exhausted, 0)));
+        assert_wrong(&verify(&exhausted, &code_of(&exhausted, last)));
+        assert_wrong(&verify_pair(&exhausted, &code_of(&exhausted, last), &code_of(&exhausted, 0)));
     }
     let near_max = state_at(last - 3);
-    assert_eq!(accepted(judge_pair(&near_max, &code_of(&near_max, last - 3), &code_of(&near_max, last - 2))).counter, last - 1);
-    assert_wrong(&judge_pair(&near_max, &code_of(&near_max, last - 1), &code_of(&near_max, last)));
+    assert_eq!(
+        accepted(verify_pair(&near_max, &code_of(&near_max, last - 3), &code_of(&near_max, last - 2))).counter,
+        last - 1
+    );
+    assert_wrong(&verify_pair(&near_max, &code_of(&near_max, last - 1), &code_of(&near_max, last)));
     assert!(Hotp.diagnose(&exhausted.write(), &Submission::Code(&code("00000000")), now()).is_none());
 }
 
@@ -164,32 +167,33 @@ fn last_counters_neither_overflow_nor_are_accepted_twice() {
 fn resync_accepts_two_consecutive_codes_of_the_next_hundred() {
     let state = state_at(1_000);
     for first in [1_000, 1_001, 1_050, 1_098] {
-        let after = accepted(judge_pair(&state, &code_of(&state, first), &code_of(&state, first + 1)));
+        let after = accepted(verify_pair(&state, &code_of(&state, first), &code_of(&state, first + 1)));
         assert_eq!(after.counter, first + 2);
     }
     for (first, second) in
         [(1_099, 1_100), (1_200, 1_201), (1_050, 1_052), (1_051, 1_050), (1_050, 1_050), (999, 1_000)]
     {
-        assert_wrong(&judge_pair(&state, &code_of(&state, first), &code_of(&state, second)));
+        assert_wrong(&verify_pair(&state, &code_of(&state, first), &code_of(&state, second)));
     }
-    assert_replayed(&judge_pair(&state, &code_of(&state, 998), &code_of(&state, 999)));
+    assert_replayed(&verify_pair(&state, &code_of(&state, 998), &code_of(&state, 999)));
 }
 
 #[test]
 fn resync_consumes_both_codes() {
     let state = state_at(0);
     let (first, second) = (code_of(&state, 40), code_of(&state, 41));
-    assert_wrong(&judge(&state, &first));
-    let state = accepted(judge_pair(&state, &first, &second));
-    assert_replayed(&judge(&state, &first));
-    assert_replayed(&judge(&state, &second));
-    assert_replayed(&judge_pair(&state, &first, &second));
-    accepted(judge(&state, &code_of(&state, 42)));
+    assert_wrong(&verify(&state, &first));
+    let state = accepted(verify_pair(&state, &first, &second));
+    assert_replayed(&verify(&state, &first));
+    assert_replayed(&verify(&state, &second));
+    assert_replayed(&verify_pair(&state, &first, &second));
+    accepted(verify(&state, &code_of(&state, 42)));
 }
 
 #[test]
 fn hint_names_a_wrong_counter_or_an_ignored_setting() {
-    let configured = State { key: OathKey { algorithm: Algorithm::SHA256, digits: 8, ..state_at(0).key }, ..state_at(500) };
+    let configured =
+        State { key: OathKey { algorithm: Algorithm::SHA256, digits: 8, ..state_at(0).key }, ..state_at(500) };
     let hint = |answer: &str| Hotp.diagnose(&configured.write(), &Submission::Code(&code(answer)), now());
     let counter = |app_at| Some(Hint::Counter { app_at, expected: 500 });
     assert_eq!(hint(&code_of(&configured, 511)), counter(511));
@@ -204,8 +208,8 @@ fn hint_names_a_wrong_counter_or_an_ignored_setting() {
 
 #[test]
 fn out_of_range_setting_is_rejected_with_its_field_name() {
-    assert_eq!(Setting::choose(None, None, None, None), Ok(Setting::default()));
-    let largest = Setting::choose(Some("SHA512"), Some(8), Some(MAX_INITIAL_COUNTER), Some(5));
+    assert_eq!(Setting::validate(None, None, None, None), Ok(Setting::default()));
+    let largest = Setting::validate(Some("SHA512"), Some(8), Some(MAX_INITIAL_COUNTER), Some(5));
     assert_eq!(largest.map(|setting| setting.initial_count), Ok(9_223_372_036_854_775_807));
     for (algorithm, digits, initial_count, threshold, field) in [
         (Some("MD5"), None, None, None, "algorithm"),
@@ -215,7 +219,7 @@ fn out_of_range_setting_is_rejected_with_its_field_name() {
         (None, None, None, Some(4), "resync_threshold"),
         (None, None, None, Some(11), "resync_threshold"),
     ] {
-        let configured = Setting::choose(algorithm, digits, initial_count, threshold);
+        let configured = Setting::validate(algorithm, digits, initial_count, threshold);
         assert_eq!(configured, Err(Refusal::BadSetting(field.to_owned())));
     }
 }

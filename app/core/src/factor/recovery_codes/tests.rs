@@ -13,7 +13,7 @@ const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 /// A fast replacement for Argon2id, for tests that only compare hashes. `seal/hashing.rs` tests these codes with
 /// Argon2id.
 #[allow(clippy::unnecessary_wraps, reason = "Argon2id can fail")]
-fn fast_hash(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, Infallible> {
+fn fast_hash(secret: &[u8], salt: &[u8], cost: Argon2Params) -> Result<Secret<[u8; 32]>, Infallible> {
     let hash = Sha256::new().chain_update(secret).chain_update(salt).chain_update(cost.memory_kib.to_be_bytes());
     Ok(Secret::new(hash.finalize().into()))
 }
@@ -34,13 +34,13 @@ fn set(seed: u64) -> (Vec<RecoveryCode>, State) {
     (new_set.codes().cloned().collect(), state)
 }
 
-fn judge(state: &State, code: &RecoveryCode) -> Verdict {
-    let Ok(answer) = state.unstretched(code).stretched(fast_hash);
-    RecoveryCodes.judge(&state.write(), &Submission::Recovery(&answer), NOW).expect("a readable state")
+fn verify(state: &State, code: &RecoveryCode) -> Verdict {
+    let Ok(answer) = state.hash_input(code).hash_with(fast_hash);
+    RecoveryCodes.verify(&state.write(), &Submission::Recovery(&answer), NOW).expect("a readable state")
 }
 
 fn accepted_state(verdict: Verdict) -> State {
-    let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
+    let Verdict::Correct { state } = verdict else { panic!("{verdict:?}") };
     State::read(&state).expect("a state")
 }
 
@@ -49,9 +49,9 @@ fn each_code_is_accepted_once_and_the_others_stay_valid() {
     let (codes, mut state) = set(1);
     for (used, code) in codes.iter().enumerate() {
         assert_eq!(state.remaining(), 10 - used);
-        state = accepted_state(judge(&state, code));
+        state = accepted_state(verify(&state, code));
         assert_eq!(state.entries[used].used_at, Some(NOW));
-        assert!(matches!(judge(&state, code), Verdict::Replayed { fresh_at: None }));
+        assert!(matches!(verify(&state, code), Verdict::Replayed { fresh_at: None }));
     }
     assert_eq!(state.remaining(), 0);
 }
@@ -61,18 +61,18 @@ fn code_of_another_set_is_wrong_even_with_a_known_prefix() {
     let (_, state) = set(1);
     let (others, _) = set(2);
     for code in &others {
-        assert!(matches!(judge(&state, code), Verdict::Wrong));
+        assert!(matches!(verify(&state, code), Verdict::Wrong));
     }
-    let forged = format!("{}{}", state.entries[3].lead, "0".repeat(16)).parse().expect("a code");
-    assert!(matches!(judge(&state, &forged), Verdict::Wrong));
+    let forged = format!("{}{}", state.entries[3].prefix, "0".repeat(16)).parse().expect("a code");
+    assert!(matches!(verify(&state, &forged), Verdict::Wrong));
 }
 
 #[test]
 fn wrong_code_with_used_prefix_is_not_reported_as_replayed() {
     let (codes, state) = set(1);
-    let state = accepted_state(judge(&state, &codes[0]));
-    let guess = format!("{}{}", codes[0].lead(), "0".repeat(16)).parse().expect("a code");
-    assert!(matches!(judge(&state, &guess), Verdict::Wrong));
+    let state = accepted_state(verify(&state, &codes[0]));
+    let guess = format!("{}{}", codes[0].prefix(), "0".repeat(16)).parse().expect("a code");
+    assert!(matches!(verify(&state, &guess), Verdict::Wrong));
 }
 
 #[test]
@@ -80,11 +80,11 @@ fn set_has_ten_codes_with_unique_prefixes() {
     let mut seen = BTreeSet::new();
     for seed in 0..50 {
         let (codes, state) = set(seed);
-        assert_eq!(codes.iter().map(RecoveryCode::lead).collect::<BTreeSet<_>>().len(), SET);
-        assert_eq!(state.entries.iter().map(|entry| entry.salt).collect::<BTreeSet<_>>().len(), SET);
+        assert_eq!(codes.iter().map(RecoveryCode::prefix).collect::<BTreeSet<_>>().len(), CODES_PER_SET);
+        assert_eq!(state.entries.iter().map(|entry| entry.salt).collect::<BTreeSet<_>>().len(), CODES_PER_SET);
         seen.extend(codes.iter().map(|code| code.grouped().expose().clone()));
     }
-    assert_eq!(seen.len(), 50 * SET);
+    assert_eq!(seen.len(), 50 * CODES_PER_SET);
 }
 
 #[test]
@@ -97,15 +97,15 @@ fn code_with_duplicate_prefix_is_regenerated() {
             bytes.fill(draws / 2);
         }
     });
-    assert_eq!(new_set.codes().map(RecoveryCode::lead).collect::<BTreeSet<_>>().len(), SET);
+    assert_eq!(new_set.codes().map(RecoveryCode::prefix).collect::<BTreeSet<_>>().len(), CODES_PER_SET);
 }
 
 #[test]
 fn code_is_hashed_at_the_cost_of_its_set() {
     let (codes, state) = set(1);
-    let higher_cost = State { cost: StretchCost { memory_kib: 40_000, ..state.cost }, ..state.clone() };
-    assert!(matches!(judge(&state, &codes[0]), Verdict::Right { .. }));
-    assert!(matches!(judge(&higher_cost, &codes[0]), Verdict::Wrong));
+    let higher_cost = State { cost: Argon2Params { memory_kib: 40_000, ..state.cost }, ..state.clone() };
+    assert!(matches!(verify(&state, &codes[0]), Verdict::Correct { .. }));
+    assert!(matches!(verify(&higher_cost, &codes[0]), Verdict::Wrong));
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn unknown_and_known_prefixes_have_equal_hashing_cost() {
     let (others, _) = set(2);
     let costs = [&codes[0], &others[0]].map(|code| {
         let cost = std::cell::Cell::new(None);
-        let Ok(_) = state.unstretched(code).stretched(|secret, salt, params| {
+        let Ok(_) = state.hash_input(code).hash_with(|secret, salt, params| {
             cost.set(Some((secret.len(), salt.len(), params)));
             fast_hash(secret, salt, params)
         });
@@ -127,7 +127,7 @@ fn unknown_and_known_prefixes_have_equal_hashing_cost() {
 fn answer_of_another_kind_is_wrong() {
     let (_, state) = set(1);
     let code: Code = "482913".parse().expect("a code");
-    let verdict = RecoveryCodes.judge(&state.write(), &Submission::Code(&code), NOW).expect("a readable state");
+    let verdict = RecoveryCodes.verify(&state.write(), &Submission::Code(&code), NOW).expect("a readable state");
     assert!(matches!(verdict, Verdict::Wrong));
 }
 
@@ -203,7 +203,7 @@ mod parsing {
     #[test]
     fn prefix_is_the_first_group_and_the_secret_has_80_bits() {
         let code: RecoveryCode = "k7qm-x3fp-9t2w-hc4v-b8nd".parse().expect("a code");
-        assert_eq!(code.lead(), "k7qm");
+        assert_eq!(code.prefix(), "k7qm");
         assert_eq!(code.secret(), b"x3fp9t2whc4vb8nd");
         assert_eq!(code.secret().len() * 5, 80);
         assert!(!format!("{code:?}").contains("x3fp"), "{code:?}");

@@ -22,14 +22,14 @@ use webauthn_rs_proto::{
 
 use super::cose;
 use super::credential::State;
-use super::error::{AnswerError, LibraryError, ensure};
+use super::error::{KeyVerificationError, LibraryError, ensure};
 use super::relying_party::{AppId, RelyingParty};
 use super::response::{
-    AssertionAnswer, AttestedCredential, AuthenticatorData, ClientData, RegistrationAnswer, attested_data,
+    AttestedCredential, AuthenticationResponse, AuthenticatorData, ClientData, RegistrationResponse, attested_data,
     hash_challenge, parse_json,
 };
 use crate::factor::verifier::Assertion;
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 use crate::rules::limits::CEREMONY_LIFETIME;
 
 const PUBLIC_KEY: &str = "public-key";
@@ -147,15 +147,21 @@ impl RegistrationCeremony {
 ///
 /// # Errors
 /// Returns the first check that the response fails, or an internal error of the library.
-pub fn verify_registration(ceremony: &RegistrationCeremony, answer: &RegistrationAnswer) -> Result<State, AnswerError> {
+pub fn verify_registration(
+    ceremony: &RegistrationCeremony,
+    answer: &RegistrationResponse,
+) -> Result<State, KeyVerificationError> {
     let RegistrationCeremony { challenge, rp, user_handle, state } = ceremony;
-    let RegistrationAnswer { id, raw_id, kind, response, .. } = answer;
-    ensure(kind == PUBLIC_KEY, KeyFlaw::OtherType)?;
+    let RegistrationResponse { id, raw_id, kind, response, .. } = answer;
+    ensure(kind == PUBLIC_KEY, KeyResponseError::TypeMismatch)?;
     parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.create", challenge, &rp.origin)?;
     let data = attested_data(&response.attestation_object)?;
     let AttestedCredential { aaguid, id: signed_id, public_key } =
-        AuthenticatorData::read(&data)?.attested.ok_or(KeyFlaw::Malformed)?;
-    ensure(!signed_id.is_empty() && id.0 == signed_id && raw_id.0 == signed_id, KeyFlaw::OtherId)?;
+        AuthenticatorData::read(&data)?.attested.ok_or(KeyResponseError::Malformed)?;
+    ensure(
+        !signed_id.is_empty() && id.0 == signed_id && raw_id.0 == signed_id,
+        KeyResponseError::CredentialIdMismatch,
+    )?;
     let public_key = cose::canonicalize(public_key)?;
 
     let registration = RegisterPublicKeyCredential {
@@ -170,7 +176,8 @@ pub fn verify_registration(ceremony: &RegistrationCeremony, answer: &Registratio
         extensions: RegistrationExtensionsClientOutputs::default(),
     };
     let key = webauthn(rp).and_then(|webauthn| webauthn.finish_securitykey_registration(&registration, state));
-    let credential = Credential::from(key.map_err(|error| classify(&error, Some(KeyFlaw::Statement)))?);
+    let credential =
+        Credential::from(key.map_err(|error| classify(&error, Some(KeyResponseError::InvalidAttestation)))?);
     Ok(State {
         credential_id: signed_id.to_vec(),
         public_key,
@@ -274,8 +281,8 @@ fn start_with_app_id(rp: &RelyingParty, app_id: &AppId) -> WebauthnResult<(Reque
 pub fn verify_assertion(
     ceremony: &AuthenticationCeremony,
     key: &State,
-    answer: &AssertionAnswer,
-) -> Result<Assertion, AnswerError> {
+    answer: &AuthenticationResponse,
+) -> Result<Assertion, KeyVerificationError> {
     let data = check_assertion(ceremony, key, answer)?;
     let credential = to_credential(key, data.backup_eligible)?;
     let assertion = PublicKeyCredential {
@@ -312,27 +319,27 @@ pub fn verify_assertion(
 fn check_assertion<'a>(
     ceremony: &AuthenticationCeremony,
     key: &State,
-    answer: &'a AssertionAnswer,
-) -> Result<AuthenticatorData<'a>, KeyFlaw> {
+    answer: &'a AuthenticationResponse,
+) -> Result<AuthenticatorData<'a>, KeyResponseError> {
     let AuthenticationCeremony { challenge, rp, app_id, .. } = ceremony;
-    let AssertionAnswer { id, raw_id, kind, response, client_extension_results: extensions } = answer;
-    ensure(kind == PUBLIC_KEY, KeyFlaw::OtherType)?;
-    ensure(id == raw_id, KeyFlaw::OtherId)?;
+    let AuthenticationResponse { id, raw_id, kind, response, client_extension_results: extensions } = answer;
+    ensure(kind == PUBLIC_KEY, KeyResponseError::TypeMismatch)?;
+    ensure(id == raw_id, KeyResponseError::CredentialIdMismatch)?;
     let is_in_scope = if key.app_id.is_some() { key.app_id == *app_id } else { key.rp_id == rp.id };
-    ensure(raw_id.0 == key.credential_id && is_in_scope, KeyFlaw::UnknownKey)?;
-    ensure(answer.user_handle().is_none_or(|handle| handle == key.user_handle), KeyFlaw::OtherUser)?;
+    ensure(raw_id.0 == key.credential_id && is_in_scope, KeyResponseError::UnknownKey)?;
+    ensure(answer.user_handle().is_none_or(|handle| handle == key.user_handle), KeyResponseError::UserHandleMismatch)?;
     parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.get", challenge, &rp.origin)?;
 
     let data = AuthenticatorData::read(&response.authenticator_data.0)?;
-    ensure(data.attested.is_none(), KeyFlaw::Trailing)?;
-    ensure(data.backup_eligible || !data.backed_up, KeyFlaw::Backup)?;
+    ensure(data.attested.is_none(), KeyResponseError::TrailingBytes)?;
+    ensure(data.backup_eligible || !data.backed_up, KeyResponseError::InvalidBackupFlags)?;
     // A key becomes backup eligible when a password manager starts to sync it. The reverse is rejected (7.2.18).
-    ensure(data.backup_eligible || !key.backup_eligible, KeyFlaw::BackupWithdrawn)?;
+    ensure(data.backup_eligible || !key.backup_eligible, KeyResponseError::BackupWithdrawn)?;
     // The library would also accept a U2F key that signed for the relying party. For other keys the `appid` output is
     // ignored, because old browsers set it whenever a U2F key is plugged in.
     if let Some(app_id) = &key.app_id {
-        ensure(extensions.as_ref().is_some_and(|outputs| outputs.appid == Some(true)), KeyFlaw::AppIdUnused)?;
-        ensure(response.authenticator_data.0.starts_with(&app_id.hash()), KeyFlaw::OtherSite)?;
+        ensure(extensions.as_ref().is_some_and(|outputs| outputs.appid == Some(true)), KeyResponseError::AppIdUnused)?;
+        ensure(response.authenticator_data.0.starts_with(&app_id.hash()), KeyResponseError::RpIdMismatch)?;
     }
     Ok(data)
 }
@@ -382,21 +389,23 @@ fn to_credential(key: &State, backup_eligible: bool) -> Result<Credential, Libra
 
 /// Separates invalid responses from internal errors. The errors that are not listed concern attestation statements and
 /// their certificates: they become `unlisted`, or internal errors if the response has no statement.
-fn classify(error: &WebauthnError, unlisted: Option<KeyFlaw>) -> AnswerError {
+fn classify(error: &WebauthnError, unlisted: Option<KeyResponseError>) -> KeyVerificationError {
     use WebauthnError as E;
     let reason = match error {
-        E::InvalidRPIDHash => Some(KeyFlaw::OtherSite),
-        E::UserNotPresent => Some(KeyFlaw::Untouched),
-        E::UserNotVerified => Some(KeyFlaw::Unverified),
-        E::CredentialNotFound => Some(KeyFlaw::UnknownKey),
-        E::CredentialBackupEligibilityInconsistent | E::CredentialMayNotBeHardwareBound => Some(KeyFlaw::Backup),
-        E::AuthenticationFailure | E::SignatureInvalid => Some(KeyFlaw::Signature),
+        E::InvalidRPIDHash => Some(KeyResponseError::RpIdMismatch),
+        E::UserNotPresent => Some(KeyResponseError::UserNotPresent),
+        E::UserNotVerified => Some(KeyResponseError::UserNotVerified),
+        E::CredentialNotFound => Some(KeyResponseError::UnknownKey),
+        E::CredentialBackupEligibilityInconsistent | E::CredentialMayNotBeHardwareBound => {
+            Some(KeyResponseError::InvalidBackupFlags)
+        }
+        E::AuthenticationFailure | E::SignatureInvalid => Some(KeyResponseError::Signature),
         E::ParseBase64Failure(_)
         | E::ParseCBORFailure(_)
         | E::ParseJSONFailure(_)
         | E::ParseNOMFailure
         | E::ParseInsufficientBytesAvailable
-        | E::MissingAttestationCredentialData => Some(KeyFlaw::Malformed),
+        | E::MissingAttestationCredentialData => Some(KeyResponseError::Malformed),
         // Postern's own checks of these have passed, so the library disagrees with them.
         E::Configuration
         | E::InvalidClientDataType
@@ -406,7 +415,7 @@ fn classify(error: &WebauthnError, unlisted: Option<KeyFlaw>) -> AnswerError {
         | E::CredentialAlteredAlgFromRequest => None,
         _ => unlisted,
     };
-    reason.map_or_else(|| LibraryError::new("verifying a response", error).into(), AnswerError::from)
+    reason.map_or_else(|| LibraryError::new("verifying a response", error).into(), KeyVerificationError::from)
 }
 
 /// Returns the app id of the U2F keys among `keys`, or `None` if they differ: a browser accepts only one.

@@ -5,16 +5,16 @@ use serde_cbor_2::{Deserializer, Value};
 use webauthn_rs::prelude::{COSEAlgorithm, COSEKey, COSEKeyType, ECDSACurve};
 
 use super::error::LibraryError;
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 
 /// The algorithms that are offered and accepted.
 pub(super) const ALGORITHMS: [COSEAlgorithm; 2] = [COSEAlgorithm::ES256, COSEAlgorithm::RS256];
 
 /// Parses one CBOR item and returns it with the bytes after it.
-pub(super) fn split_cbor(bytes: &[u8]) -> Result<(Value, &[u8]), KeyFlaw> {
+pub(super) fn split_cbor(bytes: &[u8]) -> Result<(Value, &[u8]), KeyResponseError> {
     let mut reader = Deserializer::from_slice(bytes);
-    let value = Value::deserialize(&mut reader).map_err(|_| KeyFlaw::Malformed)?;
-    let trailing = bytes.get(reader.byte_offset()..).ok_or(KeyFlaw::Malformed)?;
+    let value = Value::deserialize(&mut reader).map_err(|_| KeyResponseError::Malformed)?;
+    let trailing = bytes.get(reader.byte_offset()..).ok_or(KeyResponseError::Malformed)?;
     Ok((value, trailing))
 }
 
@@ -25,14 +25,14 @@ pub(super) fn decode_stored(bytes: &[u8]) -> Result<COSEKey, LibraryError> {
 }
 
 /// Returns a public key if its algorithm was offered and its curve belongs to that algorithm (5.8.5).
-fn supported_key(public_key: &Value) -> Result<COSEKey, KeyFlaw> {
-    let key = COSEKey::try_from(public_key).map_err(|_| KeyFlaw::Algorithm)?;
+fn supported_key(public_key: &Value) -> Result<COSEKey, KeyResponseError> {
+    let key = COSEKey::try_from(public_key).map_err(|_| KeyResponseError::Algorithm)?;
     let is_supported = match (&key.type_, &key.key) {
         (COSEAlgorithm::ES256, COSEKeyType::EC_EC2(point)) => point.curve == ECDSACurve::SECP256R1,
         (COSEAlgorithm::RS256, COSEKeyType::RSA(_)) => true,
         _ => false,
     };
-    if is_supported { Ok(key) } else { Err(KeyFlaw::Algorithm) }
+    if is_supported { Ok(key) } else { Err(KeyResponseError::Algorithm) }
 }
 
 /// Returns a public key in the form in which it is stored: CTAP2 canonical CBOR with only the members that its
@@ -40,7 +40,7 @@ fn supported_key(public_key: &Value) -> Result<COSEKey, KeyFlaw> {
 ///
 /// The canonical form is the shortest. Input of the same length with the same members therefore has no duplicate
 /// members, indefinite lengths, tags or overlong numbers.
-pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyFlaw> {
+pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyResponseError> {
     let (parsed, trailing) = split_cbor(encoded)?;
     let key = supported_key(&parsed)?;
     let int = |number: i128| Value::Integer(number);
@@ -58,12 +58,12 @@ pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyFlaw> {
             (-1, Value::Bytes(rsa.n)),
             (-2, Value::Bytes(rsa.e.to_vec())),
         ],
-        COSEKeyType::EC_OKP(_) => return Err(KeyFlaw::Algorithm),
+        COSEKeyType::EC_OKP(_) => return Err(KeyResponseError::Algorithm),
     };
     let canonical = Value::Map(members.into_iter().map(|(name, value)| (int(name), value)).collect());
-    let bytes = serde_cbor_2::to_vec(&canonical).map_err(|_| KeyFlaw::PublicKeyForm)?;
+    let bytes = serde_cbor_2::to_vec(&canonical).map_err(|_| KeyResponseError::PublicKeyForm)?;
     let is_canonical = parsed == canonical && trailing.is_empty() && bytes.len() == encoded.len();
-    if is_canonical { Ok(bytes) } else { Err(KeyFlaw::PublicKeyForm) }
+    if is_canonical { Ok(bytes) } else { Err(KeyResponseError::PublicKeyForm) }
 }
 
 /// Encodes an uncompressed point on P-256 (SEC 1 2.3.3) as a canonical ES256 key (RFC 9053 2.1, 7.1.1).

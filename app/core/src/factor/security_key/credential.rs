@@ -102,7 +102,7 @@ pub enum KeyForm {
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
-pub fn keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
+pub fn usable_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
     holder.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
@@ -110,7 +110,7 @@ pub fn keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
-pub fn all_keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
+pub fn all_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
     holder.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
@@ -128,7 +128,8 @@ pub fn find_by_fingerprint<'f>(
     input: &str,
 ) -> Option<&'f FactorRecord> {
     let input = input.replace(['-', ' '], "");
-    factors.find(|factor| fingerprint(factor).is_some_and(|actual| actual.replace('-', "").eq_ignore_ascii_case(&input)))
+    factors
+        .find(|factor| fingerprint(factor).is_some_and(|actual| actual.replace('-', "").eq_ignore_ascii_case(&input)))
 }
 
 /// The verifier of security keys.
@@ -151,14 +152,14 @@ impl Factor for SecurityKey {
     /// Compares the signature counter (7.2.22). The counter of a device-bound key must have increased since the last
     /// assertion, unless both are zero. Copies of a synced key count separately or not at all, so its counter never
     /// leads to a refusal.
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
         let Submission::Assertion(assertion) = submission else { return Ok(Verdict::Wrong) };
         let state = State::read(state)?;
         if !assertion.backup_eligible && !counter_increased(&state, assertion) {
             return Ok(Verdict::Cloned);
         }
         let Assertion { count, verified, backup_eligible, backed_up, .. } = **assertion;
-        Ok(Verdict::Right { state: State { count, verified, backup_eligible, backed_up, ..state }.write() })
+        Ok(Verdict::Correct { state: State { count, verified, backup_eligible, backed_up, ..state }.write() })
     }
 
     fn notice(&self, state: &FactorState, submission: &Submission<'_>) -> Result<Option<Notice>, Unreadable> {
@@ -169,7 +170,7 @@ impl Factor for SecurityKey {
         } else if counter_increased(&state, assertion) {
             None
         } else {
-            Some(Notice::CountNotRisen)
+            Some(Notice::CounterNotIncreased)
         })
     }
 }

@@ -2,14 +2,14 @@
 
 use std::fmt::Display;
 
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 
 /// Error returned when a response was not accepted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum AnswerError {
+pub enum KeyVerificationError {
     /// The response is invalid.
     #[error(transparent)]
-    Flawed(#[from] KeyFlaw),
+    Invalid(#[from] KeyResponseError),
     /// An internal failure prevented the verification.
     #[error(transparent)]
     Library(#[from] LibraryError),
@@ -29,6 +29,6 @@ impl LibraryError {
     }
 }
 
-pub(super) const fn ensure(condition: bool, otherwise: KeyFlaw) -> Result<(), KeyFlaw> {
+pub(super) const fn ensure(condition: bool, otherwise: KeyResponseError) -> Result<(), KeyResponseError> {
     if condition { Ok(()) } else { Err(otherwise) }
 }

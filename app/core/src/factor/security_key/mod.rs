@@ -17,12 +17,12 @@ pub use ceremony::{
     verify_assertion, verify_registration,
 };
 pub use credential::{
-    KIND, KeyForm, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_keys_of, find_by_fingerprint,
-    fingerprint, keys_of,
+    KIND, KeyForm, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_credentials,
+    find_by_fingerprint, fingerprint, usable_credentials,
 };
-pub use error::{AnswerError, LibraryError};
+pub use error::{KeyVerificationError, LibraryError};
 pub use relying_party::{AppId, RelyingParty, RelyingPartyError};
-pub use response::{AssertionAnswer, Bytes, RegistrationAnswer};
+pub use response::{AuthenticationResponse, Bytes, RegistrationResponse};
 pub use webauthn_rs::prelude::RequestChallengeResponse;
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ pub enum RelyingPartyError {
 
 impl RelyingParty {
     /// Returns the relying party whose id is the origin's own host. `origin` is `scheme://host[:port]`.
-    pub fn of_origin(name: &str, origin: &str) -> Self {
+    pub fn from_origin(name: &str, origin: &str) -> Self {
         let authority = origin.split_once("://").map_or(origin, |(_, authority)| authority);
         let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
         Self { id: host.to_owned(), name: name.to_owned(), origin: origin.to_owned() }

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::cose::split_cbor;
 use super::error::ensure;
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 
 /// The maximum length of a credential id (7.1.25).
 pub(super) const MAX_ID_BYTES: usize = 1023;
@@ -46,7 +46,7 @@ impl std::fmt::Debug for Bytes {
 /// The response to a registration: `RegistrationResponseJSON`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct RegistrationAnswer {
+pub struct RegistrationResponse {
     pub(super) id: Bytes,
     pub(super) raw_id: Bytes,
     #[serde(rename = "type")]
@@ -70,7 +70,7 @@ pub(super) struct AttestationResponse {
 /// The response to an authentication: `AuthenticationResponseJSON`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct AssertionAnswer {
+pub struct AuthenticationResponse {
     pub(super) id: Bytes,
     pub(super) raw_id: Bytes,
     #[serde(rename = "type")]
@@ -96,7 +96,7 @@ pub(super) struct AssertionResponse {
     user_handle: Option<Bytes>,
 }
 
-impl RegistrationAnswer {
+impl RegistrationResponse {
     /// Returns whether the credential is discoverable, if the browser reports it (10.1.3).
     pub(super) fn is_discoverable(&self) -> Option<bool> {
         self.client_extension_results.pointer("/credProps/rk")?.as_bool()
@@ -105,34 +105,34 @@ impl RegistrationAnswer {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
-    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
     /// Returns the hash of the challenge, under which the ceremony is stored.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
-    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyResponseError> {
         Ok(hash_challenge(&parse_json::<ClientData>(&self.response.client_data_json.0)?.challenge))
     }
 }
 
-impl AssertionAnswer {
+impl AuthenticationResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
-    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
     /// Returns the hash of the challenge, under which the ceremony is stored.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
-    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyResponseError> {
         Ok(hash_challenge(&parse_json::<ClientData>(&self.response.client_data_json.0)?.challenge))
     }
 
@@ -147,8 +147,8 @@ impl AssertionAnswer {
     }
 }
 
-pub(super) fn parse_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, KeyFlaw> {
-    serde_json::from_slice(json).map_err(|_| KeyFlaw::Malformed)
+pub(super) fn parse_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, KeyResponseError> {
+    serde_json::from_slice(json).map_err(|_| KeyResponseError::Malformed)
 }
 
 /// Returns the name under which a ceremony is stored: the SHA-256 of its encoded challenge, in unpadded base64url.
@@ -184,11 +184,11 @@ pub(super) struct ClientData {
 impl ClientData {
     /// Checks that the data was created for this ceremony, by a page of exactly this origin, and not in a frame inside
     /// another site (7.1.7-11, 7.2.10-14).
-    pub fn check(&self, kind: &str, challenge: &str, origin: &str) -> Result<(), KeyFlaw> {
-        ensure(self.kind == kind, KeyFlaw::OtherType)?;
-        ensure(self.challenge == challenge, KeyFlaw::NoCeremony)?;
-        ensure(self.origin == origin, KeyFlaw::OtherOrigin)?;
-        ensure(self.cross_origin != Some(true) && self.top_origin.is_none(), KeyFlaw::Framed)
+    pub fn check(&self, kind: &str, challenge: &str, origin: &str) -> Result<(), KeyResponseError> {
+        ensure(self.kind == kind, KeyResponseError::TypeMismatch)?;
+        ensure(self.challenge == challenge, KeyResponseError::NoCeremony)?;
+        ensure(self.origin == origin, KeyResponseError::OriginMismatch)?;
+        ensure(self.cross_origin != Some(true) && self.top_origin.is_none(), KeyResponseError::CrossOrigin)
     }
 }
 
@@ -223,31 +223,35 @@ pub(super) struct AttestedCredential<'a> {
 impl<'a> AuthenticatorData<'a> {
     /// Fails if a reserved flag is set, if a part that a flag announces is missing or malformed, or if there are
     /// trailing bytes.
-    pub fn read(bytes: &'a [u8]) -> Result<Self, KeyFlaw> {
-        let (header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or(KeyFlaw::Malformed)?;
+    pub fn read(bytes: &'a [u8]) -> Result<Self, KeyResponseError> {
+        let (header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or(KeyResponseError::Malformed)?;
         let flags = header[32];
-        ensure(flags & RESERVED == 0, KeyFlaw::ReservedFlags)?;
+        ensure(flags & RESERVED == 0, KeyResponseError::ReservedFlags)?;
         let mut attested = None;
         if flags & ATTESTED != 0 {
             let (credential, trailing) = AttestedCredential::read(rest)?;
             (attested, rest) = (Some(credential), trailing);
         }
         if flags & EXTENSIONS != 0 {
-            let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyFlaw::Malformed) };
+            let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyResponseError::Malformed) };
             rest = trailing;
         }
         let (backup_eligible, backed_up) = (flags & BACKUP_ELIGIBLE != 0, flags & BACKED_UP != 0);
-        if rest.is_empty() { Ok(Self { backup_eligible, backed_up, attested }) } else { Err(KeyFlaw::Trailing) }
+        if rest.is_empty() {
+            Ok(Self { backup_eligible, backed_up, attested })
+        } else {
+            Err(KeyResponseError::TrailingBytes)
+        }
     }
 }
 
 impl<'a> AttestedCredential<'a> {
-    fn read(bytes: &'a [u8]) -> Result<(Self, &'a [u8]), KeyFlaw> {
-        let (aaguid, rest) = bytes.split_first_chunk::<16>().ok_or(KeyFlaw::Malformed)?;
-        let (length, rest) = rest.split_first_chunk::<2>().ok_or(KeyFlaw::Malformed)?;
+    fn read(bytes: &'a [u8]) -> Result<(Self, &'a [u8]), KeyResponseError> {
+        let (aaguid, rest) = bytes.split_first_chunk::<16>().ok_or(KeyResponseError::Malformed)?;
+        let (length, rest) = rest.split_first_chunk::<2>().ok_or(KeyResponseError::Malformed)?;
         let length = usize::from(u16::from_be_bytes(*length));
-        ensure(length <= MAX_ID_BYTES, KeyFlaw::LongId)?;
-        let (id, rest) = rest.split_at_checked(length).ok_or(KeyFlaw::Malformed)?;
+        ensure(length <= MAX_ID_BYTES, KeyResponseError::CredentialIdTooLong)?;
+        let (id, rest) = rest.split_at_checked(length).ok_or(KeyResponseError::Malformed)?;
         let (_, trailing) = split_cbor(rest)?;
         let public_key = &rest[..rest.len() - trailing.len()];
         Ok((Self { aaguid: *aaguid, id, public_key }, trailing))
@@ -256,16 +260,16 @@ impl<'a> AttestedCredential<'a> {
 
 /// Returns the authenticator data inside an attestation object (6.5.4). A statement of format `none` must be empty
 /// (8.7); the library checks the other formats.
-pub(super) fn attested_data(object: &Bytes) -> Result<Vec<u8>, KeyFlaw> {
-    let (Value::Map(mut object), trailing) = split_cbor(&object.0)? else { return Err(KeyFlaw::Malformed) };
-    ensure(trailing.is_empty(), KeyFlaw::Trailing)?;
-    let mut member = |name: &str| object.remove(&Value::Text(name.to_owned())).ok_or(KeyFlaw::Malformed);
+pub(super) fn attested_data(object: &Bytes) -> Result<Vec<u8>, KeyResponseError> {
+    let (Value::Map(mut object), trailing) = split_cbor(&object.0)? else { return Err(KeyResponseError::Malformed) };
+    ensure(trailing.is_empty(), KeyResponseError::TrailingBytes)?;
+    let mut member = |name: &str| object.remove(&Value::Text(name.to_owned())).ok_or(KeyResponseError::Malformed);
     match (member("fmt")?, member("attStmt")?, member("authData")?) {
         (Value::Text(format), Value::Map(statement), _) if format == "none" && !statement.is_empty() => {
-            Err(KeyFlaw::Statement)
+            Err(KeyResponseError::InvalidAttestation)
         }
         (Value::Text(_), Value::Map(_), Value::Bytes(data)) => Ok(data),
-        _ => Err(KeyFlaw::Malformed),
+        _ => Err(KeyResponseError::Malformed),
     }
 }
 

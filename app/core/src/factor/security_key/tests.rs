@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::*;
 use crate::factor::{Factor, Notice, Submission, Verdict};
-use crate::model::{FactorState, KeyFlaw, Timestamp};
+use crate::model::{FactorState, KeyResponseError, Timestamp};
 use crate::rules::{limits, record_sizes};
 use crate::testing::{Authenticator, BACKED_UP, BACKUP_ELIGIBLE};
 
@@ -35,10 +35,10 @@ fn assertion(count: u32, backup_eligible: bool) -> Assertion {
     Assertion { credential_id: vec![7; 16], count, verified, backup_eligible, backed_up }
 }
 
-fn judge(stored: u32, received: u32) -> Verdict {
+fn verify(stored: u32, received: u32) -> Verdict {
     let assertion = assertion(received, false);
     let now = Timestamp::from_secs(1_000_000_000);
-    SecurityKey.judge(&key(stored).write(), &Submission::Assertion(&assertion), now).expect("a readable state")
+    SecurityKey.verify(&key(stored).write(), &Submission::Assertion(&assertion), now).expect("a readable state")
 }
 
 #[test]
@@ -56,15 +56,15 @@ fn counter_that_does_not_increase_is_refused_unless_both_are_zero() {
         (u32::MAX, u32::MAX, false),
         (u32::MAX, 0, false),
     ] {
-        let verdict = judge(stored, received);
-        assert_eq!(matches!(verdict, Verdict::Right { .. }), is_accepted, "{stored} then {received}: {verdict:?}");
+        let verdict = verify(stored, received);
+        assert_eq!(matches!(verdict, Verdict::Correct { .. }), is_accepted, "{stored} then {received}: {verdict:?}");
         assert_eq!(matches!(verdict, Verdict::Cloned), !is_accepted, "{stored} then {received}: {verdict:?}");
     }
 }
 
 #[test]
 fn accepted_answer_updates_only_the_counter_and_the_flags() {
-    let Verdict::Right { state } = judge(4, 5) else { panic!("not accepted") };
+    let Verdict::Correct { state } = verify(4, 5) else { panic!("not accepted") };
     let updated = State::read(&state).expect("a readable state");
     assert_eq!(updated, State { count: 5, verified: false, ..key(4) });
 }
@@ -77,11 +77,11 @@ fn counter_of_a_synced_key_that_does_not_increase_is_accepted_with_a_notice() {
     {
         let (before, received) = (State { backup_eligible: true, ..key(stored) }.write(), assertion(received, true));
         let submission = Submission::Assertion(&received);
-        let verdict = SecurityKey.judge(&before, &submission, now).expect("a readable state");
-        let Verdict::Right { state } = verdict else { panic!("{stored} then {}: {verdict:?}", received.count) };
+        let verdict = SecurityKey.verify(&before, &submission, now).expect("a readable state");
+        let Verdict::Correct { state } = verdict else { panic!("{stored} then {}: {verdict:?}", received.count) };
         assert_eq!(State::read(&state).expect("a readable state").count, received.count);
         let notice = SecurityKey.notice(&before, &submission).expect("a readable state");
-        assert_eq!(notice, (!increased).then_some(Notice::CountNotRisen), "{stored} then {}", received.count);
+        assert_eq!(notice, (!increased).then_some(Notice::CounterNotIncreased), "{stored} then {}", received.count);
     }
 }
 
@@ -90,8 +90,8 @@ fn key_that_becomes_synced_is_accepted_with_a_notice_and_stays_synced() {
     let (before, received) = (key(5).write(), assertion(0, true));
     let submission = Submission::Assertion(&received);
     assert_eq!(SecurityKey.notice(&before, &submission).expect("a readable state"), Some(Notice::BecameSynced));
-    let verdict = SecurityKey.judge(&before, &submission, Timestamp::from_secs(0)).expect("a readable state");
-    let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
+    let verdict = SecurityKey.verify(&before, &submission, Timestamp::from_secs(0)).expect("a readable state");
+    let Verdict::Correct { state } = verdict else { panic!("{verdict:?}") };
     let updated = State::read(&state).expect("a readable state");
     assert!(updated.backup_eligible && updated.backed_up);
 }
@@ -106,7 +106,7 @@ fn assertion_matches_key_by_credential_id() {
     assert!(!is_for(&Submission::Assertion(&assertion)));
     let code = "482913".parse().expect("a code");
     assert!(!is_for(&Submission::Code(&code)));
-    let verdict = SecurityKey.judge(&state, &Submission::Code(&code), Timestamp::from_secs(0));
+    let verdict = SecurityKey.verify(&state, &Submission::Code(&code), Timestamp::from_secs(0));
     assert!(matches!(verdict, Ok(Verdict::Wrong)));
 }
 
@@ -117,7 +117,7 @@ fn relying_party_id_is_the_host_of_the_origin() {
         ("https://door.example.org:8443", "door.example.org"),
         ("http://localhost:3000", "localhost"),
     ] {
-        assert_eq!(RelyingParty::of_origin("Postern", origin).id, id);
+        assert_eq!(RelyingParty::from_origin("Postern", origin).id, id);
     }
 }
 
@@ -167,7 +167,7 @@ const STORED_U2F_KEY: &str = "8dad63726564656e7469616c5f6964c4100707070707070707
 7267";
 
 fn rp() -> RelyingParty {
-    RelyingParty::of_origin("Postern", "https://door.example.org")
+    RelyingParty::from_origin("Postern", "https://door.example.org")
 }
 
 /// Encodes and decodes a ceremony as the store does.
@@ -179,7 +179,7 @@ fn register(rp: &RelyingParty, authenticator: &mut Authenticator) -> State {
     let user = UserEntity { handle: vec![1; 32], name: "ada".to_owned(), display_name: "Ada".to_owned() };
     let (ceremony, options) = RegistrationCeremony::begin(rp.clone(), user, &[]).expect("options");
     let response = authenticator.create(&json!(options), &rp.origin, |_| {}).to_string();
-    let key = verify_registration(&round_trip(&ceremony), &RegistrationAnswer::read(&response).expect("parses"));
+    let key = verify_registration(&round_trip(&ceremony), &RegistrationResponse::parse(&response).expect("parses"));
     State::read(&key.expect("registers").write()).expect("decodes")
 }
 
@@ -195,9 +195,9 @@ fn finish(
     (ceremony, options): &StartedCeremony,
     key: &State,
     authenticator: &mut Authenticator,
-) -> Result<Assertion, AnswerError> {
+) -> Result<Assertion, KeyVerificationError> {
     let response = authenticator.get(&json!(options), &ceremony.rp.origin, |_| {}).to_string();
-    verify_assertion(&round_trip(ceremony), key, &AssertionAnswer::read(&response)?)
+    verify_assertion(&round_trip(ceremony), key, &AuthenticationResponse::parse(&response)?)
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn stored_ceremonies_accept_the_registered_key_and_reject_a_forged_signature() {
         let mut forger = Authenticator { secret: [2; 32], ..authenticator.clone() };
         for started in start_both(&rp, &key) {
             finish(&started, &key, &mut authenticator).expect("verifies");
-            assert_eq!(finish(&started, &key, &mut forger), Err(KeyFlaw::Signature.into()));
+            assert_eq!(finish(&started, &key, &mut forger), Err(KeyResponseError::Signature.into()));
         }
     }
 }
@@ -224,7 +224,7 @@ fn backup_eligibility_can_be_gained_but_not_lost() {
             let assertion = finish(&started, &key, &mut Authenticator { backup, ..authenticator.clone() });
             assert!(assertion.expect("verifies").backup_eligible);
         }
-        assert_eq!(finish(&started, &synced, &mut authenticator), Err(KeyFlaw::BackupWithdrawn.into()));
+        assert_eq!(finish(&started, &synced, &mut authenticator), Err(KeyResponseError::BackupWithdrawn.into()));
     }
 }
 
@@ -233,7 +233,7 @@ fn key_that_was_replaced_during_the_ceremony_is_rejected() {
     let mut old = Authenticator::new(1);
     let [started, _] = start_both(&rp(), &register(&rp(), &mut old));
     let replacement = register(&rp(), &mut Authenticator { secret: [2; 32], ..old.clone() });
-    assert_eq!(finish(&started, &replacement, &mut old), Err(KeyFlaw::UnknownKey.into()));
+    assert_eq!(finish(&started, &replacement, &mut old), Err(KeyResponseError::UnknownKey.into()));
 }
 
 #[test]

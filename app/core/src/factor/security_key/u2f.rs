@@ -14,11 +14,11 @@ use x509_parser::prelude::{FromDer, SubjectPublicKeyInfo, TbsCertificate};
 
 use super::cose;
 use super::credential::State;
-use super::error::{AnswerError, LibraryError, ensure};
+use super::error::{KeyVerificationError, LibraryError, ensure};
 pub use super::relying_party::{AppId, AppIdError};
 use super::response::{Bytes, hash_challenge, parse_json};
 use crate::factor::verifier::Assertion;
-use crate::model::KeyFlaw;
+use crate::model::KeyResponseError;
 
 /// The only protocol version (FIDO U2F JavaScript API 3.1).
 pub const VERSION: &str = "U2F_V2";
@@ -48,7 +48,7 @@ impl Ceremony {
 /// The response to a registration: `RegisterResponse`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct RegisterAnswer {
+pub struct RawRegisterResponse {
     registration_data: Bytes,
     client_data: Bytes,
 }
@@ -56,44 +56,44 @@ pub struct RegisterAnswer {
 /// The response to an authentication: `SignResponse`. Some clients omit the key handle if only one key was requested.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct SignAnswer {
+pub struct RawSignResponse {
     signature_data: Bytes,
     client_data: Bytes,
     key_handle: Option<Bytes>,
 }
 
-impl RegisterAnswer {
+impl RawRegisterResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
-    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
     /// Returns the hash of the challenge, under which the ceremony is stored.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
-    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyResponseError> {
         Ok(hash_challenge(&parse_json::<ClientData>(&self.client_data.0)?.challenge))
     }
 }
 
-impl SignAnswer {
+impl RawSignResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
-    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
     /// Returns the hash of the challenge, under which the ceremony is stored.
     ///
     /// # Errors
-    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
-    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+    /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyResponseError> {
         Ok(hash_challenge(&parse_json::<ClientData>(&self.client_data.0)?.challenge))
     }
 }
@@ -106,7 +106,11 @@ impl SignAnswer {
 ///
 /// # Errors
 /// Returns the first check that the response fails.
-pub fn verify_registration(ceremony: &Ceremony, user_handle: &[u8], response: &RegisterAnswer) -> Result<State, KeyFlaw> {
+pub fn verify_registration(
+    ceremony: &Ceremony,
+    user_handle: &[u8],
+    response: &RawRegisterResponse,
+) -> Result<State, KeyResponseError> {
     let client_data = check_client_data("navigator.id.finishEnrollment", ceremony, &response.client_data)?;
     let message = RegistrationMessage::read(&response.registration_data.0)?;
     message.verify(&ceremony.app_id.hash(), &client_data)?;
@@ -125,10 +129,14 @@ pub fn verify_registration(ceremony: &Ceremony, user_handle: &[u8], response: &R
 ///
 /// # Errors
 /// Returns the first check that the response fails, or an internal error if `key` is corrupt.
-pub fn verify_sign(ceremony: &Ceremony, key: &State, response: &SignAnswer) -> Result<Assertion, AnswerError> {
-    let SignAnswer { signature_data, client_data, key_handle } = response;
+pub fn verify_sign(
+    ceremony: &Ceremony,
+    key: &State,
+    response: &RawSignResponse,
+) -> Result<Assertion, KeyVerificationError> {
+    let RawSignResponse { signature_data, client_data, key_handle } = response;
     let is_same_key = key_handle.as_ref().is_none_or(|handle| handle.0 == key.credential_id);
-    ensure(is_same_key && key.app_id.as_ref() == Some(&ceremony.app_id), KeyFlaw::UnknownKey)?;
+    ensure(is_same_key && key.app_id.as_ref() == Some(&ceremony.app_id), KeyResponseError::UnknownKey)?;
     let client_data = check_client_data("navigator.id.getAssertion", ceremony, client_data)?;
     let signed = AuthenticationMessage::read(&signature_data.0)?;
     signed.verify(&public_key(key)?, &ceremony.app_id.hash(), &client_data)?;
@@ -145,11 +153,11 @@ struct ClientData {
 }
 
 /// Checks that client data (7) is for this ceremony and the app id's origin. Returns its hash, the challenge parameter.
-fn check_client_data(typ: &str, ceremony: &Ceremony, json: &Bytes) -> Result<[u8; 32], KeyFlaw> {
+fn check_client_data(typ: &str, ceremony: &Ceremony, json: &Bytes) -> Result<[u8; 32], KeyResponseError> {
     let data: ClientData = parse_json(&json.0)?;
-    ensure(data.typ == typ, KeyFlaw::OtherType)?;
-    ensure(data.challenge == ceremony.challenge_text(), KeyFlaw::NoCeremony)?;
-    ensure(data.origin == ceremony.app_id.origin(), KeyFlaw::OtherOrigin)?;
+    ensure(data.typ == typ, KeyResponseError::TypeMismatch)?;
+    ensure(data.challenge == ceremony.challenge_text(), KeyResponseError::NoCeremony)?;
+    ensure(data.origin == ceremony.app_id.origin(), KeyResponseError::OriginMismatch)?;
     Ok(Sha256::digest(&json.0).into())
 }
 
@@ -184,32 +192,32 @@ struct AuthenticationMessage<'a> {
 impl<'a> RegistrationMessage<'a> {
     /// Splits the message into its parts. The certificate contains its own length; everything after it is the
     /// signature.
-    fn read(bytes: &'a [u8]) -> Result<Self, KeyFlaw> {
-        let rest = bytes.strip_prefix(&[RESERVED]).ok_or(KeyFlaw::Malformed)?;
-        let (public_key, rest) = rest.split_first_chunk::<65>().ok_or(KeyFlaw::Malformed)?;
-        let (length, rest) = rest.split_first().ok_or(KeyFlaw::Malformed)?;
-        let (key_handle, rest) = rest.split_at_checked(usize::from(*length)).ok_or(KeyFlaw::Malformed)?;
-        ensure(!key_handle.is_empty(), KeyFlaw::Malformed)?;
-        VerifyingKey::from_sec1_bytes(public_key).map_err(|_| KeyFlaw::Point)?;
-        let (signature, certificate) = Any::from_der(rest).map_err(|_| KeyFlaw::Certificate)?;
-        let attestation_key = certificate_key(&certificate).ok_or(KeyFlaw::Certificate)?;
+    fn read(bytes: &'a [u8]) -> Result<Self, KeyResponseError> {
+        let rest = bytes.strip_prefix(&[RESERVED]).ok_or(KeyResponseError::Malformed)?;
+        let (public_key, rest) = rest.split_first_chunk::<65>().ok_or(KeyResponseError::Malformed)?;
+        let (length, rest) = rest.split_first().ok_or(KeyResponseError::Malformed)?;
+        let (key_handle, rest) = rest.split_at_checked(usize::from(*length)).ok_or(KeyResponseError::Malformed)?;
+        ensure(!key_handle.is_empty(), KeyResponseError::Malformed)?;
+        VerifyingKey::from_sec1_bytes(public_key).map_err(|_| KeyResponseError::InvalidCurvePoint)?;
+        let (signature, certificate) = Any::from_der(rest).map_err(|_| KeyResponseError::Certificate)?;
+        let attestation_key = certificate_key(&certificate).ok_or(KeyResponseError::Certificate)?;
         Ok(Self { public_key, key_handle, attestation_key, signature })
     }
 
     /// Checks that the certificate's key signed this message for this app and this client data, both given as SHA-256.
-    fn verify(&self, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyFlaw> {
+    fn verify(&self, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyResponseError> {
         let Self { public_key, key_handle, attestation_key, signature } = self;
         let signed = [&[0][..], app, client_data, key_handle, &public_key[..]].concat();
-        verify(attestation_key, &signed, signature, KeyFlaw::Statement)
+        verify(attestation_key, &signed, signature, KeyResponseError::InvalidAttestation)
     }
 }
 
 impl<'a> AuthenticationMessage<'a> {
-    fn read(bytes: &'a [u8]) -> Result<Self, KeyFlaw> {
-        let (presence, rest) = bytes.split_first().ok_or(KeyFlaw::Malformed)?;
-        let (count, signature) = rest.split_first_chunk::<4>().ok_or(KeyFlaw::Malformed)?;
-        ensure(presence & !PRESENT == 0, KeyFlaw::ReservedFlags)?;
-        ensure(presence & PRESENT != 0, KeyFlaw::Untouched)?;
+    fn read(bytes: &'a [u8]) -> Result<Self, KeyResponseError> {
+        let (presence, rest) = bytes.split_first().ok_or(KeyResponseError::Malformed)?;
+        let (count, signature) = rest.split_first_chunk::<4>().ok_or(KeyResponseError::Malformed)?;
+        ensure(presence & !PRESENT == 0, KeyResponseError::ReservedFlags)?;
+        ensure(presence & PRESENT != 0, KeyResponseError::UserNotPresent)?;
         Ok(Self { presence: *presence, count: *count, signature })
     }
 
@@ -218,10 +226,10 @@ impl<'a> AuthenticationMessage<'a> {
     }
 
     /// Checks that `key` signed this message for this app and this client data, both given as SHA-256.
-    fn verify(&self, key: &VerifyingKey, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyFlaw> {
+    fn verify(&self, key: &VerifyingKey, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyResponseError> {
         let Self { presence, count, signature } = self;
         let signed = [app, &[*presence][..], count, client_data].concat();
-        verify(key, &signed, signature, KeyFlaw::Signature)
+        verify(key, &signed, signature, KeyResponseError::Signature)
     }
 }
 
@@ -241,9 +249,14 @@ fn p256_key(key: &SubjectPublicKeyInfo<'_>) -> Option<VerifyingKey> {
 }
 
 /// Verifies an ECDSA signature with SHA-256. The signature is in DER, where the second byte is the length.
-fn verify(key: &VerifyingKey, signed: &[u8], signature: &[u8], error: KeyFlaw) -> Result<(), KeyFlaw> {
+fn verify(
+    key: &VerifyingKey,
+    signed: &[u8],
+    signature: &[u8],
+    error: KeyResponseError,
+) -> Result<(), KeyResponseError> {
     if signature.get(1).is_some_and(|length| signature.len() > usize::from(*length) + 2) {
-        return Err(KeyFlaw::Trailing);
+        return Err(KeyResponseError::TrailingBytes);
     }
     let signature = Signature::from_der(signature).map_err(|_| error)?;
     key.verify(signed, &signature).map_err(|_| error)

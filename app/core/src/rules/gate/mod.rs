@@ -44,7 +44,7 @@ pub enum HostPattern {
     /// `wiki.example.org`
     Exact(String),
     /// `*.example.org`, which does not cover `example.org` itself.
-    Below(String),
+    Wildcard(String),
 }
 
 /// Error returned when a text is not a host name, nor one with `*.` before it.
@@ -57,17 +57,17 @@ impl HostPattern {
     ///
     /// # Errors
     /// Fails if the text has any other form.
-    pub fn read(text: &str) -> Result<Self, InvalidHost> {
+    pub fn parse(text: &str) -> Result<Self, InvalidHost> {
         let name = |text| target::host_name(text).ok_or(InvalidHost);
         match text.strip_prefix("*.") {
-            Some(domain) => name(domain).map(Self::Below),
+            Some(domain) => name(domain).map(Self::Wildcard),
             None => name(text).map(Self::Exact),
         }
     }
 
     /// Returns the host name, for a pattern the domain.
     pub fn name(&self) -> &str {
-        let (Self::Exact(name) | Self::Below(name)) = self;
+        let (Self::Exact(name) | Self::Wildcard(name)) = self;
         name
     }
 
@@ -75,14 +75,14 @@ impl HostPattern {
     pub fn covers(&self, host: &str) -> bool {
         match self {
             Self::Exact(name) => name == host,
-            Self::Below(domain) => is_below(host, domain),
+            Self::Wildcard(domain) => is_below(host, domain),
         }
     }
 
     fn covers_all_of(&self, other: &Self) -> bool {
         match other {
             Self::Exact(name) => self.covers(name),
-            Self::Below(domain) => matches!(self, Self::Below(own) if own == domain || is_below(domain, own)),
+            Self::Wildcard(domain) => matches!(self, Self::Wildcard(own) if own == domain || is_below(domain, own)),
         }
     }
 }
@@ -91,7 +91,7 @@ impl fmt::Display for HostPattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Exact(name) => f.write_str(name),
-            Self::Below(domain) => write!(f, "*.{domain}"),
+            Self::Wildcard(domain) => write!(f, "*.{domain}"),
         }
     }
 }
@@ -125,7 +125,7 @@ impl Method {
     ///
     /// # Errors
     /// Fails if the text has any other form.
-    pub fn read(text: &str) -> Result<Self, InvalidMethod> {
+    pub fn parse(text: &str) -> Result<Self, InvalidMethod> {
         let is_method = (1..=32).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_uppercase() || b == b'-');
         if is_method { Ok(Self(text.to_owned())) } else { Err(InvalidMethod) }
     }
@@ -171,9 +171,11 @@ impl Rules {
     pub fn requirements(&self, target: &Target, method: &Method) -> Result<Vec<&Requirement>, Unmatched> {
         let rules = self.0.iter().filter(|rule| rule.applies_to(target.host(), method));
         if let Some(path) = CanonicalPath::parse(target.path()) {
-            let first = rules.clone().enumerate().find_map(|(index, rule)| Some((index, rule, rule.matched_depth(&path)?)));
+            let first =
+                rules.clone().enumerate().find_map(|(index, rule)| Some((index, rule, rule.matched_depth(&path)?)));
             let (index, rule, depth) = first.ok_or(Unmatched::NoRule)?;
-            if rules.clone().take(index).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth)) {
+            if rules.clone().take(index).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth))
+            {
                 return Ok(rule.requirement().into_iter().collect());
             }
         }

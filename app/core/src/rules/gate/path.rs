@@ -32,7 +32,7 @@ impl PathPrefix {
     ///
     /// # Errors
     /// Fails if the text is not a canonical absolute path.
-    pub fn read(text: &str) -> Result<Self, InvalidPrefix> {
+    pub fn parse(text: &str) -> Result<Self, InvalidPrefix> {
         let has_operator = text.contains(|c| "*^|,()[]{}<>".contains(c)) || text.ends_with('$');
         if has_operator || text.contains("/:") || text.contains(".+") {
             return Err(InvalidPrefix::Pattern);
@@ -125,14 +125,14 @@ mod tests {
             "", "admin", "/a//b", "//", "/a/../b", "/./a", "/a%20b", "/a?b", "/a#b", "/a;b", "/a\\b", "/a\nb", "/a.",
             "/a /b",
         ] {
-            assert_eq!(PathPrefix::read(text), Err(InvalidPrefix::Malformed), "{text:?}");
+            assert_eq!(PathPrefix::parse(text), Err(InvalidPrefix::Malformed), "{text:?}");
         }
     }
 
     #[test]
     fn pattern_is_rejected_as_prefix() {
         for text in ["/admin/*", "/*.php", "^/a", "/a$", "/a/.+", "/(a|b)", "/[ab]", "/a/{id}", "/a/:id", "/a,/b"] {
-            assert_eq!(PathPrefix::read(text), Err(InvalidPrefix::Pattern), "{text:?}");
+            assert_eq!(PathPrefix::parse(text), Err(InvalidPrefix::Pattern), "{text:?}");
         }
     }
 

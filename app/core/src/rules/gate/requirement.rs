@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::model::{Grade, GroupName, MailAddress, Proof, Timestamp};
+use crate::model::{EmailAddress, Grade, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
@@ -13,9 +13,9 @@ pub struct Requirement {
     /// The minimum level: 1 to 3.
     pub level: u8,
     /// The maximum age of a proof of that level; `None`: any time.
-    pub fresh: Option<Duration>,
+    pub max_age: Option<Duration>,
     /// The allowed accounts. Empty allows every account.
-    pub who: Vec<Member>,
+    pub members: Vec<Member>,
 }
 
 /// Accounts that a rule names.
@@ -30,7 +30,7 @@ pub enum Member {
 impl Member {
     fn includes(&self, address: &str, groups: &[GroupName]) -> bool {
         match self {
-            Self::Listed(entry) => entry.names(address),
+            Self::Listed(entry) => entry.matches(address),
             Self::Group(name) => groups.contains(name),
         }
     }
@@ -40,7 +40,7 @@ impl Member {
 #[derive(Clone, Copy, Debug)]
 pub struct SessionProofs<'a> {
     /// The account's address.
-    pub address: &'a MailAddress,
+    pub address: &'a EmailAddress,
     /// The groups of the account.
     pub groups: &'a [GroupName],
     /// Whether the account has a second factor.
@@ -70,9 +70,9 @@ impl Requirement {
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
         let is_member = || {
             let address = session.address.lookup_form();
-            self.who.iter().any(|member| member.includes(&address, session.groups))
+            self.members.iter().any(|member| member.includes(&address, session.groups))
         };
-        if !self.who.is_empty() && !is_member() {
+        if !self.members.is_empty() && !is_member() {
             return Err(Shortfall::Account);
         }
         if session.level.number() < self.level {
@@ -81,6 +81,6 @@ impl Requirement {
         // If the account has a second factor, an email code is not a fresh proof, even in a trusted browser.
         let grade = Grade::for_level(self.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
         let is_fresh = |max_age| step_up::grade_within(max_age, session.proofs, now) >= Some(grade);
-        if self.fresh.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
+        if self.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
     }
 }

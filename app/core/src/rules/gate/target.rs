@@ -67,13 +67,13 @@ impl Target {
 
     /// Returns another URL of the same application.
     #[must_use]
-    pub fn at(self, path_and_query: &str) -> Self {
+    pub fn with_path(self, path_and_query: &str) -> Self {
         Self { path_and_query: path_and_query.to_owned(), ..self }
     }
 
     /// Returns the URL with https, at the same port.
     #[must_use]
-    pub fn over_https(self) -> Self {
+    pub fn with_https(self) -> Self {
         Self { is_https: true, ..self }
     }
 
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn replacing_the_path_keeps_only_the_origin() {
         let target: Target = "http://a.example:81/a?b".parse().expect("a target");
-        assert_eq!(target.at("/c").to_string(), "http://a.example:81/c");
+        assert_eq!(target.with_path("/c").to_string(), "http://a.example:81/c");
     }
 
     #[test]
@@ -195,14 +195,15 @@ mod tests {
             ("http://app.example.org:81/", "https://app.example.org:81/"),
             ("https://app.example.org/", "https://app.example.org/"),
         ] {
-            assert_eq!(text.parse::<Target>().map(|target| target.over_https().to_string()).as_deref(), Ok(address));
+            assert_eq!(text.parse::<Target>().map(|target| target.with_https().to_string()).as_deref(), Ok(address));
         }
     }
 
     #[test]
     fn long_url_drops_query_then_path() {
-        let shortened =
-            |max_len| "https://a.example/path?query".parse::<Target>().map(|target| target.shortened(max_len).to_string());
+        let shortened = |max_len| {
+            "https://a.example/path?query".parse::<Target>().map(|target| target.shortened(max_len).to_string())
+        };
         assert_eq!(shortened(11).as_deref(), Ok("https://a.example/path?query"));
         assert_eq!(shortened(10).as_deref(), Ok("https://a.example/path"));
         assert_eq!(shortened(5).as_deref(), Ok("https://a.example/path"));

@@ -5,19 +5,19 @@ use std::time::Duration;
 use proptest::prelude::*;
 
 use super::*;
-use crate::model::{FactorId, Grade, GroupName, MailAddress, Proof, Timestamp};
+use crate::model::{EmailAddress, FactorId, Grade, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 
 fn restricted(level: u8) -> Access {
-    Access::Restricted(Requirement { level, fresh: None, who: Vec::new() })
+    Access::Restricted(Requirement { level, max_age: None, members: Vec::new() })
 }
 
 fn rule(hosts: &[&str], paths: &[&str], methods: &[&str], access: Access) -> Rule {
     Rule {
-        hosts: hosts.iter().map(|host| HostPattern::read(host).expect(host)).collect(),
-        paths: paths.iter().map(|path| PathPrefix::read(path).expect(path)).collect(),
-        methods: methods.iter().map(|method| Method::read(method).expect(method)).collect(),
+        hosts: hosts.iter().map(|host| HostPattern::parse(host).expect(host)).collect(),
+        paths: paths.iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
+        methods: methods.iter().map(|method| Method::parse(method).expect(method)).collect(),
         access,
     }
 }
@@ -34,7 +34,7 @@ fn rules() -> Rules {
 
 /// The level that a request needs, 0 if it is public.
 fn level(method: &str, address: &str) -> Result<u8, Unmatched> {
-    let (rules, method) = (rules(), Method::read(method).expect(method));
+    let (rules, method) = (rules(), Method::parse(method).expect(method));
     let requirements = rules.requirements(&address.parse().expect(address), &method)?;
     Ok(requirements.iter().map(|requirement| requirement.level).max().unwrap_or(0))
 }
@@ -64,7 +64,7 @@ fn first_rule_that_matches_host_path_and_method_decides() {
 #[test]
 fn host_pattern_is_displayed_in_lower_case_and_named_without_its_wildcard() {
     for text in ["Example.org", "*.Example.org"] {
-        let pattern = HostPattern::read(text).expect(text);
+        let pattern = HostPattern::parse(text).expect(text);
         assert_eq!((pattern.name(), pattern.to_string()), ("example.org", text.to_lowercase()));
     }
 }
@@ -82,10 +82,10 @@ fn only_a_domain_and_its_subdomains_are_within_it() {
 #[test]
 fn method_is_valid_only_with_1_to_32_capitals_and_dashes() {
     for text in ["A", "M-SEARCH", &"A".repeat(32)] {
-        Method::read(text).expect(text);
+        Method::parse(text).expect(text);
     }
     for text in ["", "get", "GET ", &"A".repeat(33)] {
-        assert_eq!(Method::read(text), Err(InvalidMethod), "{text:?}");
+        assert_eq!(Method::parse(text), Err(InvalidMethod), "{text:?}");
     }
 }
 
@@ -241,24 +241,25 @@ fn shadowed_rule_is_reported_as_unreachable() {
 
 #[test]
 fn requirement_checks_membership_then_level_then_proof_age() {
-    let (now, ada): (_, MailAddress) = (Timestamp::from_secs(10_000), "Ada@example.org".parse().expect("an address"));
+    let (now, ada): (_, EmailAddress) = (Timestamp::from_secs(10_000), "Ada@example.org".parse().expect("an address"));
     let staff: GroupName = "staff".parse().expect("a name");
     let proof = |grade, ago| Proof::new(FactorId::from([1; 16]), grade, now - Duration::from_secs(ago));
     let proofs = [proof(Grade::Mail, 10), proof(Grade::Code, 600)];
     let requirement = |level, fresh: Option<u64>, who: &[&str]| Requirement {
         level,
-        fresh: fresh.map(Duration::from_secs),
-        who: who
+        max_age: fresh.map(Duration::from_secs),
+        members: who
             .iter()
             .map(|who| match who.strip_prefix("group:") {
                 Some(name) => Member::Group(name.parse().expect("a name")),
-                None => Member::Listed(AllowListEntry::read(who).expect("an entry")),
+                None => Member::Listed(AllowListEntry::parse(who).expect("an entry")),
             })
             .collect(),
     };
     let check = |requirement: Requirement, groups: &[GroupName]| {
-        let level = Level::of_account(&proofs, true, false);
-        requirement.check(&SessionProofs { address: &ada, groups, has_second_factor: true, level, proofs: &proofs }, now)
+        let level = Level::for_account(&proofs, true, false);
+        requirement
+            .check(&SessionProofs { address: &ada, groups, has_second_factor: true, level, proofs: &proofs }, now)
     };
     assert_eq!(check(requirement(2, Some(600), &["@example.org"]), &[]), Ok(()));
     assert_eq!(check(requirement(2, Some(600), &["ada@example.org", "group:admins"]), &[]), Ok(()));

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, run_concurrently, write_ok, key, write};
+use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, key, run_concurrently, write, write_ok};
 use crate::model::Timestamp;
 use crate::port::{Expect, LoadedRecord};
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -42,8 +42,8 @@ async fn assert_matches_policy(store: &SharedStore, policy: &Policy, steps: usiz
             (expected, expires_at) = (ThrottleState::NONE, now);
         }
         let (after, outcome) = policy.attempt(expected, now);
-        if let Attempt::Go(_) = outcome {
-            expires_at = now + policy.memory;
+        if let Attempt::Allowed(_) = outcome {
+            expires_at = now + policy.ttl;
         }
         assert_eq!(throttle_state(store, now).await, expected, "before step {step} of {policy:?}");
         assert_eq!(attempt(store, policy, now).await, (outcome, None), "step {step} of {policy:?}");
@@ -58,18 +58,18 @@ pub async fn attempts_follow_the_policy(store: SharedStore) {
 }
 
 pub async fn attempts_follow_unusual_policies(store: SharedStore) {
-    let short = Policy { free_attempts: 3, blocked_at: 9, memory: Duration::from_mins(20), ..POLICY };
+    let short = Policy { free_attempts: 3, blocked_at: 9, ttl: Duration::from_mins(20), ..POLICY };
     let waits_at_once = Policy { free_attempts: 0, first_wait: Duration::from_millis(1), ..POLICY };
-    let never_waits = Policy { first_wait: Duration::ZERO, longest_wait: Duration::ZERO, ..POLICY };
+    let never_waits = Policy { first_wait: Duration::ZERO, max_wait: Duration::ZERO, ..POLICY };
     let slow_to_double = Policy {
         free_attempts: 1,
         first_wait: Duration::from_micros(1_500),
-        longest_wait: Duration::from_hours(24 * 365),
+        max_wait: Duration::from_hours(24 * 365),
         blocked_at: u32::MAX,
         ..POLICY
     };
     let blocked_from_the_start = Policy { blocked_at: 0, ..POLICY };
-    let forgets_at_once = Policy { memory: Duration::ZERO, ..POLICY };
+    let forgets_at_once = Policy { ttl: Duration::ZERO, ..POLICY };
     let policies = [short, waits_at_once, never_waits, slow_to_double, blocked_from_the_start, forgets_at_once];
     for (seed, policy) in (2..).zip(&policies) {
         store.reset_attempts(&key("count")).await.expect("store call");
@@ -78,17 +78,17 @@ pub async fn attempts_follow_unusual_policies(store: SharedStore) {
 }
 
 pub async fn allowed_attempt_returns_the_record(store: SharedStore) {
-    assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Go(1), None));
+    assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Allowed(1), None));
     let revision = write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     let record = LoadedRecord { value: b"factor".to_vec(), revision };
-    assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Go(2), Some(record)));
-    assert_eq!(attempt(&store, &POLICY, NOW + MINUTE).await, (Attempt::Go(3), None), "the record has expired");
+    assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Allowed(2), Some(record)));
+    assert_eq!(attempt(&store, &POLICY, NOW + MINUTE).await, (Attempt::Allowed(3), None), "the record has expired");
 }
 
 pub async fn attempt_during_a_wait_is_not_counted(store: SharedStore) {
     write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     for n in 1..=POLICY.free_attempts {
-        assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(n));
+        assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Allowed(n));
     }
     let until = NOW + POLICY.first_wait;
     for _ in 0..60 {
@@ -103,7 +103,7 @@ pub async fn wait_ends_to_the_millisecond(store: SharedStore) {
     }
     let until = NOW + POLICY.first_wait;
     assert_eq!(attempt(&store, &POLICY, until - MILLISECOND).await.0, Attempt::Wait(until));
-    assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Go(POLICY.free_attempts + 1));
+    assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Allowed(POLICY.free_attempts + 1));
     assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Wait(until + POLICY.first_wait * 2));
 }
 
@@ -111,29 +111,29 @@ pub async fn locked_count_stays_locked_until_it_is_reset(store: SharedStore) {
     write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     let policy = Policy { blocked_at: 3, ..POLICY };
     for n in 1..=3 {
-        assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Go(n));
+        assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Allowed(n));
     }
-    for now in [NOW, NOW + MINUTE, NOW + POLICY.memory - MILLISECOND] {
+    for now in [NOW, NOW + MINUTE, NOW + POLICY.ttl - MILLISECOND] {
         assert_eq!(attempt(&store, &policy, now).await, (Attempt::Blocked, None));
     }
     store.reset_attempts(&key("count")).await.expect("store call");
-    assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Go(1));
+    assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Allowed(1));
 }
 
 pub async fn attempt_count_expires_after_its_ttl(store: SharedStore) {
     attempt(&store, &POLICY, NOW).await;
-    let last = NOW + POLICY.memory - MILLISECOND;
-    assert_eq!(attempt(&store, &POLICY, last).await.0, Attempt::Go(2));
-    assert_eq!(throttle_state(&store, last + POLICY.memory - MILLISECOND).await.failures, 2);
-    assert_eq!(throttle_state(&store, last + POLICY.memory).await, ThrottleState::NONE);
-    assert_eq!(attempt(&store, &POLICY, last + POLICY.memory).await.0, Attempt::Go(1));
+    let last = NOW + POLICY.ttl - MILLISECOND;
+    assert_eq!(attempt(&store, &POLICY, last).await.0, Attempt::Allowed(2));
+    assert_eq!(throttle_state(&store, last + POLICY.ttl - MILLISECOND).await.failures, 2);
+    assert_eq!(throttle_state(&store, last + POLICY.ttl).await, ThrottleState::NONE);
+    assert_eq!(attempt(&store, &POLICY, last + POLICY.ttl).await.0, Attempt::Allowed(1));
 }
 
 pub async fn reading_a_count_does_not_change_it(store: SharedStore) {
     for _ in 0..10 {
         assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE);
     }
-    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(1));
+    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Allowed(1));
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: 1, not_before: NOW });
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: 1, not_before: NOW });
 }
@@ -145,7 +145,7 @@ pub async fn reset_clears_a_count(store: SharedStore) {
     }
     store.reset_attempts(&key("count")).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE);
-    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(1));
+    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Allowed(1));
 }
 
 pub async fn fifty_concurrent_attempts_do_not_exceed_the_limit(store: SharedStore) {
@@ -155,7 +155,7 @@ pub async fn fifty_concurrent_attempts_do_not_exceed_the_limit(store: SharedStor
     })
     .await;
     let mut allowed: Vec<u32> =
-        results.iter().filter_map(|a| if let Attempt::Go(n) = a { Some(*n) } else { None }).collect();
+        results.iter().filter_map(|a| if let Attempt::Allowed(n) = a { Some(*n) } else { None }).collect();
     allowed.sort_unstable();
     assert_eq!(allowed, (1..=POLICY.free_attempts).collect::<Vec<_>>());
     let until = NOW + POLICY.first_wait;
@@ -167,7 +167,7 @@ pub async fn counts_are_independent(store: SharedStore) {
         attempt(&store, &POLICY, NOW).await;
     }
     let other = store.attempt(&key("other"), &POLICY, &key("record"), NOW).await.expect("store call");
-    assert_eq!(other.0, Attempt::Go(1));
+    assert_eq!(other.0, Attempt::Allowed(1));
     store.reset_attempts(&key("other")).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await.failures, POLICY.free_attempts);
 }
@@ -176,18 +176,18 @@ const YEAR: Duration = Duration::from_hours(24 * 365);
 
 pub async fn wait_written_by_a_clock_that_was_ahead_is_shortened(store: SharedStore) {
     for n in 1..=POLICY.free_attempts {
-        assert_eq!(attempt(&store, &POLICY, NOW + YEAR).await.0, Attempt::Go(n));
+        assert_eq!(attempt(&store, &POLICY, NOW + YEAR).await.0, Attempt::Allowed(n));
     }
     let until = NOW + POLICY.first_wait;
     assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Wait(until), None));
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: POLICY.free_attempts, not_before: until });
-    assert_eq!(attempt(&store, &POLICY, until - MILLISECOND).await, (Attempt::Wait(until), None), "the clamped wait is stored");
     assert_eq!(
-        throttle_state(&store, NOW + POLICY.memory).await,
-        ThrottleState::NONE,
-        "the expiry is clamped too"
+        attempt(&store, &POLICY, until - MILLISECOND).await,
+        (Attempt::Wait(until), None),
+        "the clamped wait is stored"
     );
-    assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Go(POLICY.free_attempts + 1));
+    assert_eq!(throttle_state(&store, NOW + POLICY.ttl).await, ThrottleState::NONE, "the expiry is clamped too");
+    assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Allowed(POLICY.free_attempts + 1));
 }
 
 pub async fn future_dated_lockout_expires_after_its_ttl(store: SharedStore) {
@@ -196,26 +196,30 @@ pub async fn future_dated_lockout_expires_after_its_ttl(store: SharedStore) {
         attempt(&store, &policy, NOW + YEAR).await;
     }
     assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Blocked);
-    assert_eq!(attempt(&store, &policy, NOW + policy.memory - MILLISECOND).await.0, Attempt::Blocked);
-    assert_eq!(attempt(&store, &policy, NOW + policy.memory).await.0, Attempt::Go(1));
+    assert_eq!(attempt(&store, &policy, NOW + policy.ttl - MILLISECOND).await.0, Attempt::Blocked);
+    assert_eq!(attempt(&store, &policy, NOW + policy.ttl).await.0, Attempt::Allowed(1));
 }
 
 pub async fn refunded_attempt_lifts_only_its_own_wait(store: SharedStore) {
-    let take_back = async |attempt| store.take_back(&key("count"), attempt, NOW).await.expect("store call");
-    take_back(1).await;
+    let refund_attempt = async |attempt| store.refund_attempt(&key("count"), attempt, NOW).await.expect("store call");
+    refund_attempt(1).await;
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE, "there was nothing to refund");
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
-    take_back(POLICY.free_attempts).await;
+    refund_attempt(POLICY.free_attempts).await;
     assert_eq!(throttle_state(&store, NOW).await.failures, POLICY.free_attempts - 1);
-    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(POLICY.free_attempts), "the refund lifts the wait");
+    assert_eq!(
+        attempt(&store, &POLICY, NOW).await.0,
+        Attempt::Allowed(POLICY.free_attempts),
+        "the refund lifts the wait"
+    );
     let until = NOW + POLICY.first_wait;
-    take_back(1).await;
+    refund_attempt(1).await;
     let remaining = ThrottleState { failures: POLICY.free_attempts - 1, not_before: until };
     assert_eq!(throttle_state(&store, NOW).await, remaining, "the wait is another attempt's");
-    assert_eq!(throttle_state(&store, NOW + POLICY.memory - MILLISECOND).await, remaining, "the expiry is unchanged");
-    assert_eq!(throttle_state(&store, NOW + POLICY.memory).await, ThrottleState::NONE);
+    assert_eq!(throttle_state(&store, NOW + POLICY.ttl - MILLISECOND).await, remaining, "the expiry is unchanged");
+    assert_eq!(throttle_state(&store, NOW + POLICY.ttl).await, ThrottleState::NONE);
 }
 
 pub async fn refund_after_reset_changes_nothing(store: SharedStore) {
@@ -224,9 +228,9 @@ pub async fn refund_after_reset_changes_nothing(store: SharedStore) {
     }
     store.reset_attempts(&key("count")).await.expect("store call");
     attempt(&store, &POLICY, NOW).await;
-    store.take_back(&key("count"), 3, NOW).await.expect("store call");
+    store.refund_attempt(&key("count"), 3, NOW).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await.failures, 1);
-    let expires_at = NOW + POLICY.memory;
-    store.take_back(&key("count"), 1, expires_at).await.expect("store call");
+    let expires_at = NOW + POLICY.ttl;
+    store.refund_attempt(&key("count"), 1, expires_at).await.expect("store call");
     assert_eq!(throttle_state(&store, expires_at).await, ThrottleState::NONE);
 }

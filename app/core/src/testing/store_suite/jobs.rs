@@ -3,14 +3,14 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use super::{MINUTE, NOW, SharedStore, MILLISECOND, run_concurrently};
+use super::{MILLISECOND, MINUTE, NOW, SharedStore, run_concurrently};
 use crate::model::Timestamp;
 use crate::port::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
 
 const LEASE: Duration = Duration::from_secs(30);
 
 fn job(lane: Lane, value: Vec<u8>, expires_at: Timestamp, due: Timestamp) -> NewJob {
-    NewJob { lane, value, due, ends: expires_at }
+    NewJob { lane, value, due, expires_at }
 }
 
 async fn enqueue_in(store: &SharedStore, lane: Lane, value: u8, now: Timestamp) {
@@ -40,7 +40,7 @@ pub async fn jobs_are_leased_in_order(store: SharedStore) {
     }
     for value in 1..=12 {
         let job = expect_lease(&store, NOW + MINUTE).await;
-        assert_eq!((job.value, job.lease, job.ends), (vec![value], 1, NOW + MINUTE * 60));
+        assert_eq!((job.value, job.lease_count, job.expires_at), (vec![value], 1, NOW + MINUTE * 60));
     }
     assert_eq!(lease(&store, NOW + MINUTE).await, None);
 }
@@ -57,7 +57,7 @@ pub async fn leases_of_a_job_are_numbered(store: SharedStore) {
     enqueue(&store, 1, NOW).await;
     for number in 1..=10 {
         let job = expect_lease(&store, NOW + LEASE * number).await;
-        assert_eq!((job.lease, job.value), (number, vec![1]));
+        assert_eq!((job.lease_count, job.value), (number, vec![1]));
     }
 }
 
@@ -69,9 +69,9 @@ pub async fn postponed_job_is_leased_when_it_is_due(store: SharedStore) {
     assert_eq!(lease(&store, NOW + LEASE).await, None);
     assert_eq!(lease(&store, due - MILLISECOND).await, None);
     let again = expect_lease(&store, due).await;
-    assert_eq!((again.id, again.lease), (job.id, 2));
+    assert_eq!((again.id, again.lease_count), (job.id, 2));
     store.postpone(job.id, NOW).await.expect("store call");
-    assert_eq!(expect_lease(&store, NOW).await.lease, 3, "the due time can move earlier");
+    assert_eq!(expect_lease(&store, NOW).await.lease_count, 3, "the due time can move earlier");
 }
 
 pub async fn job_due_for_longest_is_leased_first(store: SharedStore) {
@@ -80,8 +80,11 @@ pub async fn job_due_for_longest_is_leased_first(store: SharedStore) {
     }
     let first = expect_lease(&store, NOW).await;
     store.postpone(first.id, NOW + MILLISECOND).await.expect("store call");
-    let order =
-        [expect_lease(&store, NOW + MINUTE).await, expect_lease(&store, NOW + MINUTE).await, expect_lease(&store, NOW + MINUTE).await];
+    let order = [
+        expect_lease(&store, NOW + MINUTE).await,
+        expect_lease(&store, NOW + MINUTE).await,
+        expect_lease(&store, NOW + MINUTE).await,
+    ];
     assert_eq!(order.map(|job| job.value[0]), [2, 3, 1]);
 }
 
@@ -139,7 +142,7 @@ pub async fn job_due_later_is_not_leased_before(store: SharedStore) {
     store.enqueue(job(Lane::Bulk, vec![1], NOW + MINUTE * 60, due), NOW).await.expect("store call");
     assert_eq!(lease_from(&store, Lane::Bulk, due - MILLISECOND).await, None);
     let job = lease_from(&store, Lane::Bulk, due).await.expect("a job");
-    assert_eq!((job.value[0], job.lease), (1, 1));
+    assert_eq!((job.value[0], job.lease_count), (1, 1));
 }
 
 pub async fn job_postponed_by_a_clock_that_was_ahead_is_due(store: SharedStore) {
@@ -172,7 +175,7 @@ pub async fn renewed_lease_does_not_expire(store: SharedStore) {
         store.postpone(job.id, now + LEASE).await.expect("store call");
     }
     let expires_at = NOW + interval * 5 + LEASE;
-    assert_eq!(expect_lease(&store, expires_at).await.lease, 2, "renewals do not count as leases");
+    assert_eq!(expect_lease(&store, expires_at).await.lease_count, 2, "renewals do not count as leases");
 }
 
 pub async fn one_of_fifty_concurrent_workers_gets_the_job(store: SharedStore) {
@@ -185,7 +188,7 @@ pub async fn one_of_fifty_concurrent_workers_gets_the_job(store: SharedStore) {
         .await;
         let jobs: Vec<_> = results.into_iter().flatten().collect();
         assert_eq!(jobs.len(), 1);
-        assert_eq!(jobs[0].lease, round);
+        assert_eq!(jobs[0].lease_count, round);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Requirements for the keys, values and timestamps of every kind of value.
 
-use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, WINDOW, write_ok, key, value};
+use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, WINDOW, key, value, write_ok};
 use crate::model::Timestamp;
 use crate::port::{Count, Expect, Key, Lane, LogEntry, NewJob, Tally, Write};
 use crate::rules::throttle::Attempt;
@@ -9,7 +9,7 @@ use crate::rules::throttle::Attempt;
 const KEY_FRAGMENTS: [&str; 14] = ["", ":", "{", "}", "}:", ":{", "}:r:", "%", "%7D", "\0", "a", "r", "a:b", "\u{e9}"];
 
 fn job(value: &[u8], now: Timestamp) -> NewJob {
-    NewJob { lane: Lane::Bulk, value: value.to_vec(), due: now, ends: now + MINUTE }
+    NewJob { lane: Lane::Bulk, value: value.to_vec(), due: now, expires_at: now + MINUTE }
 }
 
 pub async fn similar_keys_do_not_collide(store: SharedStore) {
@@ -31,14 +31,14 @@ pub async fn similar_keys_do_not_collide(store: SharedStore) {
 
 pub async fn value_kinds_with_the_same_key_do_not_collide(store: SharedStore) {
     let shared_key = key("same");
-    let tally = Tally { key: shared_key.clone(), by: 5, most: 5 };
+    let tally = Tally { key: shared_key.clone(), delta: 5, limit: 5 };
     assert_eq!(store.tally(&tally).await.expect("store call"), Some(5));
     write_ok(&store, Write::new(shared_key.clone(), Expect::Absent, b"record".to_vec(), None), NOW).await;
     let attempt = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
-    assert_eq!(attempt.0, Attempt::Go(1));
+    assert_eq!(attempt.0, Attempt::Allowed(1));
     assert_eq!(attempt.1.expect("the record").value, b"record");
     assert_eq!(store.count(&shared_key, &WINDOW, NOW).await.expect("store call"), Count::Within(1));
-    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
     store.append(entry, NOW).await.expect("store call");
     assert!(store.delete(&shared_key, Expect::Anything, NOW).await.expect("store call"));
     assert_eq!(store.throttle_state(&shared_key, NOW).await.expect("store call").failures, 1);
@@ -56,7 +56,7 @@ async fn assert_unchanged(store: &SharedStore, bytes: &[u8]) {
     let attempt = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     assert!(attempt.1.is_some_and(|stored| stored.value == bytes), "attempt");
     assert!(store.take(&shared_key, NOW).await.expect("store call").as_deref() == Some(bytes), "take");
-    let entry = LogEntry { log: shared_key.clone(), value: bytes.to_vec(), most: 1, ends: None };
+    let entry = LogEntry { log: shared_key.clone(), value: bytes.to_vec(), capacity: 1, expires_at: None };
     store.append(entry, NOW).await.expect("store call");
     assert!(store.recent(&shared_key, 1, NOW).await.expect("store call") == [bytes], "recent");
     store.enqueue(job(bytes, NOW), NOW).await.expect("store call");
@@ -90,7 +90,11 @@ pub async fn times_from_1970_to_beyond_32_bits_work(store: SharedStore) {
         assert!(value(&store, &time_key, now + MINUTE - MILLISECOND).await.is_some(), "{now:?}");
         assert_eq!(value(&store, &time_key, now + MINUTE).await, None, "{now:?}");
         for n in 1..=POLICY.free_attempts {
-            assert_eq!(store.attempt(&time_key, &POLICY, &time_key, now).await.expect("store call").0, Attempt::Go(n), "{now:?}");
+            assert_eq!(
+                store.attempt(&time_key, &POLICY, &time_key, now).await.expect("store call").0,
+                Attempt::Allowed(n),
+                "{now:?}"
+            );
         }
         let wait = store.attempt(&time_key, &POLICY, &time_key, now).await.expect("store call").0;
         assert_eq!(wait, Attempt::Wait(now + POLICY.first_wait));
@@ -101,7 +105,7 @@ pub async fn times_from_1970_to_beyond_32_bits_work(store: SharedStore) {
         assert_eq!(over, Count::Over(now + WINDOW.span));
         store.enqueue(job(&[1], now), now).await.expect("store call");
         let job = store.lease(Lane::Bulk, now + MILLISECOND, now).await.expect("store call").expect("a job");
-        assert_eq!(job.ends, now + MINUTE);
+        assert_eq!(job.expires_at, now + MINUTE);
         store.finish(job.id).await.expect("store call");
     }
 }

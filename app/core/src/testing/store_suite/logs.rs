@@ -1,11 +1,14 @@
 //! Requirements for logs, which keep their newest entries.
 
-use super::{MINUTE, NOW, SharedStore, MILLISECOND, run_concurrently, key};
+use super::{MILLISECOND, MINUTE, NOW, SharedStore, key, run_concurrently};
 use crate::model::Timestamp;
 use crate::port::LogEntry;
 
 async fn append(store: &SharedStore, value: u8, limit: usize, expires_at: Option<Timestamp>, now: Timestamp) {
-    store.append(LogEntry { log: key("log"), value: vec![value], most: limit, ends: expires_at }, now).await.expect("store call");
+    store
+        .append(LogEntry { log: key("log"), value: vec![value], capacity: limit, expires_at }, now)
+        .await
+        .expect("store call");
 }
 
 async fn recent(store: &SharedStore, limit: usize, now: Timestamp) -> Vec<u8> {

@@ -15,8 +15,8 @@ pub mod jobs;
 pub mod keys;
 pub mod logs;
 pub mod records;
-pub mod slots;
 pub mod side_effects;
+pub mod slots;
 pub mod windows;
 
 use std::future::Future;
@@ -181,11 +181,11 @@ const MILLISECOND: Duration = Duration::from_millis(1);
 const POLICY: Policy = Policy {
     free_attempts: 5,
     first_wait: Duration::from_secs(30),
-    longest_wait: Duration::from_mins(15),
+    max_wait: Duration::from_mins(15),
     escalates_at: u32::MAX,
-    longest_escalated: Duration::ZERO,
+    max_escalated_wait: Duration::ZERO,
     blocked_at: 50,
-    memory: Duration::from_hours(30 * 24),
+    ttl: Duration::from_hours(30 * 24),
 };
 
 const WINDOW: Window = Window { limit: 5, span: Duration::from_hours(1) };

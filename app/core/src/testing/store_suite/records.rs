@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{MINUTE, NOW, SharedStore, MILLISECOND, run_concurrently, write_ok, key, value, write};
+use super::{MILLISECOND, MINUTE, NOW, SharedStore, key, run_concurrently, value, write, write_ok};
 use crate::port::{Expect, Revision, Write, WriteOutcome};
 
 pub async fn record_is_returned_until_it_expires(store: SharedStore) {
@@ -60,7 +60,7 @@ pub async fn write_without_condition_overwrites(store: SharedStore) {
 pub async fn conflicting_write_changes_nothing(store: SharedStore) {
     let revision = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
     let mut stale = write("a", Expect::Revision(Revision(revision.0 ^ 1)), b"two");
-    stale.ends = None;
+    stale.expires_at = None;
     assert_eq!(store.write(stale, NOW).await.expect("store call"), WriteOutcome::Conflict);
     let stored = store.load(&key("a"), NOW).await.expect("store call").expect("a record");
     assert_eq!((stored.value.as_slice(), stored.revision), (b"one".as_slice(), revision));
@@ -125,8 +125,11 @@ pub async fn one_of_fifty_concurrent_inserts_succeeds(store: SharedStore) {
         async move { store.write(write("a", Expect::Absent, &[task_id]), NOW).await.expect("store call") }
     })
     .await;
-    let winners: Vec<u8> =
-        (0..).zip(results).filter(|(_, outcome)| *outcome != WriteOutcome::Conflict).map(|(task_id, _)| task_id).collect();
+    let winners: Vec<u8> = (0..)
+        .zip(results)
+        .filter(|(_, outcome)| *outcome != WriteOutcome::Conflict)
+        .map(|(task_id, _)| task_id)
+        .collect();
     assert_eq!(winners.len(), 1);
     assert_eq!(value(&store, &key("a"), NOW).await, Some(winners));
 }

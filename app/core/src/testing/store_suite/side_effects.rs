@@ -1,11 +1,11 @@
 //! Requirements for the side effects of a write.
 
-use super::{MINUTE, NOW, POLICY, SharedStore, run_concurrently, write_ok, key, value, write};
+use super::{MINUTE, NOW, POLICY, SharedStore, key, run_concurrently, value, write, write_ok};
 use crate::port::{Expect, Key, LogEntry, Revision, SideEffects, Tally, WriteOutcome};
 use crate::rules::throttle::ThrottleState;
 
 fn effects(event: &[u8]) -> SideEffects {
-    let event = LogEntry { log: key("log"), value: event.to_vec(), most: 100, ends: Some(NOW + MINUTE) };
+    let event = LogEntry { log: key("log"), value: event.to_vec(), capacity: 100, expires_at: Some(NOW + MINUTE) };
     SideEffects { reset: Some(key("count")), ..SideEffects::event(Some(event)) }
 }
 
@@ -53,8 +53,11 @@ pub async fn one_of_fifty_concurrent_writes_logs_its_event(store: SharedStore) {
         async move { store.write(update, NOW).await.expect("store call") }
     })
     .await;
-    let winners: Vec<u8> =
-        (0..).zip(results).filter(|(_, outcome)| *outcome != WriteOutcome::Conflict).map(|(task_id, _)| task_id).collect();
+    let winners: Vec<u8> = (0..)
+        .zip(results)
+        .filter(|(_, outcome)| *outcome != WriteOutcome::Conflict)
+        .map(|(task_id, _)| task_id)
+        .collect();
     assert_eq!(events(&store).await, [winners]);
 }
 
@@ -69,8 +72,11 @@ async fn revision(store: &SharedStore, key: &Key) -> Revision {
 }
 
 pub async fn write_changes_other_records_in_the_same_step(store: SharedStore) {
-    let first =
-        write_ok(&store, write("a", Expect::Absent, b"one").effects(records([("b", Some(b"")), ("c", Some(b"c"))])), NOW);
+    let first = write_ok(
+        &store,
+        write("a", Expect::Absent, b"one").effects(records([("b", Some(b"")), ("c", Some(b"c"))])),
+        NOW,
+    );
     let first = first.await;
     assert_eq!(value(&store, &key("b"), NOW).await, Some(Vec::new()), "an empty value is stored");
     assert_eq!(value(&store, &key("c"), NOW + MINUTE * 1_000_000).await, Some(b"c".to_vec()), "it has no expiry");
@@ -90,7 +96,8 @@ pub async fn write_changes_other_records_in_the_same_step(store: SharedStore) {
 }
 
 pub async fn sum_limit_applies_to_increments_only(store: SharedStore) {
-    let change = async |delta, limit| store.tally(&Tally { key: key("tally"), by: delta, most: limit }).await.expect("store call");
+    let change =
+        async |delta, limit| store.tally(&Tally { key: key("tally"), delta, limit }).await.expect("store call");
     assert_eq!(change(0, 0).await, Some(0), "a sum that does not exist is 0");
     assert_eq!(change(1, 0).await, None, "the limit is 0");
     assert_eq!(change(9_000_000_000, 9_000_000_001).await, Some(9_000_000_000));
@@ -108,18 +115,18 @@ pub async fn sum_limit_applies_to_increments_only(store: SharedStore) {
 pub async fn fifty_concurrent_increments_stop_at_the_limit(store: SharedStore) {
     let results = run_concurrently(50, |_| {
         let store = store.clone();
-        async move { store.tally(&Tally { key: key("tally"), by: 3, most: 100 }).await.expect("store call") }
+        async move { store.tally(&Tally { key: key("tally"), delta: 3, limit: 100 }).await.expect("store call") }
     })
     .await;
     assert_eq!(results.iter().flatten().count(), 33);
 }
 
 pub async fn fifty_concurrent_changes_of_a_sum_all_count(store: SharedStore) {
-    let change = Tally { key: key("tally"), by: 2, most: u64::MAX };
+    let change = Tally { key: key("tally"), delta: 2, limit: u64::MAX };
     run_concurrently(50, |_| {
         let (store, change) = (store.clone(), change.clone());
         async move { store.tally(&change).await.expect("store call") }
     })
     .await;
-    assert_eq!(store.tally(&Tally { by: 0, ..change }).await.expect("store call"), Some(100));
+    assert_eq!(store.tally(&Tally { delta: 0, ..change }).await.expect("store call"), Some(100));
 }

@@ -1,6 +1,6 @@
 //! Requirements for scans, for listing slots, for recognising an empty store and for filling it.
 
-use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, WINDOW, run_concurrently, write_ok};
+use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, WINDOW, run_concurrently, write_ok};
 use crate::model::Timestamp;
 use crate::port::{
     Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Revision, Scope, StoredValue, Tally, Write,
@@ -35,9 +35,9 @@ pub async fn slots_ignore_counts_windows_logs_and_jobs(store: SharedStore) {
     let shared_key = Key::new("slot", "here");
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
-    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
     store.append(entry, NOW).await.expect("store call");
-    let job = NewJob { lane: Lane::Urgent, value: b"letter".to_vec(), due: NOW, ends: NOW + MINUTE };
+    let job = NewJob { lane: Lane::Urgent, value: b"letter".to_vec(), due: NOW, expires_at: NOW + MINUTE };
     store.enqueue(job, NOW).await.expect("store call");
     assert!(slots(&store, "here", NOW).await.is_empty());
 }
@@ -77,7 +77,7 @@ pub async fn each_of_many_slots_is_returned_once(store: SharedStore) {
 
 pub async fn store_with_only_excepted_records_counts_as_empty(store: SharedStore) {
     let known = [Key::new("first", "a"), Key::new("second", "b")];
-    let is_vacant = async |known: &[Key]| store.is_vacant(known, NOW).await.expect("store call");
+    let is_vacant = async |known: &[Key]| store.is_empty_except(known, NOW).await.expect("store call");
     assert!(is_vacant(&[]).await);
     put(&store, "first", "a", None).await;
     assert!(is_vacant(&known).await);
@@ -114,10 +114,10 @@ pub async fn scan_and_import_round_trip(store: SharedStore) {
     store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
     for (value, log) in [(b"first", "log"), (b"after", "log"), (b"alone", "log that stays")] {
         let expires_at = (log == "log").then_some(expires_at);
-        let entry = LogEntry { log: Key::new("slot", log), value: value.to_vec(), most: 3, ends: expires_at };
+        let entry = LogEntry { log: Key::new("slot", log), value: value.to_vec(), capacity: 3, expires_at };
         store.append(entry, NOW).await.expect("store call");
     }
-    store.tally(&Tally { key: shared_key.clone(), by: 7, most: 9 }).await.expect("store call");
+    store.tally(&Tally { key: shared_key.clone(), delta: 7, limit: 9 }).await.expect("store call");
     let all = scan(&store, Scope::Everything, NOW).await;
     assert_eq!(all.len(), 7, "{all:?}");
     let named = scan(&store, Scope::Named("same".to_owned()), NOW).await;
@@ -130,15 +130,15 @@ pub async fn scan_and_import_round_trip(store: SharedStore) {
         store.delete(&value.key, Expect::Anything, NOW).await.expect("store call");
     }
     store.reset_attempts(&shared_key).await.expect("store call");
-    store.tally(&Tally { key: shared_key.clone(), by: i64::MIN, most: 0 }).await.expect("store call");
+    store.tally(&Tally { key: shared_key.clone(), delta: i64::MIN, limit: 0 }).await.expect("store call");
     for log in ["log", "log that stays"] {
-        let emptied = LogEntry { log: Key::new("slot", log), value: Vec::new(), most: 0, ends: None };
+        let emptied = LogEntry { log: Key::new("slot", log), value: Vec::new(), capacity: 0, expires_at: None };
         store.append(emptied, NOW).await.expect("store call");
     }
-    assert!(store.is_vacant(&[], NOW).await.expect("store call"));
+    assert!(store.is_empty_except(&[], NOW).await.expect("store call"));
     store.import(all.clone(), NOW).await.expect("store call");
     assert_eq!(scan(&store, Scope::Everything, NOW).await, all);
     assert_eq!(store.recent(&Key::new("slot", "log"), 9, NOW).await.expect("entries"), [b"after", b"first"]);
     let (attempt, _) = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
-    assert_eq!(attempt, Attempt::Go(2));
+    assert_eq!(attempt, Attempt::Allowed(2));
 }

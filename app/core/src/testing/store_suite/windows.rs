@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{NOW, SharedStore, MILLISECOND, WINDOW, run_concurrently, key};
+use super::{MILLISECOND, NOW, SharedStore, WINDOW, key, run_concurrently};
 use crate::model::Timestamp;
 use crate::port::{Count, Window};
 use crate::testing::SeededEntropy;
@@ -127,6 +127,10 @@ pub async fn window_written_by_a_clock_that_was_ahead_empties_in_time(store: Sha
     let full_until = store.full_until(&key("window"), &WINDOW, NOW).await.expect("store call");
     assert_eq!(full_until, Some(retry_at));
     assert_eq!(count(&store, &WINDOW, NOW).await, Count::Over(retry_at));
-    assert_eq!(count(&store, &WINDOW, retry_at - MILLISECOND).await, Count::Over(retry_at), "the clamped times are stored");
+    assert_eq!(
+        count(&store, &WINDOW, retry_at - MILLISECOND).await,
+        Count::Over(retry_at),
+        "the clamped times are stored"
+    );
     assert_eq!(count(&store, &WINDOW, retry_at).await, Count::Within(1));
 }

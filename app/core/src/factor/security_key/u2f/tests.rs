@@ -6,8 +6,8 @@ use data_encoding::HEXLOWER;
 use p256::ecdsa::VerifyingKey;
 use sha2::{Digest, Sha256};
 
-use super::{AuthenticationMessage, ClientData, RegisterAnswer, RegistrationMessage, SignAnswer, parse_json};
-use crate::model::KeyFlaw;
+use super::{AuthenticationMessage, ClientData, RawRegisterResponse, RawSignResponse, RegistrationMessage, parse_json};
+use crate::model::KeyResponseError;
 
 const REGISTER_APP: &str = "http://example.com";
 const REGISTER_CLIENT: &str = r#"{"typ":"navigator.id.finishEnrollment","challenge":"vqrS6WXDe1JUs5_c3i4-LkKIHRr-3XVb3azuA5TifHo","cid_pubkey":{"kty":"EC","crv":"P-256","x":"HzQwlfXX7Q4S5MtCCnZUNBw3RMzPO9tOyWjBqRl4tJ8","y":"XVguGFLIZx1fXg3wNqfdbn75hi4-_7-BxhMljw42Ht4"},"origin":"http://example.com"}"#;
@@ -43,11 +43,11 @@ fn registration() -> Vec<u8> {
     hex(&["05", REGISTERED_KEY, "40", REGISTERED_HANDLE, CERTIFICATE, REGISTER_SIGNATURE].concat())
 }
 
-fn verify_registration(bytes: &[u8]) -> Result<(), KeyFlaw> {
+fn verify_registration(bytes: &[u8]) -> Result<(), KeyResponseError> {
     RegistrationMessage::read(bytes)?.verify(&sha256(REGISTER_APP), &sha256(REGISTER_CLIENT))
 }
 
-fn verify_sign(bytes: &[u8]) -> Result<(), KeyFlaw> {
+fn verify_sign(bytes: &[u8]) -> Result<(), KeyResponseError> {
     let key = VerifyingKey::from_sec1_bytes(&hex(SIGN_KEY)).expect("a key");
     AuthenticationMessage::read(bytes)?.verify(&key, &sha256(SIGN_APP), &sha256(SIGN_CLIENT))
 }
@@ -76,16 +76,16 @@ fn signature_is_refused_for_another_app_client_data_or_key() {
     let bytes = registration();
     let registered = RegistrationMessage::read(&bytes).expect("a registration");
     let [app, client] = [sha256(REGISTER_APP), sha256(REGISTER_CLIENT)];
-    assert_eq!(registered.verify(&sha256("http://example.com/"), &client), Err(KeyFlaw::Statement));
-    assert_eq!(registered.verify(&app, &sha256(SIGN_CLIENT)), Err(KeyFlaw::Statement));
+    assert_eq!(registered.verify(&sha256("http://example.com/"), &client), Err(KeyResponseError::InvalidAttestation));
+    assert_eq!(registered.verify(&app, &sha256(SIGN_CLIENT)), Err(KeyResponseError::InvalidAttestation));
     let bytes = hex(SIGNED);
     let signed = AuthenticationMessage::read(&bytes).expect("a signature");
     let key = VerifyingKey::from_sec1_bytes(&hex(SIGN_KEY)).expect("a key");
     let other = VerifyingKey::from_sec1_bytes(&hex(REGISTERED_KEY)).expect("a key");
     let [app, client] = [sha256(SIGN_APP), sha256(SIGN_CLIENT)];
-    assert_eq!(signed.verify(&key, &client, &app), Err(KeyFlaw::Signature));
-    assert_eq!(signed.verify(&key, &sha256(REGISTER_APP), &client), Err(KeyFlaw::Signature));
-    assert_eq!(signed.verify(&other, &app, &client), Err(KeyFlaw::Signature));
+    assert_eq!(signed.verify(&key, &client, &app), Err(KeyResponseError::Signature));
+    assert_eq!(signed.verify(&key, &sha256(REGISTER_APP), &client), Err(KeyResponseError::Signature));
+    assert_eq!(signed.verify(&other, &app, &client), Err(KeyResponseError::Signature));
 }
 
 #[test]
@@ -102,8 +102,8 @@ fn truncated_message_is_refused() {
 #[test]
 fn message_with_a_trailing_byte_is_refused() {
     for byte in [0, 1, 0x30, 0xff] {
-        assert_eq!(verify_registration(&[&registration()[..], &[byte]].concat()), Err(KeyFlaw::Trailing));
-        assert_eq!(verify_sign(&[&hex(SIGNED)[..], &[byte]].concat()), Err(KeyFlaw::Trailing));
+        assert_eq!(verify_registration(&[&registration()[..], &[byte]].concat()), Err(KeyResponseError::TrailingBytes));
+        assert_eq!(verify_sign(&[&hex(SIGNED)[..], &[byte]].concat()), Err(KeyResponseError::TrailingBytes));
     }
 }
 
@@ -145,7 +145,7 @@ fn registration_with_a_flipped_bit_is_refused_unless_the_certificate_key_is_unch
 #[test]
 fn key_handle_has_1_to_255_bytes() {
     let empty_handle = hex(&["05", REGISTERED_KEY, "00", CERTIFICATE, REGISTER_SIGNATURE].concat());
-    assert_eq!(RegistrationMessage::read(&empty_handle).err(), Some(KeyFlaw::Malformed));
+    assert_eq!(RegistrationMessage::read(&empty_handle).err(), Some(KeyResponseError::Malformed));
     let handle = "ab".repeat(255);
     let longest = hex(&["05", REGISTERED_KEY, "ff", &handle, CERTIFICATE, REGISTER_SIGNATURE].concat());
     assert_eq!(RegistrationMessage::read(&longest).map(|read| read.key_handle.len()).ok(), Some(255));
@@ -162,11 +162,14 @@ fn certificate_with_a_wrong_number_of_unused_bits_is_accepted() {
 
 #[test]
 fn unknown_members_are_ignored_and_missing_ones_are_refused() {
-    let read = SignAnswer::read;
+    let read = RawSignResponse::parse;
     assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","errorCode":0,"version":"U2F_V2"}"#).is_ok());
     assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":null}"#).is_ok());
-    assert_eq!(read(r#"{"signatureData":"AQ"}"#).err(), Some(KeyFlaw::Malformed));
-    assert_eq!(read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":7}"#).err(), Some(KeyFlaw::Malformed));
-    assert!(RegisterAnswer::read(r#"{"registrationData":"BQ","clientData":"AQ","challenge":"AA"}"#).is_ok());
-    assert_eq!(RegisterAnswer::read(r#"{"clientData":"AQ"}"#).err(), Some(KeyFlaw::Malformed));
+    assert_eq!(read(r#"{"signatureData":"AQ"}"#).err(), Some(KeyResponseError::Malformed));
+    assert_eq!(
+        read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":7}"#).err(),
+        Some(KeyResponseError::Malformed)
+    );
+    assert!(RawRegisterResponse::parse(r#"{"registrationData":"BQ","clientData":"AQ","challenge":"AA"}"#).is_ok());
+    assert_eq!(RawRegisterResponse::parse(r#"{"clientData":"AQ"}"#).err(), Some(KeyResponseError::Malformed));
 }

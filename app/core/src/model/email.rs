@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{MailAddress, Secret, SessionHandle, Timestamp};
+use super::{EmailAddress, Secret, SessionHandle, Timestamp};
 
 /// An email, rendered and ready to send.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Letter {
+pub struct Email {
     /// The recipient.
-    pub to: MailAddress,
+    pub to: EmailAddress,
     /// The subject line. Secret because it can contain a code.
     pub subject: Secret<String>,
     /// The plain text body.
@@ -16,9 +16,9 @@ pub struct Letter {
     /// The HTML body.
     pub html: Secret<String>,
     /// When the email was rendered.
-    pub written_at: Timestamp,
+    pub created_at: Timestamp,
     /// When the email expires. If it is still in the queue at that time, it is dropped.
-    pub ends: Timestamp,
+    pub expires_at: Timestamp,
     /// The session that caused the email, if one did.
-    pub asked_by: Option<SessionHandle>,
+    pub requested_by: Option<SessionHandle>,
 }

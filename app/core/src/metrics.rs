@@ -12,28 +12,28 @@ use crate::model::{FactorKind, Refusal, SessionKind};
 pub const ATTEMPTS: &str = "postern_attempts_total";
 
 /// Counter: sessions created, by `kind` (`visitor` or `account`).
-pub const SESSIONS_BEGUN: &str = "postern_sessions_created_total";
+pub const SESSIONS_CREATED: &str = "postern_sessions_created_total";
 
 /// Counter: sessions ended by sign-out, by `kind`. Sessions that expire are not counted.
 pub const SESSIONS_ENDED: &str = "postern_sessions_ended_total";
 
 /// Counter: failed steps that follow a completed change, by `step`.
-pub const FOLLOW_UP_FAULTS: &str = "postern_post_commit_errors_total";
+pub const POST_COMMIT_ERRORS: &str = "postern_post_commit_errors_total";
 
 /// The `result` of an attempt whose answer was accepted.
 pub const PASSED: &str = "passed";
 
 /// The `result` of an attempt that ended in an internal error.
-pub const FAULT: &str = "fault";
+pub const INTERNAL_ERROR: &str = "fault";
 
-/// Counts an attempt at a factor. `result` is [`PASSED`], [`FAULT`] or the value of [`of_refusal`].
+/// Counts an attempt at a factor. `result` is [`PASSED`], [`INTERNAL_ERROR`] or the value of [`refusal_label`].
 pub fn count_attempt(factor: &FactorKind, result: &'static str) {
     counter!(ATTEMPTS, "factor" => factor.as_str().to_owned(), "result" => result).increment(1);
 }
 
 /// Returns the `result` label of a refused attempt. Refusals that operators do not need to distinguish share the label
 /// `refused`.
-pub const fn of_refusal(refusal: &Refusal) -> &'static str {
+pub const fn refusal_label(refusal: &Refusal) -> &'static str {
     match refusal {
         Refusal::Wrong { .. } | Refusal::BadAssertion(_) | Refusal::BadRegistration(_) => "wrong",
         Refusal::Replayed { .. } => "replayed",
@@ -48,18 +48,18 @@ pub const fn of_refusal(refusal: &Refusal) -> &'static str {
 /// Returns the value of a step that follows a completed change, or `None` if the step failed. A failure is only logged
 /// and counted under `step`, because the change itself is done and must be reported as a success. `step` comes from a
 /// small closed set.
-pub fn follow_up<T>(step: &'static str, outcome: Result<T, impl Display>) -> Option<T> {
+pub fn best_effort<T>(step: &'static str, outcome: Result<T, impl Display>) -> Option<T> {
     outcome
-        .inspect_err(|fault| {
-            tracing::error!(%fault, step, "a step after a completed change failed");
-            counter!(FOLLOW_UP_FAULTS, "step" => step).increment(1);
+        .inspect_err(|error| {
+            tracing::error!(%error, step, "a step after a completed change failed");
+            counter!(POST_COMMIT_ERRORS, "step" => step).increment(1);
         })
         .ok()
 }
 
 /// Counts a new session.
-pub fn count_session_begin(kind: SessionKind) {
-    counter!(SESSIONS_BEGUN, "kind" => name(kind)).increment(1);
+pub fn count_session_start(kind: SessionKind) {
+    counter!(SESSIONS_CREATED, "kind" => name(kind)).increment(1);
 }
 
 /// Counts a sign-out.
