@@ -19,7 +19,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("outcome", 520 * KIB, "the response to a submitted form, up to 512 KiB, sealed once more"),
     ("submitter", KIB, "the handle of the session that had a session id"),
     ("registration", 4 * KIB, "a ceremony: a challenge, a relying party, a name"),
-    ("authentication", 48 * KIB, "a ceremony: a challenge, a relying party, two entries of 1 KiB for each of 20 keys"),
+    ("authentication", 4 * KIB, "a ceremony: a challenge, a relying party, an app id"),
     ("u2f-registration", 4 * KIB, "a ceremony: a challenge, an app id"),
     ("u2f-authentication", 4 * KIB, "a ceremony: a challenge, an app id, a key handle"),
     ("phone", 16 * KIB, "the demo's authenticator app: an entry for each enrolment"),

@@ -6,10 +6,9 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use webauthn_rs::prelude::{
     AttestationFormat, AuthenticationState, Credential, DiscoverableAuthentication, ParsedAttestation,
-    PublicKeyCredential, RegisterPublicKeyCredential, RequestChallengeResponse, SecurityKey, SecurityKeyAuthentication,
+    PublicKeyCredential, RegisterPublicKeyCredential, RequestChallengeResponse, SecurityKeyAuthentication,
     SecurityKeyRegistration, Url, Uuid, Webauthn, WebauthnBuilder, WebauthnError, WebauthnResult,
 };
 use webauthn_rs_core::WebauthnCore;
@@ -224,7 +223,7 @@ impl AuthenticationCeremony {
         let app_id = shared_app_id(keys);
         let (mut options, state) = match &app_id {
             Some(app_id) => start_with_app_id(&rp, app_id),
-            None => start_with_keys(&rp, keys),
+            None => start_security_key(&rp),
         }
         .map_err(|error| LibraryError::new("starting an authentication", &error))?;
         options.public_key.allow_credentials = keys.iter().map(allowed).collect();
@@ -253,15 +252,24 @@ impl AuthenticationCeremony {
     }
 }
 
-/// The library fixes each key's backup eligibility at the start and rejects any change, but Postern lets a key become
-/// eligible. A device-bound key is therefore listed with both values, and the flag in the response selects one.
-fn start_with_keys(rp: &RelyingParty, keys: &[State]) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
-    let eligible = keys.iter().map(|key| to_credential(key, true));
-    let device_bound = keys.iter().filter(|key| !key.backup_eligible).map(|key| to_credential(key, false));
-    // A corrupt key must not block the others. It is reported when it responds.
-    let candidates: Vec<_> = eligible.chain(device_bound).flatten().map(SecurityKey::from).collect();
-    let (options, state) = webauthn(rp)?.start_securitykey_authentication(&candidates)?;
+/// Starts a ceremony without credentials. The library would copy every public key into the stored state, which lets an
+/// anonymous visitor fill the store by requesting challenges.
+fn start_security_key(rp: &RelyingParty) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
+    let (options, state) = webauthn(rp)?.start_securitykey_authentication(&[])?;
     Ok((options, LibraryState::SecurityKey(state)))
+}
+
+/// Adds the credential that responded to the state. The library has no setter, so this edits the serialised form. If
+/// that form changes, the list stays empty and every response is rejected.
+fn with_credential(
+    state: &SecurityKeyAuthentication,
+    credential: &Credential,
+) -> serde_json::Result<SecurityKeyAuthentication> {
+    let mut state = serde_json::to_value(state)?;
+    if let Some(credentials) = state.pointer_mut("/ast/credentials") {
+        *credentials = serde_json::to_value([credential])?;
+    }
+    serde_json::from_value(state)
 }
 
 fn start_with_app_id(rp: &RelyingParty, app_id: &AppId) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
@@ -299,7 +307,9 @@ pub fn verify_assertion(
     };
     let rp = &ceremony.rp;
     let finish = || match &ceremony.state {
-        LibraryState::SecurityKey(state) => webauthn(rp)?.finish_securitykey_authentication(&assertion, state),
+        LibraryState::SecurityKey(state) => {
+            webauthn(rp)?.finish_securitykey_authentication(&assertion, &with_credential(state, &credential)?)
+        }
         LibraryState::Discoverable(state) => {
             webauthn(rp)?.finish_discoverable_authentication_v2(&assertion, state.clone(), &credential)
         }
@@ -368,12 +378,10 @@ fn parse_origin(origin: &str) -> WebauthnResult<Url> {
 
 /// Converts a stored key for the library, with counter 0 so that the library accepts every counter.
 ///
-/// Assertions do not sign the credential id, and the library only looks keys up by it. It gets a hash instead, which
-/// tells the two values of `backup_eligible` apart and no longer matches if the key was replaced during the ceremony.
+/// `backup_eligible` is the flag of the response, because the library rejects any change. See [`check_assertion`].
 fn to_credential(key: &State, backup_eligible: bool) -> Result<Credential, LibraryError> {
-    let lookup_id = Sha256::digest([&[u8::from(backup_eligible)], &key.public_key[..], &key.credential_id].concat());
     Ok(Credential {
-        cred_id: lookup_id.to_vec(),
+        cred_id: key.credential_id.clone(),
         cred: cose::decode_stored(&key.public_key)?,
         counter: 0,
         transports: None,

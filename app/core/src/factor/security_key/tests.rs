@@ -7,7 +7,7 @@ use serde_json::json;
 use super::*;
 use crate::factor::{Factor, Notice, Submission, Verdict};
 use crate::model::{FactorState, KeyResponseError, Timestamp};
-use crate::rules::{limits, record_sizes};
+use crate::rules::limits;
 use crate::testing::{Authenticator, BACKED_UP, BACKUP_ELIGIBLE};
 
 fn key(count: u32) -> State {
@@ -233,11 +233,11 @@ fn key_that_was_replaced_during_the_ceremony_is_rejected() {
     let mut old = Authenticator::new(1);
     let [started, _] = start_both(&rp(), &register(&rp(), &mut old));
     let replacement = register(&rp(), &mut Authenticator { secret: [2; 32], ..old.clone() });
-    assert_eq!(finish(&started, &replacement, &mut old), Err(KeyResponseError::UnknownKey.into()));
+    assert_eq!(finish(&started, &replacement, &mut old), Err(KeyResponseError::Signature.into()));
 }
 
 #[test]
-fn ceremony_with_the_maximum_number_of_rsa_keys_fits_its_record() {
+fn ceremony_stays_small_with_the_maximum_number_of_rsa_keys() {
     // RSA, RS256, a modulus of 256 bytes, the exponent 65537.
     let public_key =
         [&[0xa4, 1, 3, 3, 0x39, 1, 0, 0x20, 0x59, 1, 0][..], &[0xff; 256], &[0x21, 0x43, 1, 0, 1]].concat();
@@ -245,5 +245,5 @@ fn ceremony_with_the_maximum_number_of_rsa_keys_fits_its_record() {
     let keys = vec![State { credential_id: vec![0xff; 1023], public_key, ..key(0) }; limits::MAX_KEYS];
     let (ceremony, _) = AuthenticationCeremony::begin(rp(), &keys).expect("options");
     let size = rmp_serde::to_vec_named(&round_trip(&ceremony)).expect("encodes").len();
-    assert!(Some(size) < record_sizes::max_bytes("authentication"), "{size} bytes");
+    assert!(size < 1024, "{size} bytes");
 }
