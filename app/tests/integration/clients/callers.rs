@@ -34,15 +34,12 @@ async fn all_invalid_credentials_get_same_refusal() {
 #[tokio::test]
 async fn disabled_client_is_refused_like_unknown_client() {
     let service = Service::start().await;
-    let phone = service.totp_user().await;
-    let caller = service.caller().await;
     service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
     assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(
         service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
         ClientRefusal::InvalidCredentials
     );
-    let _ = (caller, phone);
 }
 
 #[tokio::test]

@@ -37,7 +37,7 @@ fn observable_parts(response: &TestResponse, address: &str) -> (u16, Option<Stri
 }
 
 /// Starts a portal with metrics. The hourly email limit is off, because it makes store calls in the background.
-pub async fn app_with_metrics(backend: Backend) -> TestApp {
+async fn app_with_metrics(backend: Backend) -> TestApp {
     TestApp::with(backend, &[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"), ("POSTERN_LIMITS_EMAILS_PER_HOUR", "0")]).await
 }
 
@@ -46,7 +46,7 @@ async fn store_calls(app: &TestApp) -> BTreeMap<String, u64> {
 }
 
 /// Counts the store calls during `action`, by operation.
-pub async fn count_store_calls<T>(app: &TestApp, action: impl Future<Output = T>) -> (BTreeMap<String, u64>, T) {
+async fn count_store_calls<T>(app: &TestApp, action: impl Future<Output = T>) -> (BTreeMap<String, u64>, T) {
     let before = store_calls(app).await;
     let output = action.await;
     let mut calls = store_calls(app).await;
@@ -55,7 +55,7 @@ pub async fn count_store_calls<T>(app: &TestApp, action: impl Future<Output = T>
     }
     // Subtracts the periodic health check: one ping, and four loads for the store's identity and master key list.
     let health_checks = calls.remove("ping").unwrap_or_default();
-    calls.entry("load".to_owned()).and_modify(|loads| *loads -= 4 * health_checks);
+    calls.entry("load".to_owned()).and_modify(|loads| *loads = loads.saturating_sub(4 * health_checks));
     calls.retain(|_, count| *count > 0);
     (calls, output)
 }

@@ -171,7 +171,7 @@ on_each_store! {
         assert!(message.contains("Too many failed attempts from your network."), "{message}");
         let response = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
         assert_eq!(response.location().as_deref(), Some("/clients"));
-        call(&app, &key, &secret).await;
+        assert_eq!(call(&app, &key, &secret).await.status, 401, "the key is disabled");
     }
 
     async fn invalid_key_is_redisplayed_with_error(backend: Backend) {

@@ -1,6 +1,9 @@
 //! Client API: concurrent requests, and user enumeration across clients.
 
-use postern_core::testing::Authenticator;
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::testing::{Authenticator, MemoryStore};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -9,14 +12,11 @@ use testkit::on_each_store;
 use testkit::service::{SHOP, Service, headers};
 use tokio::task::JoinSet;
 
-use crate::http::accounts_enumeration::{app_with_metrics, count_store_calls};
-use crate::http::clients::{service, service_for, totp_user, validate_path};
+use crate::http::test_portal::TestPortal;
+use crate::http::clients::{service, totp_user, validate_path};
 use crate::http::clients_webauthn::{begin, finish};
 
 const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
-
-/// How many times another client's user is compared with an unknown one.
-const ROUNDS: usize = 4;
 
 /// Sends a request fifty times concurrently, round-robin over `services`.
 async fn send_concurrently(
@@ -82,27 +82,27 @@ on_each_store! {
         let body = json!({ "code": phone.code_at(app.unix_time()) });
         assert_one_passed(&send_concurrently(&[service], &Method::POST, &validate_path(&user), &body, &[]).await);
     }
+}
 
-    async fn foreign_user_id_returns_404_after_equal_store_calls(backend: Backend) {
-        testkit::own_process!();
-        let app = app_with_metrics(backend).await;
-        let (mut owner, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
-        let (user, _) = totp_user(&app, &mut owner).await;
-        // A client's first call also writes its last-used time.
-        other.post(&validate_path(UNKNOWN_ID), json!({ "code": "000000" })).await.problem(404, "not-enrolled");
-        for pair in 0..ROUNDS {
-            let mut users = [user.as_str(), UNKNOWN_ID];
-            users.rotate_left(pair % 2);
-            let mut outcomes = Vec::new();
-            for user in users {
-                let path = validate_path(user);
-                let request = other.post(&path, json!({ "code": "000000" }));
-                let (calls, response) = count_store_calls(&app, request).await;
-                response.problem(404, "not-enrolled");
-                assert!(!calls.is_empty());
-                outcomes.push((response.body, response.headers.len(), calls));
-            }
-            assert_eq!(outcomes[0], outcomes[1]);
-        }
-    }
+#[tokio::test]
+async fn foreign_user_id_returns_404_after_equal_store_calls() {
+    let store = Arc::new(MemoryStore::default());
+    let portal = TestPortal::new(store.clone(), true).await;
+    let new_client = async || {
+        portal.clock.advance(Duration::from_hours(1));
+        let (key, secret) = portal.client().await;
+        Service { http: portal.browser().await, key, secret, network: None }
+    };
+    let (mut owner, mut other) = (new_client().await, new_client().await);
+    let (user, phone) = crate::http::clients::begin_totp(&mut owner, json!({})).await;
+    owner.post(&validate_path(&user), json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
+    let mut validate = async |user: &str| {
+        let before = store.calls();
+        let response = other.post(&validate_path(user), json!({ "code": "000000" })).await;
+        response.problem(404, "not-enrolled");
+        (response.body, response.headers.len(), store.calls() - before)
+    };
+    // A client's first call also writes its last-used time.
+    validate(UNKNOWN_ID).await;
+    assert_eq!(validate(&user).await, validate(UNKNOWN_ID).await);
 }

@@ -59,7 +59,7 @@ on_each_store! {
         }
     }
 
-    async fn slow_stalled_uploads_do_not_block_other_large_bodies(backend: Backend) {
+    async fn stalled_uploads_do_not_block_other_large_bodies(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = VaultClient::new(&app, HASH);
         let partial_request = format!(
