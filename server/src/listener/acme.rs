@@ -240,7 +240,7 @@ fn validation_config(host: &str, key_authorization: &str) -> Result<Arc<ServerCo
 /// Returns the router of the plain HTTP listener.
 pub fn http_router(origin: PublicOrigin, store: Certificates) -> Router {
     let challenge = get(http_challenge).with_state(store);
-    Router::new().route("/.well-stored/acme-challenge/{token}", challenge).fallback(redirect).with_state(origin)
+    Router::new().route("/.well-known/acme-challenge/{token}", challenge).fallback(redirect).with_state(origin)
 }
 
 /// RFC 8555 §8.3.

@@ -215,7 +215,7 @@ impl TestApp {
     }
 
     /// Restarts as a version that supports only the built-in kinds of factor.
-    pub async fn restart_without_more_factors(&mut self) {
+    pub async fn restart_without_extra_factors(&mut self) {
         self.extra_factors.clear();
         self.restart().await;
     }

@@ -62,6 +62,8 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
     assert!(printed.contains(" 308 ") && printed.contains(&format!("location: {origin}/totp?a=b")), "{printed}");
     let (_, printed) = curl(&["--data", "code=123456", &format!("http://{redirect}/")]);
     assert!(printed.contains(" 400 ") && printed.contains(&origin), "{printed}");
+    let (_, printed) = curl(&[&format!("http://{redirect}/.well-known/acme-challenge/unknown")]);
+    assert!(printed.contains(" 404 "), "challenges are not redirected: {printed}");
 
     process.stop();
     let health = process.command(&["health"]).output().expect("the command finishes");

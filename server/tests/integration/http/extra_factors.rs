@@ -215,7 +215,7 @@ async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
 #[tokio::test(flavor = "multi_thread")]
 async fn sign_in_shows_error_if_only_factor_has_unknown_kind() {
     let (mut app, ..) = account_with_sms().await;
-    app.restart_without_more_factors().await;
+    app.restart_without_extra_factors().await;
     app.advance(31);
     let page = pending_sign_in(&app, ADA).await.open("/sign-in").await;
     let unsupported = "You can’t use your second factor right now.";
