@@ -195,6 +195,7 @@ session-ends = Sitzung endet in { $time }
 session-account-label = Ihr Konto
 session-signed-in-as = Angemeldet als { $address }
 session-browser = { $browser } unter { $system }
+session-browser-unknown = Unbekannter Browser
 session-sign-out = Abmelden
 
 ## Session levels

@@ -202,6 +202,7 @@ session-ends = Session ends in { $time }
 session-account-label = Your account
 session-signed-in-as = Signed in as { $address }
 session-browser = { $browser } on { $system }
+session-browser-unknown = Unknown browser
 session-sign-out = Sign out
 
 ## Session levels

@@ -199,6 +199,7 @@ session-ends = Fin de la session dans { $time }
 session-account-label = Votre compte
 session-signed-in-as = Compte connecté : { $address }
 session-browser = { $browser } sur { $system }
+session-browser-unknown = Navigateur inconnu
 session-sign-out = Se déconnecter
 
 ## Session levels

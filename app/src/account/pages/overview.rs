@@ -14,8 +14,8 @@ use crate::ui::prelude::*;
 use crate::ui::{cards, session_view};
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
-    AppPassword, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin, Timestamp,
-    TrustedBrowser, summarize,
+    AppPassword, BrowserName, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin,
+    Timestamp, TrustedBrowser, summarize,
 };
 
 const PAGE: Page = Page::Account;
@@ -467,7 +467,7 @@ fn Sessions(
         view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> }
     });
     let list = list_card(sessions.into_iter().map(|(handle, origin)| {
-        let browser = browser_name(&origin.browser);
+        let browser = browser_heading(&origin.browser);
         let end = if handle == current {
             view! { <p class="badge">{t!("account-this-session")}</p> }.into_any()
         } else {
@@ -495,13 +495,17 @@ fn Sessions(
     }
 }
 
+fn browser_heading(name: &BrowserName) -> String {
+    if *name == BrowserName::default() { t!("session-browser-unknown") } else { browser_name(name) }
+}
+
 #[component]
 fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoView {
     let revoke_all = (browsers.len() > 1).then(|| {
         view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
     let list = list_card(browsers.into_iter().map(|trusted| {
-        let browser = browser_name(&trusted.browser);
+        let browser = browser_heading(&trusted.browser);
         let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
         let described = t!("account-revoke-trust-label", browser = &browser);
         view! {
