@@ -65,7 +65,7 @@ impl InternalErrorReport {
         if matches!(kind, InternalErrorKind::ShareExceeded | InternalErrorKind::Overloaded) {
             tracing::warn!(%reference, %error, "expensive work refused");
         } else {
-            tracing::error!(%reference, %error, "fault");
+            tracing::error!(%reference, %error, "internal error");
         }
         Self { kind, reference }
     }

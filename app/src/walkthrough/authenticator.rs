@@ -60,7 +60,7 @@ fn AuthenticatorPage(
         _ => None,
     };
     let expiry = |code: &PhoneCode| match code.moving_factor {
-        MovingFactor::Time { expires_at: step_ends, .. } => Some(step_ends),
+        MovingFactor::Time { expires_at, .. } => Some(expires_at),
         MovingFactor::Counter { .. } => None,
     };
     // Only the code that expires first reloads the page.
@@ -110,9 +110,9 @@ fn scan_form(unscanned: [bool; 2]) -> Option<impl IntoView> {
 
 fn entry(code: &PhoneCode, issuer: &str, reload_at: Option<Timestamp>, now: Timestamp) -> AnyView {
     let (algorithm, ring, status) = match code.moving_factor {
-        MovingFactor::Time { period, expires_at: step_ends } => {
-            let secs = now.secs_until(step_ends);
-            let at_end = if reload_at == Some(step_ends) { OnExpiry::Reload } else { OnExpiry::ShowText };
+        MovingFactor::Time { period, expires_at } => {
+            let secs = now.secs_until(expires_at);
+            let at_end = if reload_at == Some(expires_at) { OnExpiry::Reload } else { OnExpiry::ShowText };
             let countdown = view! { <Countdown text=countdown!("demo-authenticator-changes") secs at_end /> };
             ("TOTP", Some(view! { <TimeRing left=secs period /> }), countdown.into_any())
         }
@@ -145,7 +145,7 @@ fn entry(code: &PhoneCode, issuer: &str, reload_at: Option<Timestamp>, now: Time
 #[cfg(test)]
 pub fn samples(samples: &mut crate::ui::samples::Samples) {
     let now = crate::ui::samples::at();
-    let timed = |secs| MovingFactor::Time { period: 30, step_ends: now + std::time::Duration::from_secs(secs) };
+    let timed = |secs| MovingFactor::Time { period: 30, expires_at: now + std::time::Duration::from_secs(secs) };
     let all = [("073512", timed(17)), ("94287082", timed(9)), ("003784", MovingFactor::Counter { counter: 36 })];
     let code = |id: u8| {
         let (code, moving_factor) = all[usize::from(id)];

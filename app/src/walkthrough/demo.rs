@@ -62,7 +62,7 @@ impl PhoneCode {
     fn new(Entry { factor, state }: Entry, now: Timestamp) -> Self {
         match state {
             ScannedSecret::Totp(state) => {
-                let moving_factor = MovingFactor::Time { period: state.period, step_ends: state.step_ends_at(now) };
+                let moving_factor = MovingFactor::Time { period: state.period, expires_at: state.step_ends_at(now) };
                 Self { factor, code: state.code_at(now), moving_factor, account: state.account }
             }
             ScannedSecret::Hotp(state) => {

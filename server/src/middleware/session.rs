@@ -12,7 +12,7 @@ use postern_app::api::ToProblem as _;
 use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
 use postern_app::ui::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
 use postern_app::ui::{ErrorPage, LoadedState, Site, error_reply};
-use postern_core::engine::{Result, UseCaseError};
+use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 
 use super::outcome::ErrorFormat;

@@ -76,7 +76,10 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
         let mut both = files.clone();
         both.push(((*name).to_owned(), (*secret).to_owned()));
         let errors = load_errors(&to_sources(&both));
-        assert!(errors.len() == 1 && errors[0].contains("conflicts with") && errors[0].contains("_file"), "{errors:#?}");
+        assert!(
+            errors.len() == 1 && errors[0].contains("conflicts with") && errors[0].contains("_file"),
+            "{errors:#?}"
+        );
         for (path, expected) in
             [("/nowhere/secret", "cannot read"), (folder.file("empty", " \n").to_str().expect("UTF-8"), "is empty")]
         {
@@ -116,7 +119,10 @@ fn secret_files_readable_by_others_are_reported() {
     let harmless = ConfigSources { file: Some(folder.file("q.toml", "totp.skew = 0\n")), ..variables(&[]) };
     let data_dir = ("POSTERN_DATA_DIR".to_owned(), folder.0.join("none").to_string_lossy().into_owned());
     let harmless = ConfigSources { variables: vec![data_dir], ..harmless };
-    assert!(Config::load(&harmless).expect("a valid configuration").exposed_secret_files().is_empty(), "no secret in it");
+    assert!(
+        Config::load(&harmless).expect("a valid configuration").exposed_secret_files().is_empty(),
+        "no secret in it"
+    );
 }
 
 #[test]

@@ -41,7 +41,10 @@ fn rules_are_read_in_their_order() {
         |address: &str| gate.rules.requirements(&address.parse().expect(address), &Method::get()).expect("a rule");
     assert_eq!(access("https://wiki.example.org/public/x").len(), 0);
     let requirement = access("https://wiki.example.org/")[0];
-    assert_eq!((requirement.level, requirement.max_age.map(|span| span.as_secs()), requirement.members.len()), (2, Some(600), 3));
+    assert_eq!(
+        (requirement.level, requirement.max_age.map(|span| span.as_secs()), requirement.members.len()),
+        (2, Some(600), 3)
+    );
     assert!(load(&[]).expect("a valid configuration").gate.rules.iter().next().is_none());
 }
 
@@ -111,7 +114,10 @@ fn invalid_gate_settings_and_uncovered_hosts_are_reported() {
     let message = errors_with("POSTERN_GATE_COOKIE_DOMAINS", "example.net, org");
     assert!(message.len() == 1 && message[0].contains("\"org\" is a top-level domain"), "{message:#?}");
     let message = errors_with("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000");
-    assert!(message.iter().any(|line| line.starts_with("public_origin") && line.contains("must be https")), "{message:#?}");
+    assert!(
+        message.iter().any(|line| line.starts_with("public_origin") && line.contains("must be https")),
+        "{message:#?}"
+    );
     let message = errors_with("POSTERN_GATE_RULES_FILE", "/nowhere/gate.toml");
     assert!(message.len() == 1 && message[0].contains("expected an existing file"), "{message:#?}");
 }

@@ -1,6 +1,6 @@
 //! Settings for limits, quotas and durations.
 
-use super::{load, load_file, load_error, variables};
+use super::{load, load_error, load_file, variables};
 
 #[test]
 fn vault_max_bytes_accepts_only_integers_in_range() {

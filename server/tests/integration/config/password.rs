@@ -10,7 +10,9 @@ fn read_until(output: &mut impl Read, end: &str) -> String {
     let mut printed = Vec::new();
     while !printed.ends_with(end.as_bytes()) {
         let mut byte = [0];
-        output.read_exact(&mut byte).unwrap_or_else(|error| panic!("{error} after {}", String::from_utf8_lossy(&printed)));
+        output
+            .read_exact(&mut byte)
+            .unwrap_or_else(|error| panic!("{error} after {}", String::from_utf8_lossy(&printed)));
         printed.push(byte[0]);
     }
     String::from_utf8(printed).expect("UTF-8")
@@ -40,8 +42,12 @@ fn hash_password_reads_stdin_and_ignores_invalid_configuration() {
     let hash = |input: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
         command.arg("hash-password").env_clear().env("POSTERN_ADMIN_USER", "root");
-        let mut child =
-            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program runs");
+        let mut child = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .expect("the program runs");
         child.stdin.take().expect("piped stdin").write_all(input.as_bytes()).expect("the write succeeds");
         child.wait_with_output().expect("the program exits")
     };

@@ -13,7 +13,8 @@ fn unit(text: &str) -> HashMap<String, String> {
 fn systemd_unit_restarts_for_ever_and_leaves_time_to_stop() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../deploy/postern.service");
     let unit = unit(&std::fs::read_to_string(path).expect("a unit"));
-    let assert_directive = |name: &str, value: &str| assert_eq!(unit.get(name).map(String::as_str), Some(value), "{name}");
+    let assert_directive =
+        |name: &str, value: &str| assert_eq!(unit.get(name).map(String::as_str), Some(value), "{name}");
     assert_directive("Type", "notify");
     assert_directive("Restart", "always");
     assert_directive("StartLimitIntervalSec", "0");

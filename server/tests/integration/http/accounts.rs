@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 
 use crate::http::helpers::enrol_totp;
@@ -59,7 +59,8 @@ pub async fn wait_for_code(app: &TestApp, address: &str, before: usize) -> Strin
 pub async fn wait_for_emails(app: &TestApp, address: &str, subject: &str, times: usize) {
     loop {
         let emails = app.mail.received();
-        let is_match = |email: &&testkit::smtp::ReceivedEmail| email.raw.contains(address) && email.subject.contains(subject);
+        let is_match =
+            |email: &&testkit::smtp::ReceivedEmail| email.raw.contains(address) && email.subject.contains(subject);
         if emails.iter().filter(is_match).count() >= times {
             return;
         }
@@ -187,7 +188,11 @@ pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
     if result_page.has_form(forms::KEEP_CODES) {
         // Replacing existing codes needs a confirmation.
         let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
-        assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
+        assert!(
+            page.flash_message().expect("a message").contains("Your new recovery codes are active."),
+            "{}",
+            page.text()
+        );
     }
     codes
 }

@@ -1,6 +1,8 @@
 //! The device cookie: it is set at sign-in, suppresses the new-browser email and grants no access.
 
-use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, pass_email_step, factors, forms, is_signed_in, pending_sign_in, signed_in};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, factors, forms, is_signed_in, pass_email_step, pending_sign_in, request_sign_in_code, signed_in,
+};
 use testkit::app::TestApp;
 use testkit::browser::TestResponse;
 use testkit::on_each_store;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::prometheus::Scrape;
 

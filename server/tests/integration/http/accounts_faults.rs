@@ -4,13 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 
-use crate::http::accounts::{ADA, Owner, request_sign_in_code, wait_for_code, forms, is_signed_in, pending_sign_in, session_count};
+use crate::http::accounts::{
+    ADA, Owner, forms, is_signed_in, pending_sign_in, request_sign_in_code, session_count, wait_for_code,
+};
 use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, verify_totp};
 use crate::http::test_portal::TestPortal;
@@ -89,7 +91,10 @@ async fn store_failure_during_totp_sign_in_creates_at_most_one_session() {
                 assert_eq!(session_count(&mut first).await, 2, "{context}");
             } else {
                 // The code is consumed. If the reply to the id rotation was lost, the old id is invalid too.
-                assert!(repeated.status == 401 || repeated.location().as_deref() == Some("/sign-in"), "{context}: {repeated:?}");
+                assert!(
+                    repeated.status == 401 || repeated.location().as_deref() == Some("/sign-in"),
+                    "{context}: {repeated:?}"
+                );
                 let mut new_browser = pending_browser(&portal).await;
                 let code = phone.code_at(portal.now());
                 let response = new_browser.post_form(forms::TOTP, &[("code", &code)]).await;

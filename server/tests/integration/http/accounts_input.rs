@@ -4,10 +4,12 @@ use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, factor_id, factors, forms, is_signed_in, pending_sign_in, session_count};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, factor_id, factors, forms, is_signed_in, pending_sign_in, session_count,
+};
 use crate::http::helpers::visitor;
 use crate::http::test_portal::UNKNOWN_ID;
 

@@ -2,10 +2,12 @@
 
 use reqwest::Method;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, emailed_link, pass_email_step, factor_id, forms, pending_sign_in};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, emailed_link, factor_id, forms, pass_email_step, pending_sign_in, request_sign_in_code,
+};
 use crate::http::headers::assert_headers;
 
 /// Loads a page and checks its heading, its security headers and that HEAD matches GET.
@@ -32,7 +34,11 @@ pub async fn assert_page(browser: &mut Browser, path: &str, heading: &str) -> Te
 async fn assert_redirects(browser: &mut Browser, path: &str, to: &str) {
     for method in [Method::HEAD, Method::GET] {
         let response = browser.send(browser.request(method, path)).await;
-        assert_eq!((response.status, response.location().as_deref(), response.body.as_str()), (303, Some(to), ""), "{path}");
+        assert_eq!(
+            (response.status, response.location().as_deref(), response.body.as_str()),
+            (303, Some(to), ""),
+            "{path}"
+        );
         assert_headers(&response, path);
     }
 }

@@ -3,10 +3,13 @@
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, factor_id, factors, forms, issued_session_id, is_signed_in, pending_sign_in, session_count};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, factor_id, factors, forms, is_signed_in, issued_session_id, pending_sign_in,
+    request_sign_in_code, session_count,
+};
 use crate::http::helpers::{enrol_totp, visitor};
 use crate::http::test_portal::{UNKNOWN_ID, route_table};
 

@@ -1,11 +1,14 @@
 //! Concurrent sign-ins with one code create one session, also across processes.
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use tokio::task::JoinSet;
 
-use crate::http::accounts::{ADA, Owner, request_sign_in_code, pass_email_step, forms, issued_session_id, is_signed_in, new_recovery_codes, pending_sign_in, session_count};
+use crate::http::accounts::{
+    ADA, Owner, forms, is_signed_in, issued_session_id, new_recovery_codes, pass_email_step, pending_sign_in,
+    request_sign_in_code, session_count,
+};
 
 const CONCURRENCY: usize = 50;
 

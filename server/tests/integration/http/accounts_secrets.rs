@@ -26,7 +26,10 @@ fn spellings(code: &str) -> [String; 4] {
 #[track_caller]
 fn assert_no_code(codes: &[String], haystack: &[u8], context: &str) {
     for spelling in codes.iter().flat_map(|code| spellings(code)) {
-        assert!(!haystack.windows(spelling.len()).any(|part| part == spelling.as_bytes()), "{spelling} appears in {context}");
+        assert!(
+            !haystack.windows(spelling.len()).any(|part| part == spelling.as_bytes()),
+            "{spelling} appears in {context}"
+        );
     }
 }
 

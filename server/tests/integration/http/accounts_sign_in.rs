@@ -5,7 +5,8 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, request_sign_in_code, codes_sent_to, pass_email_step, factors, forms, issued_session_id, is_signed_in, pending_sign_in, session_count, wait_for_emails,
+    ADA, GRACE, Owner, codes_sent_to, factors, forms, is_signed_in, issued_session_id, pass_email_step,
+    pending_sign_in, request_sign_in_code, session_count, wait_for_emails,
 };
 use crate::http::helpers::{begin_totp, enrol_totp, level, verify_totp, visitor};
 

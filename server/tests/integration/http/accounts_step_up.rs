@@ -4,12 +4,13 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, wait_for_code, codes_sent_to, factor_id, factors, forms, session_count, signed_in, wait_for_emails,
+    ADA, GRACE, Owner, codes_sent_to, factor_id, factors, forms, session_count, signed_in, wait_for_code,
+    wait_for_emails,
 };
 
 /// One second past the step-up window.

@@ -6,7 +6,7 @@ use data_encoding::BASE64;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::process::Process;
 use testkit::prometheus::Scrape;
@@ -205,10 +205,16 @@ async fn enabled_admin_routes_appear_in_openapi_document() {
         .operations()
         .filter_map(|(method, path, operation)| Some((method, path.strip_prefix("/api/v1/admin")?, operation)))
         .collect();
-    routes.sort_by_key(|(method, path, _)| (ROUTES.iter().position(|route| (&route.0, route.1) == (method, path)), path.len()));
+    routes.sort_by_key(|(method, path, _)| {
+        (ROUTES.iter().position(|route| (&route.0, route.1) == (method, path)), path.len())
+    });
     assert_eq!(routes.iter().map(|(method, path, _)| (method.clone(), *path)).collect::<Vec<_>>(), ROUTES);
     for (_, path, operation) in routes {
-        assert_eq!((&operation["security"], &operation["tags"]), (&json!([{ "operator": [] }]), &json!(["Operators"])), "{path}");
+        assert_eq!(
+            (&operation["security"], &operation["tags"]),
+            (&json!([{ "operator": [] }]), &json!(["Operators"])),
+            "{path}"
+        );
     }
     assert_eq!(description.0["components"]["securitySchemes"]["operator"]["scheme"], "basic");
     assert!(description.0["tags"].as_array().expect("tags").iter().any(|tag| tag["name"] == "Operators"));

@@ -5,7 +5,9 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, enrol_totp, level, verify_address, verify_totp, visitor};
+use crate::http::helpers::{
+    ADDRESS, begin_totp, enrol_totp, level, request_email_code, verify_address, verify_totp, visitor,
+};
 
 on_each_store! {
     async fn email_code_verifies_address_once(backend: Backend) {

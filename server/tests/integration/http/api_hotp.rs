@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
 use crate::http::helpers::{count_accepted, forms, level, verify_address, visitor};
-use crate::http::races::{post_concurrently, assert_five_were_verified};
+use crate::http::races::{assert_five_were_verified, post_concurrently};
 
 pub async fn begin(browser: &mut Browser, settings: Value) -> Phone {
     let enrolment = browser.api_post("/hotp", settings).await.expect(201);

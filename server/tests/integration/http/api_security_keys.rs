@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner};

@@ -110,7 +110,8 @@ async fn activation_requires_gateway_key_if_configured() {
     let gateway_header = [("x-api-key", gateway.to_owned())];
     let activation = json!({ "email": ADA, "apiKey": "ab".repeat(20) });
     let path = "/api/v1/mfa/api-key/activate";
-    let request = service.http.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
+    let request =
+        service.http.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
     service.http.send(request).await.problem(404, "no-api-key");
 }
 
@@ -133,7 +134,8 @@ async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
     let mut key = Authenticator::new(1);
     let mut preferences = headers(SHOP, Some(CHOSEN_USER_ID));
     preferences.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
-    let creation_options = service.call_with_headers(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
+    let creation_options =
+        service.call_with_headers(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
     assert_eq!(creation_options["uuid"], CHOSEN_USER_ID);
     let selection = &creation_options["publicKey"]["authenticatorSelection"];
     assert_eq!([&selection["residentKey"], &selection["userVerification"]], ["discouraged"; 2]);

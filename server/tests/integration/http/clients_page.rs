@@ -2,10 +2,10 @@
 
 use reqwest::Method;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, wait_for_code, codes_sent_to, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, codes_sent_to, signed_in, wait_for_code};
 use crate::http::accounts_pages::assert_page;
 use crate::http::headers::assert_headers;
 use crate::http::helpers::visitor;

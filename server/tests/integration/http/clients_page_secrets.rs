@@ -4,7 +4,7 @@ use reqwest::Method;
 use reqwest::header::CONTENT_TYPE;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 use testkit::process::Process;
@@ -12,7 +12,7 @@ use testkit::smtp::SmtpServer;
 
 use crate::http::accounts::ADA;
 use crate::http::accounts_pages::assert_page;
-use crate::http::clients_page::{activate_new_key, assert_no_secret, call, forms, contains_text, verified_visitor};
+use crate::http::clients_page::{activate_new_key, assert_no_secret, call, contains_text, forms, verified_visitor};
 use crate::http::helpers::visitor;
 
 const FORM: &str = "application/x-www-form-urlencoded";

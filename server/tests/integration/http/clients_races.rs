@@ -12,9 +12,9 @@ use testkit::on_each_store;
 use testkit::service::{SHOP, Service, headers};
 use tokio::task::JoinSet;
 
-use crate::http::test_portal::TestPortal;
 use crate::http::clients::{service, totp_user, validate_path};
 use crate::http::clients_webauthn::{begin, finish};
+use crate::http::test_portal::TestPortal;
 
 const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
 

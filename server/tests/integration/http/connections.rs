@@ -26,7 +26,10 @@ struct Client {
 
 impl Client {
     async fn new(app: &TestApp) -> Self {
-        Self { stream: TcpStream::connect(app.address).await.expect("the server accepts connections"), read: Vec::new() }
+        Self {
+            stream: TcpStream::connect(app.address).await.expect("the server accepts connections"),
+            read: Vec::new(),
+        }
     }
 
     async fn send(&mut self, bytes: &str) {
@@ -116,7 +119,8 @@ async fn incomplete_header_times_out() {
 async fn idle_connection_times_out() {
     testkit::own_process!();
     // No other limit wakes the connection.
-    let limits = ConnectionLimits { idle: SHORT_TIMEOUT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
+    let limits =
+        ConnectionLimits { idle: SHORT_TIMEOUT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
     let mut client = Client::new(&app).await;
     for _ in 0..2 {

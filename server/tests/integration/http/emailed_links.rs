@@ -4,7 +4,7 @@ use postern_app::email::CodeForm;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use super::accounts::{ADA, GRACE, Owner, wait_for_code, emailed_link, forms, signed_in};
+use super::accounts::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
 
 #[derive(Clone, Copy, Debug)]
 enum Cookie {

@@ -157,7 +157,7 @@ async fn enrol(number: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "sms/confirm")]
 async fn confirm(code: Input) -> UiResult {
     let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
-    sms.verify(&holders, (&context.visit).into(), code.required()?).await?;
+    sms.verify_answer(&holders, (&context.visit).into(), code.required()?).await?;
     Ok(Reply::redirect(Page::Account))
 }
 
@@ -178,7 +178,8 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     assert!(account.body.contains("My phone") && account.body.contains("Text message"), "{}", account.body);
     // Not by `api_get`: the OpenAPI document lists only the built-in kinds.
     let session = ada.get("/api/v1/session").await.expect(200);
-    let kinds: Vec<_> = session["factors"].as_array().expect("a list").iter().map(|factor| factor["kind"].clone()).collect();
+    let kinds: Vec<_> =
+        session["factors"].as_array().expect("a list").iter().map(|factor| factor["kind"].clone()).collect();
     assert_eq!((kinds, &session["level"]), (vec![json!("email"), json!("sms")], &json!(2)));
 
     let (mut browser, used) = (pending_sign_in(&app, ADA).await, sms.last_code());

@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex, Once, PoisonError};
 use postern::middleware::proxy_report;
 use reqwest::Method;
 use serde_json::json;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use tracing_subscriber::fmt::MakeWriter;
 
 use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, forms, verify_totp};
-use crate::http::vault::with_user_hash;
 use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
+use crate::http::vault::with_user_hash;
 
 /// More store calls than any request makes. Ending a session makes the most.
 const MAX_CALLS: usize = 32;
@@ -106,7 +106,9 @@ fn assert_internal_error(response: &TestResponse, context: &str) {
     assert!(reference.len() == 9 && reference.as_bytes()[4] == b'-', "{context}: {reference:?}: {}", response.body);
     assert!(ErrorLog::contains(&reference), "{context}: {reference} is not in the log");
     assert!(!response.body.contains("a bug in the store"), "{context}: the cause is not exposed");
-    assert!(response.header("content-security-policy").is_some() && response.header("cache-control") == Some("no-store"));
+    assert!(
+        response.header("content-security-policy").is_some() && response.header("cache-control") == Some("no-store")
+    );
 }
 
 /// Returns the method, path and a sample body for every route that uses the store.
@@ -163,7 +165,8 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         let is_below = leads_to_page.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
         *method == Method::GET && (is_below || ["/quorum", "/quorum/ask"].contains(&path))
     };
-    pairs.filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))
+    pairs
+        .filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))
         .map(|(method, path)| (method.clone(), path.clone(), body(&method, &path)))
         .collect()
 }
@@ -177,7 +180,8 @@ async fn send(
     client: Option<&(String, String)>,
 ) -> TestResponse {
     let content_type = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
-    let mut request = with_user_hash(browser.request(method.clone(), path), path).header("content-type", content_type).body(body);
+    let mut request =
+        with_user_hash(browser.request(method.clone(), path), path).header("content-type", content_type).body(body);
     if let Some((key, secret)) = client {
         for (name, value) in [
             ("apikey", key.as_str()),
@@ -228,7 +232,10 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
                 continue;
             }
             // Corruption affects only calls that return a record. A corrupt session counts as a store failure.
-            assert!(response.status != 500 || mode != FailureMode::Corrupt, "{method} {path}, call {call}: {response:?}");
+            assert!(
+                response.status != 500 || mode != FailureMode::Corrupt,
+                "{method} {path}, call {call}: {response:?}"
+            );
             if response.status >= 500 || mode != FailureMode::Corrupt {
                 failures += 1;
                 assert(&response, &format!("{method} {path}, call {call}"));
@@ -298,7 +305,8 @@ async fn code_is_accepted_at_most_once_despite_store_failure() {
             store.fail_at(call, mode);
             let first = verify_totp(&mut browser, &code).await;
             let triggered = store.disarm();
-            let count_accepted = |response: &TestResponse| usize::from(response.status == 200 && response.json()["status"] == true);
+            let count_accepted =
+                |response: &TestResponse| usize::from(response.status == 200 && response.json()["status"] == true);
             let mut accepted = count_accepted(&first);
             for _ in 0..3 {
                 accepted += count_accepted(&verify_totp(&mut browser, &code).await);

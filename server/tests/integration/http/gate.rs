@@ -4,11 +4,11 @@ use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
 use tempfile::NamedTempFile;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::process::MASTER_KEY;
 
-use crate::http::accounts::{ADA, GRACE, Owner, pass_email_step, forms, pending_sign_in, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step, pending_sign_in, signed_in};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{enrol_totp, verify_address, visitor};
 
@@ -69,7 +69,13 @@ pub async fn open(backend: Backend, settings: &[(&str, &str)]) -> (TestApp, Name
 }
 
 /// Builds the proxy's auth request for `browser`, with the application's host and only the gate cookie.
-pub fn auth_request(app: &TestApp, browser: &Browser, family: ProxyFamily, method: &str, address: &str) -> RequestBuilder {
+pub fn auth_request(
+    app: &TestApp,
+    browser: &Browser,
+    family: ProxyFamily,
+    method: &str,
+    address: &str,
+) -> RequestBuilder {
     let (scheme, rest) = address.split_once("://").expect("an address");
     let (host, path) = rest.split_at(rest.find('/').expect("a path"));
     let mut proxy = Browser::api_client(app.address, address.strip_suffix(path).expect("an origin"));
@@ -98,7 +104,9 @@ pub async fn send(request: RequestBuilder) -> TestResponse {
 
 /// Loads a page of an application.
 pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> TestResponse {
-    let response = send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*")).await;
+    let response =
+        send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*"))
+            .await;
     assert!(response.cookies().is_empty() && response.header("cache-control") == Some("no-store"), "{response:?}");
     response
 }
@@ -323,7 +331,8 @@ async fn application_gets_all_cookies_except_gate_cookie() {
     };
     let ada_cookie = format!("{GATE_COOKIE}={}", ada.cookies[GATE_COOKIE]);
     let long = format!("b={}", "x".repeat(6_000));
-    let response = send_cookies(&["a=1".to_owned(), format!("{ada_cookie}; {long}"), format!("{GATE_COOKIE}=junk; c=2")]).await;
+    let response =
+        send_cookies(&["a=1".to_owned(), format!("{ada_cookie}; {long}"), format!("{GATE_COOKIE}=junk; c=2")]).await;
     assert_allowed(&response, ADA, "1");
     assert_eq!(response.header("cookie"), Some(&*format!("a=1; {long}; c=2")));
     // Gate cookies of two different sessions are ambiguous.
@@ -369,8 +378,10 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     }
     // Two tabs opened before the cookie was set do not count as a redirect loop.
-    let tabs =
-        [load(&app, &cookieless, "https://wiki.example.org/1").await, load(&app, &cookieless, "https://wiki.example.org/2").await];
+    let tabs = [
+        load(&app, &cookieless, "https://wiki.example.org/1").await,
+        load(&app, &cookieless, "https://wiki.example.org/2").await,
+    ];
     app.advance(1);
     assert_returns_to(&browser.open(&portal_path(&tabs[0])).await, "https://wiki.example.org/1");
     assert_returns_to(&browser.open(&portal_path(&tabs[1])).await, "https://wiki.example.org/2");
@@ -397,6 +408,8 @@ async fn untrusted_proxies_and_spoofed_headers_are_rejected() {
     }
     send(spoofed).await.problem(401, "sign-in-needed");
     for (family, name) in [(ProxyFamily::Forwarded, "x-forwarded-uri"), (ProxyFamily::Original, "x-original-url")] {
-        send(auth_request(&app, &browser, family, "GET", public).header(name, public)).await.problem(403, "gate-closed");
+        send(auth_request(&app, &browser, family, "GET", public).header(name, public))
+            .await
+            .problem(403, "gate-closed");
     }
 }

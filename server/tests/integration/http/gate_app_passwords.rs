@@ -3,12 +3,12 @@
 use postern_core::testing::Authenticator;
 use reqwest::RequestBuilder;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, Owner, signed_in, wait_for_emails};
 use crate::http::accounts_step_up::add_key;
-use crate::http::gate::{FAMILIES, ProxyFamily, auth_request, assert_allowed, open, send};
+use crate::http::gate::{FAMILIES, ProxyFamily, assert_allowed, auth_request, open, send};
 
 const CREATE: &str = "/forms/account/app-password";
 const REMOVE: &str = "/forms/account/remove-app-password";
@@ -140,7 +140,8 @@ async fn basic_auth_challenge_is_sent_only_to_non_browsers() {
             assert_eq!(response.header("www-authenticate"), None, "{response:?}");
         }
     }
-    let public = cookieless_request(&app, ProxyFamily::Forwarded, "GET", "https://wiki.example.org/public/").bearer_auth("a.b.c");
+    let public = cookieless_request(&app, ProxyFamily::Forwarded, "GET", "https://wiki.example.org/public/")
+        .bearer_auth("a.b.c");
     assert_eq!(send(public).await.header("authorization"), Some("Bearer a.b.c"));
 }
 

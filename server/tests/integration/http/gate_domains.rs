@@ -3,7 +3,7 @@
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, signed_in};
-use crate::http::gate::{FAMILIES, GATE_COOKIE, auth_request, assert_allowed, open, send};
+use crate::http::gate::{FAMILIES, GATE_COOKIE, assert_allowed, auth_request, open, send};
 
 on_each_store! {
     async fn other_domain_gets_cookie_through_browser_bound_code_exchange(backend: Backend) {

@@ -9,7 +9,7 @@ use testkit::app::Backend;
 use testkit::browser::Browser;
 
 use crate::http::accounts::{ADA, signed_in};
-use crate::http::gate::{GATE_COOKIE, portal_path, load, open, send};
+use crate::http::gate::{GATE_COOKIE, load, open, portal_path, send};
 
 /// A mutation of valid proxy headers.
 #[derive(Clone, Debug)]

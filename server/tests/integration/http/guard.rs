@@ -6,7 +6,7 @@ use postern_core::testing::MemoryStore;
 use reqwest::Method;
 use reqwest::header::HOST;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser, raw};
+use testkit::browser::{Browser, TestResponse, raw};
 use testkit::on_each_store;
 
 use crate::http::helpers::{enrol_totp, visitor};
@@ -81,8 +81,12 @@ async fn unsafe_routes_accept_same_origin_requests() {
     let before = store.snapshot();
     for (method, path) in unsafe_routes().await {
         let no_headers = path.starts_with("/api/").then_some((None, None));
-        let same_origin =
-            [(Some("same-origin"), Some(ORIGIN)), (Some("same-origin"), None), (Some("none"), None), (None, Some(ORIGIN))];
+        let same_origin = [
+            (Some("same-origin"), Some(ORIGIN)),
+            (Some("same-origin"), None),
+            (Some("none"), None),
+            (None, Some(ORIGIN)),
+        ];
         for sender in same_origin.into_iter().chain(no_headers) {
             store.restore_snapshot(&before);
             let response = send(&mut visitor.clone(), &method, &path, sender).await;

@@ -8,11 +8,11 @@ use postern_core::testing::MemoryStore;
 use reqwest::{Method, RequestBuilder};
 use sha2::{Digest, Sha256};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 
 use crate::http::helpers::visitor;
-use crate::http::vault::{with_user_hash, oversized_len};
 use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
+use crate::http::vault::{oversized_len, with_user_hash};
 
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
@@ -130,7 +130,11 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
             Some(403),
         ));
         cases.push(("an odd type", same_origin().header("content-type", "text/plain").body("x"), body_status(415)));
-        cases.push(("oversized", same_origin().header("content-type", content_type).body("x".repeat(oversized_len(path))), Some(413)));
+        cases.push((
+            "oversized",
+            same_origin().header("content-type", content_type).body("x".repeat(oversized_len(path))),
+            Some(413),
+        ));
         cases.push(("nonsense", same_origin().header("content-type", content_type).body("{\u{0}=%ff&&"), None));
     }
     cases

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 
 pub const ADDRESS: &str = "ada.byron@example.org";

@@ -4,10 +4,10 @@ use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser, raw};
+use testkit::browser::{Browser, TestResponse, raw};
 use testkit::on_each_store;
 
-use crate::http::helpers::{ADDRESS, request_email_code, enrol_totp, forms, visitor};
+use crate::http::helpers::{ADDRESS, enrol_totp, forms, request_email_code, visitor};
 
 const JSON: &str = "application/json";
 const FORM: &str = "application/x-www-form-urlencoded";

@@ -18,13 +18,21 @@ fn client_routes(sender: &Sender) -> Vec<(Method, String, Value)> {
 }
 
 /// Builds a request with all required headers except the credentials and `left_out`.
-fn request_without(sender: &Sender, (method, path, operation): &(Method, String, Value), left_out: &str) -> RequestBuilder {
+fn request_without(
+    sender: &Sender,
+    (method, path, operation): &(Method, String, Value),
+    left_out: &str,
+) -> RequestBuilder {
     let request = sender.browser.request(method.clone(), path).json(&json!([]));
     let others = headers(operation).filter(|item| item["required"] == true && name(item) != left_out);
     others.fold(request, |request, item| request.header(name(item), example(item)))
 }
 
-async fn send(sender: &mut Sender, (method, path, _): &(Method, String, Value), request: RequestBuilder) -> TestResponse {
+async fn send(
+    sender: &mut Sender,
+    (method, path, _): &(Method, String, Value),
+    request: RequestBuilder,
+) -> TestResponse {
     let response = sender.browser.send(request).await;
     sender.description.check(method, path, &response);
     response

@@ -5,14 +5,14 @@ use reqwest::header::CONTENT_TYPE;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::openapi::OpenApi;
 use testkit::phone::Phone;
 
 use crate::http::input::enrolled_visitor;
-use crate::http::vault::oversized_len;
 use crate::http::test_portal::with_unknown_ids;
+use crate::http::vault::oversized_len;
 
 const JSON: &str = "application/json";
 
@@ -31,7 +31,8 @@ impl Sender {
         let (mut browser, before) = enrolled_visitor(app).await;
         let description = browser.description().await;
         let client = client(app, &mut browser).await;
-        let mut sender = Self { browser, before, description, client, unused_code_request: (String::new(), Value::Null) };
+        let mut sender =
+            Self { browser, before, description, client, unused_code_request: (String::new(), Value::Null) };
         let enrolment = sender.send_as_client(&Method::POST, "/api/v1/mfa/totp", json!({})).await.expect(200);
         let code = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link")).code_at(app.unix_time());
         let uuid = enrolment["uuid"].as_str().expect("a uuid");

@@ -137,7 +137,8 @@ fn assert_requests_are_logged(log: &[String], request_id: &str) {
         assert_eq!(request_lines, 1, "{event}");
         assert!(!event["result"].as_str().is_some_and(|result| result.contains('{')), "{event}");
     }
-    let refused = with_target("postern::auth").into_iter().find(|event| event["result"] == "replayed").expect("a refusal");
+    let refused =
+        with_target("postern::auth").into_iter().find(|event| event["result"] == "replayed").expect("a refusal");
     assert_eq!(refused["problem"], "wrong");
     assert!(log.iter().filter(|line| line.contains("postern")).all(|line| line.len() < 1_000));
 }
@@ -156,8 +157,14 @@ fn contains_secret(line: &str, secret: &str) -> bool {
 #[test]
 fn secret_search_ignores_timestamps_and_longer_numbers() {
     assert!(
-        contains_secret("the code 482913 is wrong", "482913") && contains_secret("?code=482913&x", "482913") && contains_secret("[482913]", "482913")
+        contains_secret("the code 482913 is wrong", "482913")
+            && contains_secret("?code=482913&x", "482913")
+            && contains_secret("[482913]", "482913")
     );
-    assert!(!contains_secret("10:00:00.482913z", "482913") && !contains_secret("1482913", "482913") && !contains_secret("4829134", "482913"));
+    assert!(
+        !contains_secret("10:00:00.482913z", "482913")
+            && !contains_secret("1482913", "482913")
+            && !contains_secret("4829134", "482913")
+    );
     assert!(contains_secret("id=abcdefgh1", "abcdefgh"));
 }

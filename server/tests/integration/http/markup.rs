@@ -6,12 +6,12 @@ use postern_core::testing::Authenticator;
 use scraper::Selector;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{GRACE, Owner, request_sign_in_code, factor_id, forms, pending_sign_in, signed_in};
+use crate::http::accounts::{GRACE, Owner, factor_id, forms, pending_sign_in, request_sign_in_code, signed_in};
 use crate::http::clients_page::{activate_new_key, verified_visitor};
-use crate::http::helpers::{request_email_code, begin_totp, enrol_totp, verify_address, visitor};
+use crate::http::helpers::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
 
 const OWNER: &str = "owner@example.org";
 
@@ -110,7 +110,13 @@ impl Crawler {
         }
     }
 
-    async fn assert_escaped(&mut self, browser: &mut Browser, response: TestResponse, (action, field): (&str, &str), payload: &str) {
+    async fn assert_escaped(
+        &mut self,
+        browser: &mut Browser,
+        response: TestResponse,
+        (action, field): (&str, &str),
+        payload: &str,
+    ) {
         let context = format!("{action} {field}={payload:?}");
         assert_no_live_markup(&response, &context);
         let page = browser.follow(response).await;

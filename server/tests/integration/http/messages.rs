@@ -3,7 +3,7 @@
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, wait_for_code, forms, pending_sign_in, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, forms, pending_sign_in, signed_in, wait_for_code};
 use crate::http::helpers::{begin_totp, visitor};
 
 on_each_store! {

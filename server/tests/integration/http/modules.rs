@@ -51,7 +51,8 @@ async fn modules_are_served_as_they_are_in_the_repository() {
 #[tokio::test]
 async fn vendored_module_is_served_with_its_licence() {
     let (_, assets) = assets::routes::<()>();
-    let licence_path = assets.script("qr/vendor/decode.js").expect("it is served").path.replace("decode.js", "LICENSE-MIT");
+    let licence_path =
+        assets.script("qr/vendor/decode.js").expect("it is served").path.replace("decode.js", "LICENSE-MIT");
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), true).await.browser().await;
     let licence = browser.get(&licence_path).await;
     assert_eq!((licence.status, licence.header("content-type")), (200, Some("text/plain; charset=utf-8")));

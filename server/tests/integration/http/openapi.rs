@@ -33,7 +33,8 @@ fn served_routes(router: &Router) -> Routes {
     let routes = route_templates(router).into_iter().filter(|(path, _)| is_api(path));
     let pairs = routes.flat_map(|(path, methods)| methods.into_iter().map(move |method| (path.clone(), method)));
     // HEAD and OPTIONS are not documented as operations.
-    pairs.filter(|(_, method)| ![Method::HEAD, Method::OPTIONS].contains(method))
+    pairs
+        .filter(|(_, method)| ![Method::HEAD, Method::OPTIONS].contains(method))
         .map(|(path, method)| (path, method.to_string()))
         .collect()
 }
@@ -46,7 +47,11 @@ fn documented_routes(description: &OpenApi) -> Routes {
 async fn documented_routes_match_api_routes() {
     let (portal, description) = (new_portal().await, description().await);
     assert_eq!(served_routes(&portal.router), documented_routes(&description));
-    assert!(documented_routes(&description).len() >= 20, "{description:?}", description = documented_routes(&description));
+    assert!(
+        documented_routes(&description).len() >= 20,
+        "{description:?}",
+        description = documented_routes(&description)
+    );
 }
 
 #[tokio::test]
@@ -107,14 +112,21 @@ async fn every_operation_has_id_summary_tag_and_responses() {
         let tag = operation["tags"].as_array().expect(&context);
         assert!(tag.len() == 1 && tags.contains(&&tag[0]), "{context}: {tag:?}");
         used.insert(tag[0].as_str());
-        for scheme in operation["security"].as_array().expect(&context).iter().flat_map(|requirement| requirement.as_object().expect(&context))
+        for scheme in operation["security"]
+            .as_array()
+            .expect(&context)
+            .iter()
+            .flat_map(|requirement| requirement.as_object().expect(&context))
         {
             assert!(schemes.contains_key(scheme.0), "{context}: {scheme:?}");
         }
         let parameters = operation["parameters"].as_array().map_or(0, Vec::len);
         assert!(parameters >= path.matches('{').count(), "{context}: path parameters are documented");
         for (status, response) in operation["responses"].as_object().expect(&context) {
-            assert!(response["description"].as_str().is_some_and(|message| message.ends_with('.')), "{context}: {status}");
+            assert!(
+                response["description"].as_str().is_some_and(|message| message.ends_with('.')),
+                "{context}: {status}"
+            );
             let problem = &response["content"]["application/problem+json"];
             assert_eq!(
                 problem.is_object(),

@@ -11,7 +11,7 @@ use testkit::on_each_store;
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 
-use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, forms, level, verify_totp, visitor};
+use crate::http::helpers::{ADDRESS, begin_totp, forms, level, request_email_code, verify_totp, visitor};
 use crate::http::test_portal::TestPortal;
 
 /// Checks the response to each kind of request during a store outage.
@@ -102,7 +102,8 @@ async fn full_blocking_pool_is_reported_as_busy() {
         (WorkError::QueueFull, 503, "overloaded", "The service is busy"),
         (WorkError::ShareExceeded, 429, "busy", "Too many requests"),
     ] {
-        let portal = TestPortal::with_pool(Arc::new(MemoryStore::default()), true, Arc::new(BusyQueue::new(error))).await;
+        let portal =
+            TestPortal::with_pool(Arc::new(MemoryStore::default()), true, Arc::new(BusyQueue::new(error))).await;
         let mut browser = portal.browser().await;
         let deal = json!({ "secret_key": secret, "shares": 3, "threshold": 2 });
         browser.api_post("/quorum/shares", deal).await.problem(status, kind);

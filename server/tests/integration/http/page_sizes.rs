@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use postern_core::testing::MemoryStore;
 use reqwest::{Method, Url};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 
 use crate::http::test_portal::TestPortal;
 
@@ -35,7 +35,10 @@ async fn no_page_exceeds_its_size_budget() {
             if loaded.insert(path.clone()) {
                 bytes += size(&browser, &path).await;
                 let imports = imports(&browser.get(&path).await);
-                assert!(imports.iter().all(|module| referenced.contains(module)), "{imports:?} make one more round trip");
+                assert!(
+                    imports.iter().all(|module| referenced.contains(module)),
+                    "{imports:?} make one more round trip"
+                );
                 next.extend(imports);
             }
         }

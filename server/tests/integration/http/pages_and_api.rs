@@ -6,7 +6,7 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, forms, level, verify_totp, visitor};
+use crate::http::helpers::{ADDRESS, begin_totp, forms, level, request_email_code, verify_totp, visitor};
 
 on_each_store! {
     async fn email_and_totp_are_verified_through_pages(backend: Backend) {

@@ -7,7 +7,7 @@ use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, Owner, codes_sent_to, factors, forms, new_recovery_codes, pending_sign_in};
 use crate::http::clients::{begin_totp as begin_client_totp, service, validate_path};
-use crate::http::helpers::{request_email_code, begin_totp, forms as visit_forms, verify_totp, visitor};
+use crate::http::helpers::{begin_totp, forms as visit_forms, request_email_code, verify_totp, visitor};
 use crate::http::quorum::{Custodian, KEY};
 
 /// Rewrites a code in the Unicode digits that start at `zero`, and adds a dash and invisible characters.

@@ -9,7 +9,7 @@ use data_encoding::{BASE32_NOPAD, BASE64URL_NOPAD};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use tokio::task::JoinSet;
 

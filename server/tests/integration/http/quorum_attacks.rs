@@ -5,7 +5,7 @@ use serde_json::json;
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
-use crate::http::quorum::{Custodian, assert_joined, assert_queued, code_of_uri, age_encrypt};
+use crate::http::quorum::{Custodian, age_encrypt, assert_joined, assert_queued, code_of_uri};
 use crate::http::test_portal::UNKNOWN_ID;
 
 async fn behind_a_proxy(backend: testkit::app::Backend) -> TestApp {

@@ -3,13 +3,17 @@
 use postern_app::quorum::{DrillKey, Share};
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::http::quorum::KEY;
 
 /// Signs the challenge on `page`, as its script does, and submits the form on `from`.
-async fn answer_drill(browser: &mut Browser, (page, from): (&TestResponse, &TestResponse), share: &str) -> TestResponse {
+async fn answer_drill(
+    browser: &mut Browser,
+    (page, from): (&TestResponse, &TestResponse),
+    share: &str,
+) -> TestResponse {
     let data = |name| page.attribute("[data-stage=drill]", name).expect("the page of a drill");
     let key = DrillKey::from_share(&share.parse::<Share>().expect("a share"));
     let signature = key.sign(&data("data-id").parse().expect("an id"), &data("data-challenge"));

@@ -1,11 +1,11 @@
 //! The quorum pages without JavaScript: dealing, requesting, approving, visibility of the code, and cookies.
 
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::wait::within;
 
-use crate::http::quorum::{KEY, URI, code_of_uri, age_encrypt, oathtool};
+use crate::http::quorum::{KEY, URI, age_encrypt, code_of_uri, oathtool};
 
 /// Deals shares and reads them from the result page.
 pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {

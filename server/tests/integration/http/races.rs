@@ -3,15 +3,22 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::prometheus::Scrape;
 use tokio::task::JoinSet;
 
-use crate::http::helpers::{count_accepted, request_email_code, begin_totp, enrol_totp, forms, level, verify_totp, visitor};
+use crate::http::helpers::{
+    begin_totp, count_accepted, enrol_totp, forms, level, request_email_code, verify_totp, visitor,
+};
 
 /// Posts the body `times` times concurrently, round-robin over `browsers`.
-pub async fn post_concurrently(browsers: &[Browser], times: usize, path: &'static str, body: Value) -> Vec<TestResponse> {
+pub async fn post_concurrently(
+    browsers: &[Browser],
+    times: usize,
+    path: &'static str,
+    body: Value,
+) -> Vec<TestResponse> {
     let mut tasks = JoinSet::new();
     for browser in browsers.iter().cycle().take(times) {
         let (mut browser, body) = (browser.clone(), body.clone());

@@ -7,7 +7,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::phone::Phone;
 
-use crate::http::accounts::{ADA, GRACE, Owner, wait_for_code, factor_id, pending_sign_in, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
 use crate::http::helpers::{enrol_totp, visitor};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
@@ -95,49 +95,52 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
     }
     for form in ["/forms/email-code", "/forms/sign-in", "/forms/clients"] {
         let (check, resend) = (format!("{form}/check"), format!("{form}/resend"));
-        collector.expect_errors(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])]).await;
+        collector
+            .expect_errors(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])])
+            .await;
     }
     let both = [("code", "123456"), ("next_code", "123456")];
     let pairs = [("old_key", "a"), ("old_secret", "b"), ("new_key", "c"), ("new_secret", "d")];
-    collector.expect_errors(
-        &mut browser,
-        &[
-            ("/forms/totp/begin", "setting", &[("algorithm", "MD5")]),
-            ("/forms/totp/check", "gone", &[("code", "123456")]),
-            ("/forms/totp/rename", "gone", &[("name", "Phone")]),
-            ("/forms/totp/remove", "gone", &[]),
-            ("/forms/hotp/begin", "setting", &[("digits", "9")]),
-            ("/forms/hotp/check", "gone", &[("code", "123456")]),
-            ("/forms/hotp/resync", "gone", &both),
-            ("/forms/hotp/rename", "gone", &[("name", "Token")]),
-            ("/forms/hotp/remove", "gone", &[]),
-            ("/forms/security-keys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
-            ("/forms/security-keys/register", "missing", &[("name", "Key"), ("answer", "")]),
-            ("/forms/security-keys/register", "malformed", &[("name", "Key"), ("answer", "{}")]),
-            ("/forms/security-keys/authenticate", "missing", &[("answer", "")]),
-            ("/forms/security-keys/authenticate", "malformed", &[("answer", "{}")]),
-            ("/forms/security-keys/rename", "gone", &[("key", "x"), ("name", "Key")]),
-            ("/forms/security-keys/remove", "gone", &[("key", "x")]),
-            ("/forms/sign-in/passkey", "malformed", &[("answer", "{}")]),
-            ("/forms/sign-in/totp", "no sign-in", &[("code", "123456")]),
-            ("/forms/sign-in/hotp", "no sign-in", &[("code", "123456")]),
-            ("/forms/account/keep", "no address", &[("keep", "x")]),
-            ("/forms/clients/ask", "no address", &[]),
-            ("/forms/clients/activate", "no address", &[("key", "x")]),
-            ("/forms/clients/saved", "no address", &[("key", "x"), ("fingerprint", "y")]),
-            ("/forms/clients/rotate", "missing", &[]),
-            ("/forms/clients/rotate", "wrong", &pairs),
-            ("/forms/clients/options", "no address", &[("client", "x"), ("status", "401")]),
-            ("/forms/clients/disable", "gone", &[("client", "x")]),
-            ("/forms/clients/disable/send", "no address", &[("client", "x")]),
-            ("/forms/clients/disable/check", "no code", &[("code", "123456")]),
-            ("/forms/clients/disable/resend", "no code", &[]),
-            ("/forms/clients/disable-by-secret", "missing", &[]),
-            ("/forms/clients/disable-by-secret", "wrong", &[("key", "x"), ("secret", "y")]),
-            ("/forms/not-me", "expired", &[("ticket", "x")]),
-        ],
-    )
-    .await;
+    collector
+        .expect_errors(
+            &mut browser,
+            &[
+                ("/forms/totp/begin", "setting", &[("algorithm", "MD5")]),
+                ("/forms/totp/check", "gone", &[("code", "123456")]),
+                ("/forms/totp/rename", "gone", &[("name", "Phone")]),
+                ("/forms/totp/remove", "gone", &[]),
+                ("/forms/hotp/begin", "setting", &[("digits", "9")]),
+                ("/forms/hotp/check", "gone", &[("code", "123456")]),
+                ("/forms/hotp/resync", "gone", &both),
+                ("/forms/hotp/rename", "gone", &[("name", "Token")]),
+                ("/forms/hotp/remove", "gone", &[]),
+                ("/forms/security-keys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
+                ("/forms/security-keys/register", "missing", &[("name", "Key"), ("answer", "")]),
+                ("/forms/security-keys/register", "malformed", &[("name", "Key"), ("answer", "{}")]),
+                ("/forms/security-keys/authenticate", "missing", &[("answer", "")]),
+                ("/forms/security-keys/authenticate", "malformed", &[("answer", "{}")]),
+                ("/forms/security-keys/rename", "gone", &[("key", "x"), ("name", "Key")]),
+                ("/forms/security-keys/remove", "gone", &[("key", "x")]),
+                ("/forms/sign-in/passkey", "malformed", &[("answer", "{}")]),
+                ("/forms/sign-in/totp", "no sign-in", &[("code", "123456")]),
+                ("/forms/sign-in/hotp", "no sign-in", &[("code", "123456")]),
+                ("/forms/account/keep", "no address", &[("keep", "x")]),
+                ("/forms/clients/ask", "no address", &[]),
+                ("/forms/clients/activate", "no address", &[("key", "x")]),
+                ("/forms/clients/saved", "no address", &[("key", "x"), ("fingerprint", "y")]),
+                ("/forms/clients/rotate", "missing", &[]),
+                ("/forms/clients/rotate", "wrong", &pairs),
+                ("/forms/clients/options", "no address", &[("client", "x"), ("status", "401")]),
+                ("/forms/clients/disable", "gone", &[("client", "x")]),
+                ("/forms/clients/disable/send", "no address", &[("client", "x")]),
+                ("/forms/clients/disable/check", "no code", &[("code", "123456")]),
+                ("/forms/clients/disable/resend", "no code", &[]),
+                ("/forms/clients/disable-by-secret", "missing", &[]),
+                ("/forms/clients/disable-by-secret", "wrong", &[("key", "x"), ("secret", "y")]),
+                ("/forms/not-me", "expired", &[("ticket", "x")]),
+            ],
+        )
+        .await;
 }
 
 /// Covers a pending email code, before and after too many wrong attempts.
@@ -193,16 +196,17 @@ async fn check_visitor_factors(app: &TestApp, collector: &mut ErrorCollector) {
 
 async fn check_email_only_account(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = signed_in(app, GRACE).await;
-    collector.expect_errors(
-        &mut browser,
-        &[
-            ("/forms/account/recovery-codes", "no second factor", &[]),
-            ("/forms/step-up/email/send", "too soon", &[]),
-            ("/forms/step-up/email", "no code", &[("code", "123456")]),
-            ("/forms/step-up/email", "missing", &[("code", "")]),
-        ],
-    )
-    .await;
+    collector
+        .expect_errors(
+            &mut browser,
+            &[
+                ("/forms/account/recovery-codes", "no second factor", &[]),
+                ("/forms/step-up/email/send", "too soon", &[]),
+                ("/forms/step-up/email", "no code", &[("code", "123456")]),
+                ("/forms/step-up/email", "missing", &[("code", "")]),
+            ],
+        )
+        .await;
 }
 
 async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
@@ -211,51 +215,53 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
     app.advance(31);
     let wrong = owner.phone.wrong_code_at(app.unix_time());
     let browser = &mut owner.browser;
-    collector.expect_errors(
-        browser,
-        &[
-            ("/forms/account/rename", "name", &[("factor", &id), ("name", OVERLONG_NAME)]),
-            ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
-            ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
-            ("/forms/account/remove", "gone", &[("factor", "x")]),
-            ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
-            ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),
-            ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
-            ("/forms/not-me/restore", "invalid", &[("ticket", "x")]),
-            ("/forms/recover", "invalid", &[("ticket", "x")]),
-            ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
-            ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lasts", "1")]),
-            ("/forms/account/app-password", "name", &[("name", OVERLONG_NAME), ("lasts", "30")]),
-            ("/forms/account/app-password", "application", &[("name", "Calendar"), ("lasts", "30")]),
-            ("/forms/account/delete", "missing", &[("address", "")]),
-            ("/forms/account/delete", "other address", &[("address", GRACE)]),
-            ("/forms/account/address/send", "missing", &[("address", "")]),
-            ("/forms/account/address/send", "malformed", &[("address", "ada")]),
-            ("/forms/account/address/send", "the same", &[("address", ADA)]),
-            ("/forms/account/address/check", "no code", &[("code", "123456")]),
-            ("/forms/account/address/resend", "no code", &[]),
-            ("/forms/security-keys/remove", "gone", &[("key", "00000000000000000000000000")]),
-            ("/forms/hotp/remove", "gone", &[]),
-            ("/forms/step-up/totp", "missing", &[("code", "")]),
-            ("/forms/step-up/totp", "malformed", &[("code", "12345")]),
-            ("/forms/step-up/totp", "wrong", &[("code", &wrong)]),
-            ("/forms/step-up/hotp", "gone", &[("code", "123456")]),
-            ("/forms/step-up/security-key", "missing", &[("answer", "")]),
-            ("/forms/step-up/recovery", "malformed", &[("code", "x")]),
-        ],
-    )
-    .await;
+    collector
+        .expect_errors(
+            browser,
+            &[
+                ("/forms/account/rename", "name", &[("factor", &id), ("name", OVERLONG_NAME)]),
+                ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
+                ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
+                ("/forms/account/remove", "gone", &[("factor", "x")]),
+                ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
+                ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),
+                ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
+                ("/forms/not-me/restore", "invalid", &[("ticket", "x")]),
+                ("/forms/recover", "invalid", &[("ticket", "x")]),
+                ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
+                ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lasts", "1")]),
+                ("/forms/account/app-password", "name", &[("name", OVERLONG_NAME), ("lasts", "30")]),
+                ("/forms/account/app-password", "application", &[("name", "Calendar"), ("lasts", "30")]),
+                ("/forms/account/delete", "missing", &[("address", "")]),
+                ("/forms/account/delete", "other address", &[("address", GRACE)]),
+                ("/forms/account/address/send", "missing", &[("address", "")]),
+                ("/forms/account/address/send", "malformed", &[("address", "ada")]),
+                ("/forms/account/address/send", "the same", &[("address", ADA)]),
+                ("/forms/account/address/check", "no code", &[("code", "123456")]),
+                ("/forms/account/address/resend", "no code", &[]),
+                ("/forms/security-keys/remove", "gone", &[("key", "00000000000000000000000000")]),
+                ("/forms/hotp/remove", "gone", &[]),
+                ("/forms/step-up/totp", "missing", &[("code", "")]),
+                ("/forms/step-up/totp", "malformed", &[("code", "12345")]),
+                ("/forms/step-up/totp", "wrong", &[("code", &wrong)]),
+                ("/forms/step-up/hotp", "gone", &[("code", "123456")]),
+                ("/forms/step-up/security-key", "missing", &[("answer", "")]),
+                ("/forms/step-up/recovery", "malformed", &[("code", "x")]),
+            ],
+        )
+        .await;
     let mut pending_browser = pending_sign_in(app, ADA).await;
-    collector.expect_errors(
-        &mut pending_browser,
-        &[
-            ("/forms/sign-in/totp", "missing", &[("code", "")]),
-            ("/forms/sign-in/totp", "malformed", &[("code", "12345")]),
-            ("/forms/sign-in/totp", "wrong", &[("code", &wrong)]),
-            ("/forms/sign-in/hotp", "gone", &[("code", "123456")]),
-            ("/forms/sign-in/security-key", "missing", &[("answer", "")]),
-            ("/forms/sign-in/recovery", "malformed", &[("code", "x")]),
-        ],
-    )
-    .await;
+    collector
+        .expect_errors(
+            &mut pending_browser,
+            &[
+                ("/forms/sign-in/totp", "missing", &[("code", "")]),
+                ("/forms/sign-in/totp", "malformed", &[("code", "12345")]),
+                ("/forms/sign-in/totp", "wrong", &[("code", &wrong)]),
+                ("/forms/sign-in/hotp", "gone", &[("code", "123456")]),
+                ("/forms/sign-in/security-key", "missing", &[("answer", "")]),
+                ("/forms/sign-in/recovery", "malformed", &[("code", "x")]),
+            ],
+        )
+        .await;
 }

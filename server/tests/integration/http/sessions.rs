@@ -3,11 +3,11 @@
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::http::helpers::{
-    ADDRESS, request_email_code, begin_totp, enrol_totp, forms, level, verify_address, verify_totp, visitor,
+    ADDRESS, begin_totp, enrol_totp, forms, level, request_email_code, verify_address, verify_totp, visitor,
 };
 
 /// A well-formed session id that was never issued.

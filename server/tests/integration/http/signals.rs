@@ -47,7 +47,8 @@ async fn sighup_switches_smtp_server() {
     let (before, after) = (SmtpServer::start().await, SmtpServer::start().await);
     let folder = tempfile::tempdir().expect("a folder");
     let file = folder.path().join("postern.toml");
-    let config_for = |server: &SmtpServer| format!("smtp.url = \"{}\"\nmail.from = \"mfa@example.org\"\n", server.url());
+    let config_for =
+        |server: &SmtpServer| format!("smtp.url = \"{}\"\nmail.from = \"mfa@example.org\"\n", server.url());
     std::fs::write(&file, config_for(&before)).expect("a file");
     let name = file.to_string_lossy().into_owned();
     let mut process = Process::start(&[("POSTERN_CONFIG", &name)]);

@@ -2,12 +2,15 @@
 
 use futures::future::join_all;
 use testkit::app::{Backend, TestApp};
-use testkit::browser::{TestResponse, Browser};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
 
-use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, forms, issued_session_id, is_signed_in, pending_sign_in, session_count, signed_in, wait_for_emails};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, forms, is_signed_in, issued_session_id, pending_sign_in, request_sign_in_code, session_count,
+    signed_in, wait_for_emails,
+};
 use crate::http::clients_page::{request_key, verified_visitor};
 use crate::http::helpers::begin_totp;
 use crate::http::helpers::forms::CHECK_TOTP;
@@ -16,7 +19,13 @@ use crate::http::quorum::URI;
 const ALREADY_SUBMITTED: &str = "You have already submitted this form";
 
 /// Submits the same form `count` times concurrently.
-async fn submit_concurrently(browser: &Browser, count: usize, page: &TestResponse, action: &str, typed: &[(&str, &str)]) -> Vec<TestResponse> {
+async fn submit_concurrently(
+    browser: &Browser,
+    count: usize,
+    page: &TestResponse,
+    action: &str,
+    typed: &[(&str, &str)],
+) -> Vec<TestResponse> {
     let click = async || browser.with_new_connections().post(page, action, typed).await;
     join_all((0..count).map(|_| click())).await
 }

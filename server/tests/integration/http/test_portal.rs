@@ -20,7 +20,7 @@ use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::vault::Vaults;
 use postern_core::model::{ApiKey, Network, Secret};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
-use postern_core::testing::{InlinePool, MemoryStore, ManualClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore};
 use reqwest::Method;
 use testkit::browser::Browser;
 use tokio::net::TcpListener;
@@ -89,7 +89,8 @@ impl TestPortal {
                 .expect("a store")
                 .expect("an email");
             self.store.finish(job.id).await.expect("a store");
-            let email = self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email");
+            let email =
+                self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email");
             let mut words = email.subject.expose().split_whitespace();
             if let Some(code) = words.find(|word| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit())) {
                 return code.to_owned();
@@ -109,7 +110,8 @@ impl TestPortal {
             .expect("a store")
             .expect("an email");
         self.store.finish(job.id).await.expect("a store");
-        let email = self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email").text;
+        let email =
+            self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email").text;
         let key = email.expose().lines().find(|line| line.parse::<ApiKey>().is_ok()).expect("a key").to_owned();
         let secret = clients.activate(network, ada, &key).await.expect("a secret");
         (key, secret.to_text().expose().clone())

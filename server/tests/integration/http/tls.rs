@@ -31,7 +31,10 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
     assert_eq!(std::fs::read(&certificate).expect("a file"), first, "a valid one is kept");
     std::fs::create_dir(process.folder().join("own")).expect("a folder");
     std::fs::write(process.folder().join("own/key.pem"), "a key").expect("a file");
-    assert!(!process.command(&["dev-cert", "own"]).status().expect("the command finishes").success(), "other keys are kept");
+    assert!(
+        !process.command(&["dev-cert", "own"]).status().expect("the command finishes").success(),
+        "other keys are kept"
+    );
     let port = process.address.port();
     let origin = format!("https://localhost:{port}");
     process.set("POSTERN_PUBLIC_ORIGIN", &origin);
@@ -46,11 +49,15 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
         (&["--tls-max", "1.2"], "HTTP/2 200"),
     ] {
         let (status, printed) = curl_with_ca(&[version, &[&format!("{origin}/sign-in")]].concat());
-        assert!(status == 0 && printed.contains(response) && printed.contains("strict-transport-security"), "{printed}");
+        assert!(
+            status == 0 && printed.contains(response) && printed.contains("strict-transport-security"),
+            "{printed}"
+        );
         assert!(printed.contains("set-cookie: __Host-postern="), "{printed}");
     }
     let internal = format!("postern.localhost:{port}:127.0.0.1");
-    let (_, printed) = curl_with_ca(&["--resolve", &internal, &format!("https://postern.localhost:{port}/api/v1/mfa/status")]);
+    let (_, printed) =
+        curl_with_ca(&["--resolve", &internal, &format!("https://postern.localhost:{port}/api/v1/mfa/status")]);
     assert!(printed.contains(" 204"), "{printed}");
     let other = format!("other.example:{port}:127.0.0.1");
     let (status, printed) = curl_with_ca(&["--resolve", &other, &format!("https://other.example:{port}/")]);

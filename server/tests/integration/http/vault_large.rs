@@ -8,7 +8,7 @@ use testkit::on_each_store;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
 
-use crate::http::vault::{HASH, VaultClient, TOTPS, with_user_hash};
+use crate::http::vault::{HASH, TOTPS, VaultClient, with_user_hash};
 
 /// Builds a body that serializes to exactly `bytes` bytes.
 fn body(bytes: usize) -> Value {
@@ -26,7 +26,8 @@ fn entry(blob: &str, name: &str) -> String {
 
 /// Skips OpenAPI validation, which is slow for large bodies.
 async fn send(client: &mut VaultClient, method: Method, body: String) -> TestResponse {
-    let request = with_user_hash(client.program.request(method, TOTPS), TOTPS).header("content-type", "application/json");
+    let request =
+        with_user_hash(client.program.request(method, TOTPS), TOTPS).header("content-type", "application/json");
     client.program.send(request.body(body)).await
 }
 

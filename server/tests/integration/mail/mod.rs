@@ -14,10 +14,10 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_core::model::{
-    Browser, HolderId, Language, Email, EmailAddress, Network, Secret, Session, SessionHandle, SessionKind, Visit,
+    Browser, Email, EmailAddress, HolderId, Language, Network, Secret, Session, SessionHandle, SessionKind, Visit,
 };
 use postern_core::port::{Clock, DeliveryError, Mailer};
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, ManualClock};
+use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 
 fn email(clock: &ManualClock) -> Email {
@@ -102,7 +102,8 @@ async fn multipart_email_arrives_with_every_encryption_and_login_mode() {
 async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not_trusted() {
     let clock = ManualClock::default();
     let plain = SmtpServer::start().await;
-    let wants_tls = connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("valid settings");
+    let wants_tls =
+        connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("valid settings");
     let trusts_another =
         connect(&plain, &SmtpServer::start_with(SmtpEncryption::Tls, false).await.url()).expect("valid settings");
     for transport in [wants_tls, trusts_another] {

@@ -9,7 +9,7 @@ use postern::mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions
 use postern::store::EmbeddedStore;
 use postern_core::model::Email;
 use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
-use postern_core::testing::{MemoryStore, ManualClock};
+use postern_core::testing::{ManualClock, MemoryStore};
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};
 use tokio::sync::Notify;
@@ -193,7 +193,12 @@ async fn permanently_rejected_or_unreadable_email_is_not_retried() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RefusesRecipient(550));
-    let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), expires_at: email(&clock).expires_at };
+    let job = NewJob {
+        lane: Lane::Urgent,
+        value: b"not ours".to_vec(),
+        due: clock.now(),
+        expires_at: email(&clock).expires_at,
+    };
     store.enqueue(job, clock.now()).await.expect("the store is up");
     enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);

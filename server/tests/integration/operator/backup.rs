@@ -198,7 +198,10 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
 
     // Corruption is detected, and a truncated entry ends the journal.
     let journal = std::fs::read_dir(&folder).expect("a folder").map(|file| file.expect("a file").path());
-    let journal = journal.filter(|path| path.extension().is_some_and(|extension| extension == "journal")).min().expect("a journal");
+    let journal = journal
+        .filter(|path| path.extension().is_some_and(|extension| extension == "journal"))
+        .min()
+        .expect("a journal");
     let original = std::fs::read(&journal).expect("a file");
     let mut changed = original.clone();
     // The highest byte of the first entry's length.
@@ -224,7 +227,8 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     postern.accounts(&["invite", ADA]).expect("the command succeeds");
     postern.process.stop();
     let backups = std::fs::read_dir(&folder).expect("a folder").map(|file| file.expect("a file").path());
-    let mut backups: Vec<_> = backups.filter(|path| path.extension().is_some_and(|extension| extension == "backup")).collect();
+    let mut backups: Vec<_> =
+        backups.filter(|path| path.extension().is_some_and(|extension| extension == "backup")).collect();
     backups.sort_by_key(|path| std::fs::metadata(path).and_then(|metadata| metadata.modified()).expect("a time"));
     assert_eq!(backups.len(), 2);
     std::fs::remove_file(&backups[1]).expect("a file");

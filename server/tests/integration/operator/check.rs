@@ -17,7 +17,10 @@ async fn check_on_a_fresh_machine_passes_and_creates_no_files() {
         let data_dir = data_dir.to_string_lossy().into_owned();
         let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", &data_dir)], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 0, "{output}");
-        assert!(output.contains("store: not created yet") && output.contains("mail: none: this is the demo"), "{output}");
+        assert!(
+            output.contains("store: not created yet") && output.contains("mail: none: this is the demo"),
+            "{output}"
+        );
         assert!(postern.files().is_empty(), "{:?}", postern.files());
     }
 }
@@ -93,7 +96,10 @@ async fn commands_do_not_generate_a_master_key_for_an_existing_store() {
     for args in [&["accounts", "list"][..], &["clients", "list"], &["serve"]] {
         let (status, output) = postern.run(args, &[], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 1, "{output}");
-        assert!(output.contains("master.key") && output.contains("master_key") && output.contains("data_dir"), "{output}");
+        assert!(
+            output.contains("master.key") && output.contains("master_key") && output.contains("data_dir"),
+            "{output}"
+        );
         assert_eq!(postern.files(), before, "{args:?}");
     }
 }

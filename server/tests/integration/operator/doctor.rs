@@ -27,7 +27,8 @@ async fn installation_that_works_gets_advice_and_a_broken_one_fails() {
     let postern = Postern::redis().with_account().await;
     let (status, report) = findings(&postern, &[]);
     assert_eq!((status, severity(&report, "store").as_str(), severity(&report, "redis").as_str()), (0, "ok", "advice"));
-    let (status, report) = findings(&postern, &[("POSTERN_MASTER_KEY", "CAgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAg=")]);
+    let (status, report) =
+        findings(&postern, &[("POSTERN_MASTER_KEY", "CAgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAg=")]);
     assert_eq!((status, severity(&report, "store").as_str()), (1, "problem"));
     let (status, output) = postern.run(&["doctor"], &[], &[]);
     assert!(status == 0 && output.contains("ADVICE   redis: "), "{output}");
@@ -43,7 +44,8 @@ async fn overdue_scheduled_backup_is_reported() {
     assert_eq!((status, severity(&report, "backup").as_str()), (0, "ok"));
     let folder = postern.process.folder().join("regular");
     let mut files = std::fs::read_dir(folder).expect("a folder").map(|file| file.expect("a file"));
-    let file = files.find(|file| file.path().extension().is_some_and(|extension| extension == "backup")).expect("a backup");
+    let file =
+        files.find(|file| file.path().extension().is_some_and(|extension| extension == "backup")).expect("a backup");
     let old = SystemTime::UNIX_EPOCH + Duration::from_secs(SystemClock.now().unix_secs() - 49 * 3_600);
     std::fs::File::open(file.path()).expect("a file").set_modified(old).expect("a time");
     let (status, report) = findings(&postern, &[]);
@@ -58,7 +60,8 @@ async fn from_proxy_check_detects_proxy_misconfiguration() {
     let mut postern = postern.running();
     let proxy = |postern: &Postern, variables: &[(&str, &str)]| {
         let (_, report) = findings_with(postern, &["--from-proxy"], variables);
-        let finding = report.as_array().expect("a list").iter().find(|entry| entry["subject"] == "proxy").expect("a finding");
+        let finding =
+            report.as_array().expect("a list").iter().find(|entry| entry["subject"] == "proxy").expect("a finding");
         (severity(&report, "proxy"), finding["text"].as_str().expect("a text").to_owned())
     };
     let (severity, text) = proxy(&postern, &[]);

@@ -27,7 +27,10 @@ fn exercise_commands(postern: &Postern) {
     let shown = postern.accounts(&["show", "ADA@EXAMPLE.ORG"]).expect("an account");
     assert!(shown.contains("  totp: ") && shown.contains("Firefox on Linux, 127.0.0.1"), "{shown}");
     let output = postern.json(&["why", ADA]);
-    assert_eq!((&output["reasons"][0]["reason"], &output["reasons"][0]["factor"]), (&json!("factor-waits"), &json!("totp")));
+    assert_eq!(
+        (&output["reasons"][0]["reason"], &output["reasons"][0]["factor"]),
+        (&json!("factor-waits"), &json!("totp"))
+    );
     let output = postern.accounts(&["why", ADA]).expect("a response");
     assert!(output.contains("totp: too many wrong answers"), "{output}");
 
@@ -154,7 +157,8 @@ async fn command_does_not_upgrade_a_store_of_an_older_version() {
 #[tokio::test]
 async fn world_writable_folder_gets_no_socket() {
     let mut postern = Postern::embedded().await.with_account().await;
-    std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777)).expect("a writable folder");
+    std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777))
+        .expect("a writable folder");
     postern.process.start_again();
     let log = postern.process.output_lines();
     assert!(log.iter().any(|line| line.contains("can be written by everybody")), "{log:?}");

@@ -275,7 +275,9 @@ impl StoreUnderTest {
                 let attempt = store.attempt(&key(*count), &POLICY, &record, now).await;
                 attempt.map(|(attempt, stored)| Box::new((attempt, self.normalize(&record, stored))) as _)
             }
-            Operation::TakeBack { count, attempt } => store.refund_attempt(&key(*count), *attempt, now).await.map(boxed),
+            Operation::TakeBack { count, attempt } => {
+                store.refund_attempt(&key(*count), *attempt, now).await.map(boxed)
+            }
             Operation::ThrottleState(count) => store.throttle_state(&key(*count), now).await.map(boxed),
             Operation::ResetAttempts(count) => store.reset_attempts(&key(*count)).await.map(boxed),
             Operation::Tally(tally_change) => store.tally(&tally_change.build()).await.map(boxed),
@@ -289,7 +291,9 @@ impl StoreUnderTest {
             }
             Operation::Lease(lane, secs) => {
                 let leased = store.lease(*lane, now + Duration::from_secs(*secs), now).await;
-                leased.map(|leased| boxed(leased.map(|job| (self.job_index(job.id), job.value, job.lease_count, job.expires_at))))
+                leased.map(|leased| {
+                    boxed(leased.map(|job| (self.job_index(job.id), job.value, job.lease_count, job.expires_at)))
+                })
             }
             Operation::Finish(job) => match self.jobs.get(*job) {
                 Some(job) => store.finish(*job).await.map(boxed),
@@ -337,7 +341,12 @@ impl Effects {
 
 impl Entry {
     fn build(self, now: Timestamp) -> LogEntry {
-        LogEntry { log: key(self.log), value: vec![self.value], capacity: self.limit, expires_at: expiry(self.ttl_secs, now) }
+        LogEntry {
+            log: key(self.log),
+            value: vec![self.value],
+            capacity: self.limit,
+            expires_at: expiry(self.ttl_secs, now),
+        }
     }
 }
 
@@ -385,7 +394,8 @@ fn stores_return_equal_results_for_any_sequence_of_operations() {
     let server = RedisServer::start();
     let redis = Arc::new(runtime.block_on(RedisStore::connect(&server.url())).expect("a connection"));
     let defaults = ProptestConfig::default();
-    let config = ProptestConfig { cases: defaults.cases / 10, max_global_rejects: 3, source_file: Some(file!()), ..defaults };
+    let config =
+        ProptestConfig { cases: defaults.cases / 10, max_global_rejects: 3, source_file: Some(file!()), ..defaults };
     let outcome = TestRunner::new(config).run(&sequence(), |steps| {
         assert_eq!(server.cli(&["flushall"]), "OK");
         runtime.block_on(compare(&redis, steps))

@@ -48,7 +48,8 @@ async fn write_one_of_each(store: &EmbeddedStore) {
     store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
     for value in [1, 2] {
-        let entry = LogEntry { log: shared_key.clone(), value: vec![value], capacity: 2, expires_at: Some(NOW + MINUTE) };
+        let entry =
+            LogEntry { log: shared_key.clone(), value: vec![value], capacity: 2, expires_at: Some(NOW + MINUTE) };
         store.append(entry, NOW).await.expect("the store responds");
     }
     store
@@ -72,7 +73,10 @@ async fn acknowledged_writes_survive_reopening() {
     assert_eq!(store.load(&Key::new("slot", "name"), NOW).await.expect("the store responds"), before);
     assert_eq!(store.throttle_state(&Key::new("slot", "name"), NOW).await.expect("the store responds").failures, 1);
     assert_eq!(store.recent(&Key::new("slot", "name"), 9, NOW).await.expect("the store responds"), [[2], [1]]);
-    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value, [1]);
+    assert_eq!(
+        store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value,
+        [1]
+    );
 }
 
 #[tokio::test]
@@ -81,7 +85,8 @@ async fn revisions_are_not_reused_after_reopening() {
     let mut seen = std::collections::HashSet::new();
     for _ in 0..4 {
         let store = open(folder.path());
-        let WriteOutcome::Done(revision) = store.write(record("a", None), NOW).await.expect("the store responds") else {
+        let WriteOutcome::Done(revision) = store.write(record("a", None), NOW).await.expect("the store responds")
+        else {
             panic!("the record was deleted");
         };
         assert!(seen.insert(revision.0));
@@ -169,7 +174,11 @@ async fn sweep_removes_only_expired_values() {
     assert_eq!(store.sweep(NOW + MINUTE - Duration::from_millis(1)).await.expect("the store responds"), 0);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 0);
-    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds"), None, "the queue forgot it, too");
+    assert_eq!(
+        store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds"),
+        None,
+        "the queue forgot it, too"
+    );
     for name in ["stays", "later"] {
         assert!(store.load(&Key::new("slot", name), NOW + MINUTE).await.expect("the store responds").is_some());
     }
@@ -221,7 +230,10 @@ async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
     damage(folder.path(), b'j');
     let store = open(folder.path());
     store.enqueue(job(2), NOW).await.expect("the store responds");
-    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the second").value, [2]);
+    assert_eq!(
+        store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the second").value,
+        [2]
+    );
     store.finish(id).await.expect("it is gone");
     store.postpone(id, NOW).await.expect("it is gone");
     let month = NOW + Duration::from_hours(31 * 24);
@@ -296,7 +308,10 @@ async fn compaction_shrinks_the_file_and_keeps_live_records() {
     let size = || std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len();
     for name in 0..40 {
         let expires_at = (name >= 4).then_some(NOW + MINUTE);
-        store.write(Write { value: vec![7; 1 << 20], ..record(name, expires_at) }, NOW).await.expect("the store responds");
+        store
+            .write(Write { value: vec![7; 1 << 20], ..record(name, expires_at) }, NOW)
+            .await
+            .expect("the store responds");
     }
     assert_eq!(store.compact().await.expect("the store responds"), 0, "no space to reclaim");
     store.sweep(NOW + MINUTE).await.expect("the store responds");

@@ -40,7 +40,10 @@ impl Fixture {
     }
 
     async fn write(&self, expect: Expect, value: &[u8]) -> WriteOutcome {
-        self.store.write(Write::new(self.key.clone(), expect, value.to_vec(), None), NOW).await.expect("the store responds")
+        self.store
+            .write(Write::new(self.key.clone(), expect, value.to_vec(), None), NOW)
+            .await
+            .expect("the store responds")
     }
 
     async fn write_ok(&self, expect: Expect, value: &[u8]) -> Revision {
@@ -65,7 +68,8 @@ async fn rolled_back_write_is_reapplied_before_a_read() {
     fixture.inner.restore_snapshot(&snapshot);
     assert_eq!(fixture.value().await, Some(b"3".to_vec()));
     fixture.inner.restore_snapshot(&snapshot);
-    let (attempt, found) = fixture.store.attempt(&fixture.key, &POLICY, &fixture.key, NOW).await.expect("the store responds");
+    let (attempt, found) =
+        fixture.store.attempt(&fixture.key, &POLICY, &fixture.key, NOW).await.expect("the store responds");
     assert_eq!((attempt, found.map(|stored| stored.value)), (Attempt::Allowed(1), Some(b"3".to_vec())));
 }
 
@@ -167,7 +171,8 @@ async fn writes_older_than_an_hour_are_not_reapplied() {
     fixture.inner.restore_snapshot(&snapshot);
     let later = NOW + Duration::from_hours(1);
     let other = Write::new(Key::new("slot", "other"), Expect::Absent, b"1".to_vec(), None);
-    let WriteOutcome::Done(revision) = fixture.store.write(other.clone(), later).await.expect("the store responds") else {
+    let WriteOutcome::Done(revision) = fixture.store.write(other.clone(), later).await.expect("the store responds")
+    else {
         panic!()
     };
     let other = Write { expect: Expect::Revision(revision), ..other };

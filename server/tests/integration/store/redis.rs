@@ -52,7 +52,8 @@ fn job(value: u8) -> NewJob {
 async fn only_expiring_values_have_a_ttl() {
     let store = empty_store().await;
     let shared_key = Key::new("slot", "name");
-    let event = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
+    let event =
+        LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
     let write = Write::new(shared_key.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
     store.write(write.effects(SideEffects::event(Some(event.clone()))), NOW).await.expect("the store responds");
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
@@ -63,10 +64,11 @@ async fn only_expiring_values_have_a_ttl() {
         .await
         .expect("the store responds");
     store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job");
-    let persistent = Write::new(Key::new("slot", "stays"), Expect::Absent, b"value".to_vec(), None).effects(SideEffects {
-        records: vec![(Key::new("slot", "stays too"), Some(b"value".to_vec()))],
-        ..SideEffects::default()
-    });
+    let persistent =
+        Write::new(Key::new("slot", "stays"), Expect::Absent, b"value".to_vec(), None).effects(SideEffects {
+            records: vec![(Key::new("slot", "stays too"), Some(b"value".to_vec()))],
+            ..SideEffects::default()
+        });
     store.write(persistent, NOW).await.expect("the store responds");
     store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
@@ -168,7 +170,10 @@ async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
     assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds"), None);
     assert_eq!(server.cli(&["set", "postern:{queue}:last", "no number"]), "OK");
     store.enqueue(job(4), NOW).await.expect("the store responds");
-    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value, [4]);
+    assert_eq!(
+        store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value,
+        [4]
+    );
 }
 
 #[tokio::test]
@@ -195,7 +200,8 @@ async fn corrupt_value_affects_only_its_own_key() {
         Write::new(other.clone(), Expect::Absent, b"value".to_vec(), None).effects(SideEffects::event(Some(event)));
     assert!(matches!(store.write(write, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
     assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
-    let error = store.tally(&Tally { key: key.clone(), delta: 1, limit: 9 }).await.expect_err("a damaged sum").to_string();
+    let error =
+        store.tally(&Tally { key: key.clone(), delta: 1, limit: 9 }).await.expect_err("a damaged sum").to_string();
     assert!(error.contains("corrupt"), "{error}");
     assert!(store.delete(&key, Expect::Anything, NOW).await.expect("the store responds"), "it can be removed");
 }

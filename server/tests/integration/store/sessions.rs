@@ -12,7 +12,7 @@ use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 
-use crate::store::session_fixture::{Fixture, Backend, on_both_stores, on_redis};
+use crate::store::session_fixture::{Backend, Fixture, on_both_stores, on_redis};
 
 const HOUR: Duration = Duration::from_hours(1);
 const TICK: Duration = Duration::from_millis(1);
