@@ -1,4 +1,4 @@
-# One command for people and CI. Every step says what it does and how long it took.
+# Entry point for developers and CI. Each step prints its name and duration.
 
 SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
@@ -19,10 +19,10 @@ QR_LIBRARY := index.js decode.js LICENSE-MIT
 NOBLE_HASHES := argon2.js blake2.js _blake.js hmac.js _md.js pbkdf2.js scrypt.js sha2.js _u64.js utils.js LICENSE
 NOBLE_CIPHERS := _arx.js chacha.js _poly1305.js utils.js LICENSE
 
-# Tests with random input take the same input every time; PROPTEST_CASES sets how much of it.
+# Property tests use a fixed seed; PROPTEST_CASES sets the number of cases.
 export PROPTEST_RNG_SEED ?= 1
 
-# $(call step,what it is,commands)
+# Usage: $(call step,title,commands)
 define step
 @printf '\n\033[1m== %s\033[0m\n' '$(1)'; began=$$SECONDS; $(2); printf '== %s: %s s\n' '$(1)' $$((SECONDS - began))
 endef
@@ -33,7 +33,7 @@ help: ## Lists these targets
 run: ## Starts Postern at http://localhost:3000
 	cargo run --locked
 
-dev-https: ## Starts Postern at https://postern.localhost:3443, with a certificate that it makes
+dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated certificate
 	cargo run --locked -- dev-cert data/dev-cert
 	POSTERN_ADDRESS=127.0.0.1:3443 POSTERN_PUBLIC_ORIGIN=https://postern.localhost:3443 \
 	POSTERN_TLS_CERTIFICATE_FILE=data/dev-cert/certificate.pem POSTERN_TLS_KEY_FILE=data/dev-cert/key.pem cargo run --locked
@@ -43,7 +43,7 @@ test: setup-test format features rust modules playwright ## Installs missing too
 
 test-all: setup-test-slow test test-slow ## Runs test and test-slow, as CI does
 
-test-slow: setup-test-slow build ## Tests proxies, fail-overs, crashes, other clients and accessibility; needs micromamba
+test-slow: setup-test-slow build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,build system tests and benchmarks,$(CARGO) build --locked --workspace --test system --bench requests)
@@ -90,10 +90,10 @@ RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build --locked --release --bin postern
 BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
-release: ## Makes a Debian package, a tarball, an SBOM and checksums in target/package
+release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
 	$(call step,release,$(BUILD_RELEASE); deploy/package/build $(RELEASE) target/package)
 
-image: ## Makes the container image target/postern.tar; needs buildah
+image: ## Builds the container image target/postern.tar; needs buildah
 	$(call step,image,$(BUILD_RELEASE); deploy/image/build $(RELEASE) target/postern.tar)
 
 dev-up: ## Starts Postern with https and a mail catcher in containers
@@ -109,22 +109,22 @@ test-deploy: setup-test-deploy ## Tests package, image, compose files and monito
 test-cloud: setup-test-cloud ## Checks the files for AWS and Kubernetes; needs terraform and kubectl
 	$(call step,cloud,deploy/test/cloud)
 
-bench: ## Measures requests beside a bare server; WHAT='GET /' chooses what
+bench: ## Benchmarks requests against a baseline server; filter with WHAT='GET /'
 	$(call step,bench,cargo bench --locked --package postern --bench requests -- $(if $(WHAT),'$(WHAT)'))
 
 ACCOUNTS := 1000 10000 100000 1000000
 
-bench-scale: ## Measures stores with many accounts; ACCOUNTS='1000 10000' chooses how many
+bench-scale: ## Measures stores with many accounts; ACCOUNTS='1000 10000' sets the sizes
 	$(call step,bench-scale,cargo bench --locked --package postern --bench requests -- scale $(ACCOUNTS))
 
-qr-library: setup-node ## Copies the QR library, at the version that end2end/package.json names, into public/
+qr-library: setup-node ## Copies the QR library, as pinned in end2end/package.json, into public/
 	$(call step,qr-library,for file in $(QR_LIBRARY); do cp end2end/node_modules/qr/$$file public/qr/vendor/; done)
 
-vault-libraries: setup-node ## Copies the libraries for encrypted exports of other apps into public/
+vault-libraries: setup-node ## Copies the cryptography libraries for vault imports into public/
 	$(call step,vault-libraries,mkdir -p public/vault/vendor/hashes public/vault/vendor/ciphers; \
 	for file in $(NOBLE_HASHES); do cp end2end/node_modules/@noble/hashes/$$file public/vault/vendor/hashes/; done; \
 	for file in $(NOBLE_CIPHERS); do cp end2end/node_modules/@noble/ciphers/$$file public/vault/vendor/ciphers/; done)
 
-quorum-library: setup-node ## Copies the library for signatures in drills into public/
+quorum-library: setup-node ## Copies the Ed25519 library into public/
 	$(call step,quorum-library,mkdir -p public/quorum/vendor; \
 	for file in index.js LICENSE; do cp end2end/node_modules/@noble/ed25519/$$file public/quorum/vendor/; done)

@@ -12,9 +12,9 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 
 /// Entries of `public/` that browsers never request.
-const NOT_SERVED: [&str; 2] = ["package.json", "tests"];
+const EXCLUDED_ENTRIES: [&str; 2] = ["package.json", "tests"];
 
-/// The maximum. Compared with 9, the build takes two seconds longer and the assets are 8% smaller.
+/// Maximum quality. Compared with 9, the build takes two seconds longer and the assets are 8% smaller.
 const BROTLI_QUALITY: i32 = 11;
 
 fn main() {
@@ -25,13 +25,13 @@ fn main() {
     files.sort();
     write_table(&files);
     println!("cargo::rustc-env=REDB_VERSION={}", redb_version(&watch_path(&root, "Cargo.lock")));
-    // Names that begin with POSTERN_ would be taken for settings by a program that cargo runs.
+    // No POSTERN_ prefix: `cargo run` passes these variables to the server, which would parse them as settings.
     let [commit, commit_time] = commit(&root).unwrap_or_default();
     println!("cargo::rustc-env=BUILD_COMMIT={commit}");
     println!("cargo::rustc-env=BUILD_COMMITTED={commit_time}");
 }
 
-/// Returns the commit of a release and its Unix time. Other builds have none, so that a commit triggers no rebuild.
+/// Returns the commit hash and Unix time. Release builds only, so that commits do not trigger debug rebuilds.
 fn commit(root: &Path) -> Option<[String; 2]> {
     if env_var("PROFILE") != "release" {
         return None;
@@ -50,26 +50,26 @@ fn env_var(name: &str) -> String {
     env::var(name).unwrap_or_else(|_| panic!("cargo sets {name}"))
 }
 
-/// Returns a path of the repository. Changes there run this script again.
+/// Returns `root/name` and tells Cargo to rerun this script when it changes.
 fn watch_path(root: &Path, name: &str) -> PathBuf {
     let path = root.join(name);
     println!("cargo::rerun-if-changed={}", path.display());
     path
 }
 
-/// Concatenates the files that `order` lists.
-fn stylesheet(folder: &Path) -> Vec<u8> {
-    let order = fs::read_to_string(folder.join("order")).expect("style/order can be read");
+/// Concatenates the CSS files listed in `style/order`.
+fn stylesheet(dir: &Path) -> Vec<u8> {
+    let order = fs::read_to_string(dir.join("order")).expect("style/order can be read");
     let names = order.lines().map(str::trim).filter(|name| !name.is_empty());
-    names.flat_map(|name| fs::read(folder.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))).collect()
+    names.flat_map(|name| fs::read(dir.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))).collect()
 }
 
-/// Adds the files below `folder`, named by their paths from `root`.
-fn collect(root: &Path, folder: &Path, files: &mut Vec<(String, Vec<u8>)>) {
-    for entry in fs::read_dir(folder).expect("a folder") {
+/// Recursively collects the files in `dir`, keyed by their path relative to `root`.
+fn collect(root: &Path, dir: &Path, files: &mut Vec<(String, Vec<u8>)>) {
+    for entry in fs::read_dir(dir).expect("a directory") {
         let path = entry.expect("an entry").path();
         let name = path.strip_prefix(root).expect("below the root").to_string_lossy().into_owned();
-        if NOT_SERVED.contains(&name.as_str()) {
+        if EXCLUDED_ENTRIES.contains(&name.as_str()) {
             continue;
         }
         if path.is_dir() {
@@ -86,10 +86,10 @@ fn write_table(files: &[(String, Vec<u8>)]) {
     let mut table = String::from("static SOURCES: &[Source] = &[\n");
     for (number, (name, content)) in files.iter().enumerate() {
         write!(table, "    Source {{ name: {name:?}").expect("writing to a String cannot fail");
-        for (coding, body) in [("identity", content), ("brotli", &brotli(content)), ("gzip", &gzip(content))] {
-            let file = format!("{number}.{coding}");
+        for (encoding, body) in [("identity", content), ("brotli", &brotli(content)), ("gzip", &gzip(content))] {
+            let file = format!("{number}.{encoding}");
             fs::write(out.join(&file), body).expect("OUT_DIR is writable");
-            write!(table, ", {coding}: include_bytes!({file:?})").expect("writing to a String cannot fail");
+            write!(table, ", {encoding}: include_bytes!({file:?})").expect("writing to a String cannot fail");
         }
         table.push_str(" },\n");
     }

@@ -13,18 +13,18 @@ use postern_core::seal::LookupKey;
 pub const MAX_CONCURRENT_WRITES: usize = 128;
 
 /// Multiplier from the per-network rate limit to the limit of an IPv6 /48.
-const SITE_FACTOR: u32 = 10;
+const IPV6_SITE_MULTIPLIER: u32 = 10;
 
-/// The maximum number of requests with a wrong secret from one network.
+/// Rate limit on failed authentications per network.
 const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_mins(10) };
 
-/// The maximum number of requests with a wrong secret from one network for one credential.
+/// Rate limit on failed authentications per network and credential.
 const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
 /// How long a TOTP code used just before a restore could be replayed: three time steps of the longest period.
 pub(crate) const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);
 
-/// The services that the portal gets from the process.
+/// Dependencies injected by the server at startup.
 #[derive(Clone)]
 pub struct Adapters {
     pub store: Arc<dyn Store>,
@@ -35,7 +35,6 @@ pub struct Adapters {
     pub on_email_queued: Arc<dyn Fn() + Send + Sync>,
 }
 
-/// The settings of the portal.
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// The portal's name in emails and authenticator apps.
@@ -45,7 +44,7 @@ pub struct Settings {
     /// The support contact, as free text.
     pub support: Option<String>,
     pub sign_up: SignUp,
-    /// Whether an account without a second factor may do nothing but add one.
+    /// Whether accounts must enrol a second factor before doing anything else.
     pub require_second_factor: bool,
     /// How long a trusted browser may skip the second factor; `None` disables trusted browsers.
     pub browser_trust: Option<Duration>,
@@ -53,7 +52,7 @@ pub struct Settings {
     pub activity_retention: Duration,
     /// How long an unused account is kept; `None`: forever.
     pub unused_account_ttl: Option<Duration>,
-    /// The identity of the store that was in use before, if known. Any other store is refused, and so is an empty one.
+    /// The expected store ID. If set, opening a different or empty store fails.
     pub expected_store: Option<String>,
     /// The maximum number of emails that one network may request per hour.
     pub emails_per_network: u32,
@@ -79,7 +78,7 @@ impl Default for Settings {
     }
 }
 
-/// The services that the use cases of all products share.
+/// Infrastructure shared by all services.
 pub struct Backend {
     pub settings: Settings,
     pub(crate) store: Arc<dyn Store>,
@@ -93,8 +92,8 @@ pub struct Backend {
 }
 
 impl Backend {
-    /// Counts an event for a network and, for IPv6, for its /48, whose limit is ten times as high. Returns
-    /// [`Count::Over`] if one of the two has reached its limit. `counter` names the events that are counted together.
+    /// Counts a request against the per-network rate limit named `counter` and, for IPv6, a ten times higher limit for
+    /// the /48. Returns [`Count::Over`] if either is exceeded.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
@@ -127,7 +126,7 @@ impl Backend {
         credential: &str,
         now: Timestamp,
     ) -> Result<Count, InternalError> {
-        // The limit of the network comes first, because it also limits how many records made-up ids leave in the store.
+        // Check the per-network limit first: it also bounds the number of counters that bogus IDs can create.
         let count = self.count_by_network(network, counter, &FAILURES_PER_NETWORK, now).await?;
         if let Count::Over(_) = count {
             return Ok(count);
@@ -154,7 +153,7 @@ impl Backend {
         Ok(full_until)
     }
 
-    /// Returns the windows in which the events of a network are counted: its own and, for IPv6, that of its /48.
+    /// Returns the rate limit buckets for a network and, for IPv6, its /48.
     pub(crate) fn network_windows(
         &self,
         network: Network,
@@ -163,7 +162,7 @@ impl Backend {
     ) -> impl Iterator<Item = (Key, Window)> {
         let key = |text: &str| Key::new(self.lookup.name("network", text), counter);
         let per_network = (key(&network.to_string()), window);
-        let limit = window.limit.saturating_mul(SITE_FACTOR);
+        let limit = window.limit.saturating_mul(IPV6_SITE_MULTIPLIER);
         let per_site = network.site().map(|site| (key(&site), Window { limit, ..window }));
         std::iter::once(per_network).chain(per_site)
     }
@@ -172,15 +171,13 @@ impl Backend {
         self.clock.now()
     }
 
-    /// Returns the portal's name, for pages.
     pub fn name(&self) -> &str {
         &self.settings.name
     }
 
-    /// Fails for some minutes after a restore, while a code that a client's user entered before it could be accepted
-    /// again. The secrets of these users are sealed for the client, so that the restore cannot mark their codes as
-    /// used.
-    pub(crate) fn check_codes_expired(&self, now: Timestamp) -> Result<(), InternalError> {
+    /// Fails during the replay window after a restore. TOTP records owned by API clients are encrypted with the
+    /// client's secret, so the restore cannot mark recent codes as used.
+    pub(crate) fn check_restore_replay_window(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
             Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {
                 Err(StoreError("it was restored just now, and codes used before could be accepted again".to_owned())

@@ -13,7 +13,8 @@
 //! | [`api`] | problem documents, extractors, the OpenAPI document |
 //! | [`ui`] | routes of pages and forms, flash messages, components |
 //!
-//! A feature is one folder with its service, pages and API. Its `routes` function is one line in the server's router.
+//! A feature is one directory with its service, pages and API. Its `routes` function is one line in the server's
+//! router.
 //!
 //! | feature | contents |
 //! |---|---|
@@ -29,7 +30,7 @@
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
 //! | [`mod@reference`] | the API reference page |
 
-// The type of a page contains the types of all its parts, in some pages nested deeper than the default limit.
+// Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 

@@ -1,9 +1,9 @@
-//! Tests of rules that hold on every page in every state.
+//! Invariants checked on every sample page.
 
 use crate::i18n::with_language;
 use postern_core::model::Language;
 
-/// Returns the name and the document of every sample.
+/// Returns the name and HTML of every sample page.
 fn all_pages() -> Vec<(String, String)> {
     let mut samples = crate::ui::samples::Samples::default();
     crate::account::samples(&mut samples);
@@ -26,7 +26,7 @@ fn count(html: &str, needle: &str) -> usize {
     html.matches(needle).count()
 }
 
-/// Returns a page without its templates, which scripts may show later.
+/// Strips `<template>` elements.
 fn without_templates(html: &str) -> String {
     html.split("<template").map(|part| part.split_once("</template>").map_or(part, |(_, rest)| rest)).collect()
 }
@@ -64,7 +64,7 @@ fn every_page_renders_in_german() {
     }
 }
 
-/// Texts that are not translated: those of users and operators in the samples, and a command.
+/// Strings exempt from translation: sample user input and a shell command.
 const UNTRANSLATED_TEXTS: [&str; 4] =
     ["the front desk", "A browser that says nothing", "The domain has to be renewed", "age -d -i"];
 
@@ -76,7 +76,7 @@ fn german_pages_contain_no_english() {
     let pages = with_language(Language::German, all_pages).into_iter().filter(|(name, _)| !name.starts_with("outbox"));
     for (name, html) in pages {
         let content = html.split("<main").nth(1).unwrap_or_default();
-        // Each piece begins with text, up to the next tag.
+        // Extract the text nodes.
         let texts =
             content.split('>').filter_map(|piece| piece.split('<').next()).filter(|text| !text.trim().is_empty());
         for text in texts.filter(|text| !UNTRANSLATED_TEXTS.iter().any(|exempt| text.contains(exempt))) {
@@ -90,7 +90,7 @@ fn german_pages_contain_no_english() {
 }
 
 #[test]
-fn title_starts_with_error_if_page_shows_refusal() {
+fn page_title_has_error_prefix_when_form_is_rejected() {
     for (name, html) in all_pages() {
         let shows_error = without_templates(&html).contains("<div class=\"note refused\"");
         let title = html.split("<title>").nth(1).unwrap_or_default();
@@ -109,7 +109,7 @@ fn pages_have_no_svg_animation_blocked_by_csp() {
 }
 
 #[test]
-fn pages_have_at_most_one_filled_button() {
+fn pages_have_at_most_one_primary_button() {
     for (name, html) in all_pages() {
         // Only one stage is visible at a time, and an open dialog blocks the rest of the page.
         let html = without_templates(&html);
@@ -139,13 +139,13 @@ fn ids_are_unique_and_aria_describedby_targets_exist() {
 #[test]
 fn texts_have_no_exclamation_mark_or_please() {
     for (name, html) in all_pages() {
-        let text = text_of(&html).to_lowercase();
+        let text = strip_tags(&html).to_lowercase();
         assert!(!text.contains('!') && !text.contains("please"), "{name}: {text}");
     }
 }
 
 #[test]
-fn enrolment_secret_appears_only_in_link_and_key_box() {
+fn otp_secret_appears_only_in_otpauth_uri_and_manual_entry_box() {
     for (name, html) in all_pages() {
         let expected = usize::from(name.contains("totp-scan") || name.contains("hotp-scan"));
         assert_eq!(count(&html, "JBSWY3DPEHPK3PXP"), 2 * expected, "{name}: in the link");
@@ -166,10 +166,9 @@ fn every_form_uses_post_and_has_submit_button() {
     }
 }
 
-/// Forms that may run twice: they start over, go back, end something that may have ended already, or are meant to be
-/// repeated. The response to an export is a file, so its page stays open and would send the same token again. Signing
-/// out has to work from a page of any age.
-const MAY_RUN_TWICE: [&str; 20] = [
+/// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
+/// stays open and would reuse the token. Sign-out must work from a stale page.
+const REPEATABLE_FORMS: [&str; 20] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-session",
@@ -193,7 +192,7 @@ const MAY_RUN_TWICE: [&str; 20] = [
 ];
 
 #[test]
-fn every_form_carries_a_submission_token_unless_it_may_run_twice() {
+fn non_repeatable_forms_have_submission_token() {
     let mut without_token = std::collections::BTreeSet::new();
     for (name, html) in all_pages().iter().filter(|(name, _)| !name.starts_with("vault")) {
         for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
@@ -203,10 +202,10 @@ fn every_form_carries_a_submission_token_unless_it_may_run_twice() {
             }
         }
     }
-    assert_eq!(without_token.iter().map(String::as_str).collect::<Vec<_>>(), MAY_RUN_TWICE);
+    assert_eq!(without_token.iter().map(String::as_str).collect::<Vec<_>>(), REPEATABLE_FORMS);
 }
 
-/// If one of the forms were submitted by mistake, it would send nothing.
+/// Unnamed fields cannot leak secrets if a form is submitted by accident.
 #[test]
 fn vault_fields_have_no_name_and_disable_autocomplete() {
     let pages = all_pages();
@@ -249,8 +248,8 @@ fn app_password_appears_once_and_only_on_its_page() {
 fn quorum_code_and_shares_appear_only_on_expected_pages() {
     for (name, html) in all_pages() {
         assert_eq!(html.contains("5904\u{a0}0513"), name == "quorum-asked-code", "{name}");
-        let typed = ["quorum-ask-bad-reason", "quorum-agree-bad", "quorum-agree-twice"].contains(&name.as_str());
-        let shares = if name == "quorum-shares" { 3 } else { usize::from(typed) };
+        let echoes_share = ["quorum-ask-bad-reason", "quorum-agree-bad", "quorum-agree-twice"].contains(&name.as_str());
+        let shares = if name == "quorum-shares" { 3 } else { usize::from(echoes_share) };
         assert_eq!(
             count(&html, "K7QV3MZP$2$AVfqmk3Yc0rT1mXcJ9mUuVZ1gAwUC8mHq0o4yTqHk1q9sV2xX0d7bNf1"),
             shares,
@@ -292,18 +291,19 @@ fn attributes<'a>(html: &'a str, start: &str) -> Vec<&'a str> {
     html.split(start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
-/// Returns the text between the tags.
-fn text_of(html: &str) -> String {
+/// Strips HTML tags.
+fn strip_tags(html: &str) -> String {
     html.split('<').filter_map(|piece| piece.split_once('>')).map(|(_, text)| text).collect()
 }
 
 #[test]
 fn printable_pages_show_origin_and_creation_date() {
-    let is_sheet = |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
-    let sheets: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_sheet(name)).collect();
-    assert_eq!(sheets.len(), 5);
-    for (name, html) in sheets {
-        assert!(text_of(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
+    let is_printable =
+        |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
+    let printable: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_printable(name)).collect();
+    assert_eq!(printable.len(), 5);
+    for (name, html) in printable {
+        assert!(strip_tags(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
     }
 }
 
@@ -327,7 +327,7 @@ fn pages_match_snapshots() {
 }
 
 #[test]
-fn shared_form_paths_belong_to_server_functions() {
+fn form_path_constants_match_registered_server_functions() {
     use crate::ui::path::*;
     let sessions = [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE];
     let accounts = [DELETE_ACCOUNT, NEW_RECOVERY_CODES, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS];

@@ -44,7 +44,7 @@ pub struct Services {
 }
 
 impl Services {
-    /// Opens the store, initialising it if it is empty. `methods` are the kinds of factor to offer.
+    /// Opens the store, initialising it if it is empty. `methods` are the factor kinds to offer.
     ///
     /// # Errors
     ///

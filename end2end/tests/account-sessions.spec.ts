@@ -57,7 +57,7 @@ test("enabling two-factor authentication ends other sessions and rejects their f
   await expect(visitor.account.events.filter({ hasText: "Data exported" })).toHaveCount(0);
 });
 
-test("reporting a change by its email link ends all sessions and suspends the factor", async ({ visitor, newVisitor, mail }) => {
+test("'This wasn't me' link ends all sessions and suspends the factor", async ({ visitor, newVisitor, mail }) => {
   const { account } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();
@@ -82,7 +82,7 @@ test("reporting a change by its email link ends all sessions and suspends the fa
   await third.signIn.expectHeading("You need a recovery link");
 });
 
-test("reporting a change from the signed-in browser shows the result and signs out", { tag: "@slow" }, async ({ visitor, mail }) => {
+test("'This wasn't me' link opened while signed in shows the result and signs out", { tag: "@slow" }, async ({ visitor, mail }) => {
   await visitor.signInByEmail();
   const email = await mail?.read(ADA, /: Your account was created$/);
   const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
@@ -94,7 +94,7 @@ test("reporting a change from the signed-in browser shows the result and signs o
   await visitor.signIn.expectHeading("Sign in");
 });
 
-test("truncated report link shows an error", { tag: "@slow" }, async ({ visitor }) => {
+test("truncated 'This wasn't me' link shows an error", { tag: "@slow" }, async ({ visitor }) => {
   for (const path of ["/not-me", "/not-me?ticket=", "/not-me?ticket=abc"]) {
     await visitor.at(path).open();
     await visitor.at(path).expectHeading("This link no longer works");

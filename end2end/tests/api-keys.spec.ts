@@ -11,7 +11,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
-    test("confirmed address gets an API key that works until it is disabled", async ({ visitor }) => {
+    test("API key issued to a verified email address works until it is disabled", async ({ visitor }) => {
       const { overview, clients, clientSecret, disableClient, page } = visitor;
       await overview.open();
       await overview.followLink("API");
@@ -47,7 +47,7 @@ for (const javaScriptEnabled of [true, false]) {
       expect(await apiStatus(visitor, pair)).toBe(401);
     });
 
-    test("key can be disabled with its secret and no confirmed address", async ({ visitor, newVisitor }) => {
+    test("API key can be disabled with its secret, without email verification", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const pair = await visitor.createApiKey();
       const { clients, disableBySecret, page } = await newVisitor({ javaScriptEnabled });
@@ -62,7 +62,7 @@ for (const javaScriptEnabled of [true, false]) {
       expect(await apiStatus(visitor, pair)).toBe(401);
     });
 
-    test("address with an account must sign in and then returns to its keys", async ({ visitor, newVisitor, portal }) => {
+    test("existing user must sign in and is then redirected to their API keys", async ({ visitor, newVisitor, portal }) => {
       await visitor.signInByEmail();
       const { key } = await visitor.createApiKey();
       const other = await newVisitor({ javaScriptEnabled });
@@ -109,7 +109,7 @@ test("copy button puts the secret on the clipboard", { tag: "@slow" }, async ({ 
   await expect(field).toHaveAttribute("type", "password");
 });
 
-test("rotating a key moves its users, and the old key gets 401", async ({ visitor, portal }) => {
+test("rotating an API key migrates its users, and the old key gets 401", async ({ visitor, portal }) => {
   await visitor.page.clock.install();
   const { clients, rotateClient, page } = visitor;
   await visitor.signInByEmail();

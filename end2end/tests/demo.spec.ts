@@ -6,7 +6,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("outbox and the demo authenticator are enough to verify three factors", async ({ visitor }) => {
+    test("three factors can be verified with the demo outbox and authenticator", async ({ visitor }) => {
       const { overview, emailCode, outbox, phone, totp, hotp } = visitor;
       await overview.open();
       await expect(visitor.page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);

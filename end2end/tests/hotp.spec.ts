@@ -30,7 +30,7 @@ for (const javaScriptEnabled of [true, false]) {
       await hotp.expectCounter(143);
     });
 
-    test("token that is ahead at enrolment is reported and can be resynchronised", async ({ visitor }) => {
+    test("counter drift at enrolment is detected and can be resynchronised", async ({ visitor }) => {
       const { hotp, phone } = visitor;
       await hotp.open();
       await hotp.choose();

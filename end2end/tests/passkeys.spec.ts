@@ -6,7 +6,7 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ launchOptions: windowed });
 
-test("capable key registers as a passkey, and a key without a PIN needs the opt-out", async ({ visitor: { securityKeys: keys, page } }) => {
+test("security key is registered as a passkey by default; one without a PIN requires opting out", async ({ visitor: { securityKeys: keys, page } }) => {
   const capable = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
   await keys.open();
   await keys.register();
@@ -29,7 +29,7 @@ test("capable key registers as a passkey, and a key without a PIN needs the opt-
 test.describe("account with a passkey", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("signs in by conditional UI and by the button", async ({ visitor }) => {
+  test("passkey sign-in works with autofill and with the button", async ({ visitor }) => {
     const { account, securityKeys: keys, signIn, page } = visitor;
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);

@@ -168,7 +168,7 @@ test("double click creates the shares only once", { tag: "@slow" }, async ({ vis
   expect(await replaced.evaluate((shown) => [...shown].filter(Boolean).length)).toBe(1);
 });
 
-test("answering a drill sends a signature and not the share", async ({ visitor }) => {
+test("proving possession of a share sends only a signature", async ({ visitor }) => {
   const { quorum, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada", "Byron"] });
@@ -231,7 +231,7 @@ test("share can be copied, downloaded, printed and read from an image", { tag: "
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 });
 
-test("approved replacement creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
+test("approved custodian change creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
   const { quorum, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2 });

@@ -59,7 +59,7 @@ test("unselected factor is not saved to the account", { tag: "@slow" }, async ({
   await expect(overview.page.getByRole("link", { name: "Save to an account" })).toHaveCount(0);
 });
 
-test("saving to an address with an account is rejected and adds no factors", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("saving a session to an already registered email address is rejected and adds no factors", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   await visitor.signInByEmail();
   const other = await newVisitor();
   const { saveToAccount, signIn } = other;
@@ -84,7 +84,7 @@ test("saving without a confirmed address links to email confirmation", async ({ 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("saved HOTP token signs in to the new account", { tag: "@slow" }, async ({ visitor }) => {
+  test("saved HOTP token can be used to sign in to the new account", { tag: "@slow" }, async ({ visitor }) => {
     const { overview, saveToAccount, account, signIn } = visitor;
     await visitor.confirmAddress();
     await visitor.enrolTotp();

@@ -38,7 +38,7 @@ for (const javaScriptEnabled of [true, false]) {
       await mail?.read(ADA, /: Someone signed in from a new browser$/);
     });
 
-    test("second authenticator app gets its own name and signs in", async ({ visitor, newVisitor }) => {
+    test("second authenticator app gets a distinct name and works for sign-in", async ({ visitor, newVisitor }) => {
       const { totp, account } = visitor;
       await visitor.signInByEmail();
       const first = await visitor.enrolTotp();
@@ -61,7 +61,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.account.expectAddress(ADA);
     });
 
-    test("HOTP token signs in with later codes, and used or skipped codes are rejected", async ({ visitor, newVisitor }) => {
+    test("HOTP sign-in accepts look-ahead codes and rejects used or skipped codes", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const token = await visitor.enrolHotp();
       await visitor.account.expectMessage("Counter token has been added.");
@@ -80,7 +80,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.account.expectAddress(ADA);
     });
 
-    test("recovery code signs in once, and an email reports how many are left", async ({ visitor, newVisitor, mail }) => {
+    test("recovery code is single-use, and an email reports how many are left", async ({ visitor, newVisitor, mail }) => {
       await visitor.signInByEmail();
       await visitor.enrolTotp();
       const [first = "", second = ""] = visitor.firstCodes;
@@ -126,7 +126,7 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(signIn.second.code).toHaveCount(0);
     });
 
-    test("five wrong codes lock one factor, and another factor still signs in", async ({ visitor, newVisitor }) => {
+    test("five wrong codes lock one factor, and other factors still work", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const app = await visitor.enrolTotp();
       const token = await visitor.enrolHotp();
@@ -145,7 +145,7 @@ for (const javaScriptEnabled of [true, false]) {
 }
 
 for (const keyType of ["a U2F key", "a USB key without user verification", "a USB key with a PIN", "this device"] as const) {
-  test(`${keyType} added to an account signs in at level 3`, { tag: keyType === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
+  test(`${keyType} gives assurance level 3 at sign-in`, { tag: keyType === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
     const { account, signIn, securityKeys: keys, page } = visitor;
     const key = await SecurityKey.plugIn(page, KINDS[keyType]);
     await visitor.signInByEmail();
@@ -168,7 +168,7 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
   });
 }
 
-test("cloned or unregistered security key does not sign in", { tag: "@redis" }, async ({ visitor }) => {
+test("cloned or unregistered security key is rejected at sign-in", { tag: "@redis" }, async ({ visitor }) => {
   const { account, signIn, securityKeys: keys, page } = visitor;
   const ownKey = await SecurityKey.plugIn(page);
   await visitor.signInByEmail();
@@ -189,7 +189,7 @@ test("cloned or unregistered security key does not sign in", { tag: "@redis" }, 
 });
 
 test.describe("without scripts", () => {
-  test("security key challenge explains that it needs JavaScript, and the app signs in", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+  test("security key challenge explains that it needs JavaScript, and TOTP sign-in still works", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     const { account, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail();

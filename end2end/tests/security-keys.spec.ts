@@ -23,7 +23,7 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
   });
 }
 
-test("verifying a key raises the session to level 3 and rotates its id", async ({ visitor, newVisitor, portal }) => {
+test("security key verification gives assurance level 3 and rotates the session id", async ({ visitor, newVisitor, portal }) => {
   const { securityKeys: keys, overview, page } = visitor;
   await visitor.confirmAddress();
   await SecurityKey.plugIn(page);

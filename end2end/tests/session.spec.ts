@@ -36,7 +36,7 @@ test("unknown session cookie is replaced, not adopted", async ({ visitor, portal
   await emailCode.expectHeading(texts.askForAddress);
 });
 
-test("raising the level rotates the session id and invalidates the old one", async ({ visitor, newVisitor, portal }) => {
+test("raising the assurance level rotates the session id and invalidates the old one", async ({ visitor, newVisitor, portal }) => {
   await visitor.overview.open();
   const [before] = await visitor.page.context().cookies();
   await visitor.confirmAddress();

@@ -12,7 +12,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("first sign-in creates an account, and the next one returns to it", async ({ visitor, mail }) => {
+    test("first sign-in creates an account, and later sign-ins reuse it", async ({ visitor, mail }) => {
       const { overview, signIn, account } = visitor;
       await overview.open();
       await overview.followLink("Sign in");
@@ -41,7 +41,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("wrong code and another browser's code are rejected, and the correct one signs in", async ({ visitor, newVisitor, mail }) => {
+test("wrong code and another browser's code are rejected, and the correct code is accepted", async ({ visitor, newVisitor, mail }) => {
   const { signIn, account } = visitor;
   await signIn.open();
   await signIn.requestCode("ada");

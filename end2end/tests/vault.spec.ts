@@ -216,7 +216,7 @@ test("concurrent HOTP requests from two browsers never get the same code", { tag
   expect(both.flat().sort()).toEqual(expected.sort());
 });
 
-test("importing links skips invalid ones, and the export matches the valid ones", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("import skips invalid otpauth URIs, and valid URIs round-trip through export", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.create();
@@ -349,7 +349,7 @@ async function height(item: Locator): Promise<number> {
   return (await item.count()) > 0 ? ((await item.boundingBox())?.height ?? 0) : 0;
 }
 
-test("entries synchronise with the open2fa program in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
+test("entries synchronise with the open2fa CLI in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await vault.open();
   const id = await vault.create();

@@ -37,12 +37,12 @@ async fn main() -> std::io::Result<()> {
             async move { workers.execute(WorkOrder::new(WorkPriority::Creation, network), hash_code_set).await },
         )
     });
-    let mut refused = 0;
+    let mut rejected = 0;
     for job in jobs.collect::<Vec<_>>() {
         if matches!(job.await, Ok(Err(WorkError::ShareExceeded | WorkError::QueueFull))) {
-            refused += 1;
+            rejected += 1;
         }
     }
-    println!("after {CONCURRENT_JOBS} at once, {refused} of them refused: {}", peak_rss());
+    println!("after {CONCURRENT_JOBS} at once, {rejected} of them rejected: {}", peak_rss());
     Ok(())
 }

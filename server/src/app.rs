@@ -34,7 +34,7 @@ use crate::backup::BackupSchedule;
 use crate::config::{CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::listener::acme::{self, AcmeClient};
-use crate::listener::{Bounds, CertificateResolver, Listener, TlsAcceptor, TrustedProxies, bind};
+use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
 use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
 use crate::middleware::shared::shared;
 use crate::middleware::{self, headers};
@@ -46,7 +46,7 @@ use crate::workers::Workers;
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
-const METRICS_CONNECTIONS: Bounds = Bounds { total: 32, per_network: 32 };
+const METRICS_CONNECTIONS: ConnectionCaps = ConnectionCaps { total: 32, per_network: 32 };
 const REDIRECT_CONNECTIONS: usize = 256;
 const LOG_FILTER_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -57,7 +57,7 @@ pub struct Platform {
     pub entropy: Arc<dyn Entropy>,
     /// `None` when another subscriber writes the logs.
     pub logger: Option<Logger>,
-    /// Kinds of second factor in addition to the built-in ones.
+    /// Second factors to register in addition to the built-in kinds.
     pub extra_factors: Vec<Arc<dyn FactorModule>>,
 }
 
@@ -67,7 +67,7 @@ impl Default for Platform {
     }
 }
 
-/// Background tasks, collected while the portal opens and spawned when it runs.
+/// Background tasks, collected by `App::open` and spawned by `App::run`.
 #[derive(Default)]
 struct Tasks {
     futures: Vec<BoxFuture<'static, ()>>,
@@ -93,12 +93,12 @@ impl Tasks {
         &mut self,
         setting: &str,
         address: SocketAddr,
-        bounds: Bounds,
+        caps: ConnectionCaps,
         router: Router,
     ) -> Result<SocketAddr> {
         let socket = bind(setting, address).await?;
         let address = socket.local_addr()?;
-        self.add(Listener::auxiliary(bounds).serve(socket, router, self.shutdown.clone()));
+        self.add(Listener::auxiliary(caps).serve(socket, router, self.shutdown.clone()));
         Ok(address)
     }
 }
@@ -138,7 +138,7 @@ impl App {
         let email_queued = Arc::new(Notify::new());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
-        // Only the server writes the marker, because a command may run as another user or in another directory.
+        // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
             store::write_marker(&config.data_dir, services.maintenance.store_identity());
         }
@@ -157,7 +157,7 @@ impl App {
         let mut tasks = Tasks::default();
         tasks.futures.push(queue.run(tasks.shutdown.clone()).boxed());
         let listener = Listener {
-            bounds: Bounds::within_descriptor_limit(config.max_connections),
+            caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
             proxies: TrustedProxies::new(&config.trusted_proxies),
             headers: headers::common(config.public_origin.is_https()),
@@ -182,7 +182,7 @@ impl App {
             .with_max_bytes(config.vault_max_bytes)
             .with_unused_ttl(config.unused_vault_ttl);
         self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
-        let streams = Streams::new(self.listener.bounds.per_network);
+        let streams = Streams::new(self.listener.caps.per_network);
         let open_streams = streams.clone();
         self.tasks.add_graceful(|shutdown| shutdown.map(move |()| open_streams.close()));
         let session_store = self.store.sessions(services.backend.clone(), &platform.clock);
@@ -218,7 +218,7 @@ impl App {
     async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
         let backups = BackupSchedule::new(config.backup.clone(), store, Arc::clone(services))?;
-        // After the journal has started, so that it contains the checkpoint.
+        // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
@@ -252,7 +252,7 @@ impl App {
     ///
     /// # Errors
     ///
-    /// Fails at once if the store is lost or moved, because further writes would not be saved.
+    /// Fails immediately if the store file disappears or the store is marked as moved.
     pub async fn run(self, socket: TcpListener) -> Result<()> {
         let Tasks { futures, shutdown } = self.tasks;
         let mut tasks = JoinSet::from_iter(futures);
@@ -278,8 +278,8 @@ async fn set_up_tls(
     if let Some(address) = tls.redirect {
         let add_headers = map_response(async |response: Response| (headers::common(false), response));
         let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
-        let bounds = Bounds::within_descriptor_limit(REDIRECT_CONNECTIONS);
-        tasks.add_listener("tls.redirect_address", address, bounds, router).await?;
+        let caps = ConnectionCaps::within_descriptor_limit(REDIRECT_CONNECTIONS);
+        tasks.add_listener("tls.redirect_address", address, caps, router).await?;
     }
     tasks.add(Arc::clone(&resolver).watch());
     let CertificateSource::Acme(settings) = &tls.certificate else { return TlsAcceptor::new(resolver, None).map(Some) };
@@ -288,7 +288,7 @@ async fn set_up_tls(
     TlsAcceptor::new(resolver, Some(client)).map(Some)
 }
 
-/// Returns the master keys. Generates one only for a store that was never sealed.
+/// Loads the master keys. A new key is generated only if the store is uninitialised.
 async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Platform) -> Result<Vec<MasterBytes>> {
     if let Some(keys) = config.existing_master_keys()? {
         return Ok(keys);
@@ -337,11 +337,11 @@ async fn open_services(
     }
 }
 
-/// Opens the services for a command. Emails that it queues are sent by the server.
+/// Opens the services for a CLI command. Queued emails are left for the server to send.
 ///
 /// # Errors
 ///
-/// Fails if the store is unavailable or empty, or if the master key is missing or does not open it.
+/// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
 pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let store = store::open(config).await?;
@@ -351,7 +351,7 @@ pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     open_services_on_store(config, &store, &keys).await
 }
 
-/// Opens the services for a command on a store that is already open.
+/// Like [`open_for_command`], but uses an already open store.
 pub(crate) async fn open_services_on_store(
     config: &Config,
     store: &OpenStore,

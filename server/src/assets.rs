@@ -23,25 +23,24 @@ struct Source {
 
 include!(concat!(env!("OUT_DIR"), "/assets.rs"));
 
-/// The prefix of the paths of all assets.
+/// URL path prefix for static assets.
 pub const PREFIX: &str = "/assets/";
 
 pub const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
 
-/// Lets browsers keep an asset for a year without revalidation (RFC 8246). Changed content has another path.
-const IMMUTABLE: &str = "public, max-age=31536000, immutable";
+/// `Cache-Control` value for fingerprinted assets: one year, without revalidation (RFC 8246).
+const CACHE_CONTROL_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
-/// All files with their paths. Files in folders import one another by relative paths, so they are all served below one
-/// path with one fingerprint.
+/// All assets with their URL paths. Modules in subdirectories use relative imports, so they share a fingerprint.
 static FILES: LazyLock<Vec<(&Source, String)>> = LazyLock::new(|| {
     let mut modules_hash = Sha256::new();
-    for Source { name, identity, .. } in SOURCES.iter().filter(|source| source.is_in_folder()) {
+    for Source { name, identity, .. } in SOURCES.iter().filter(|source| source.is_in_subdirectory()) {
         modules_hash.update(format!("{name} {}\n", identity.len()));
         modules_hash.update(identity);
     }
     let modules_hash = fingerprint(modules_hash);
     let path = |source: &Source| match source.name.rsplit_once('.') {
-        Some((stem, extension)) if !source.is_in_folder() => {
+        Some((stem, extension)) if !source.is_in_subdirectory() => {
             format!("{PREFIX}{stem}.{}.{extension}", fingerprint(Sha256::new_with_prefix(source.identity)))
         }
         _ => format!("{PREFIX}modules.{modules_hash}/{}", source.name),
@@ -54,7 +53,7 @@ fn fingerprint(digest: Sha256) -> String {
 }
 
 impl Source {
-    fn is_in_folder(&self) -> bool {
+    fn is_in_subdirectory(&self) -> bool {
         self.name.contains('/')
     }
 
@@ -98,7 +97,7 @@ impl Source {
 
     /// Responds with the smallest encoding that the client accepts.
     fn respond(&self, headers: &HeaderMap) -> Response {
-        let (coding, body) = if accepts(headers, "br") {
+        let (encoding, body) = if accepts(headers, "br") {
             (Some("br"), self.brotli)
         } else if accepts(headers, "gzip") {
             (Some("gzip"), self.gzip)
@@ -107,47 +106,47 @@ impl Source {
         };
         let response_headers = [
             (header::CONTENT_TYPE, self.content_type()),
-            (header::CACHE_CONTROL, IMMUTABLE),
+            (header::CACHE_CONTROL, CACHE_CONTROL_IMMUTABLE),
             (header::VARY, "accept-encoding"),
         ];
         let mut response = (response_headers, body).into_response();
-        if let Some(coding) = coding {
-            response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(coding));
+        if let Some(encoding) = encoding {
+            response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(encoding));
         }
         response
     }
 }
 
-/// Resolves an import in a file of `public/` to the name of another file.
+/// Resolves a relative `import` in `file` to an asset name.
 fn resolve(file: &str, import: &str) -> Option<String> {
     let module = Url::parse("file:///").ok()?.join(file).ok()?.join(import).ok()?;
     module.path().strip_prefix('/').map(str::to_owned)
 }
 
-/// Returns whether `Accept-Encoding` has `coding` with a weight above 0 (RFC 9110 §12.5.3). `*` is ignored, so that
+/// Returns whether `Accept-Encoding` has `encoding` with a weight above 0 (RFC 9110 §12.5.3). `*` is ignored, so that
 /// clients that send only `*` get the uncompressed file.
-fn accepts(headers: &HeaderMap, coding: &str) -> bool {
+fn accepts(headers: &HeaderMap, encoding: &str) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|line| line.to_str().ok());
     lines.flat_map(|line| line.split(',')).any(|item| {
         let (name, weight) = item.split_once(';').unwrap_or((item, "q=1"));
         let is_zero = weight.split_once('=').is_some_and(|(_, q)| q.trim().trim_matches(['0', '.']).is_empty());
-        name.trim().eq_ignore_ascii_case(coding) && !is_zero
+        name.trim().eq_ignore_ascii_case(encoding) && !is_zero
     })
 }
 
-/// Returns the path under which a file of `public/` is served. Panics if there is no such file.
+/// Returns the fingerprinted URL path of an asset. Panics if the asset does not exist.
 pub fn path(name: &str) -> &'static str {
     let asset = FILES.iter().find(|(source, _)| source.name == name);
     asset.map_or_else(|| panic!("{name} is not an asset"), |(_, path)| path)
 }
 
-/// Returns the text of a file of `public/`. Panics if there is no such file.
+/// Returns an asset's contents as text. Panics if the asset does not exist.
 pub fn text(name: &str) -> &'static str {
     let asset = SOURCES.iter().find(|source| source.name == name).map(|source| str::from_utf8(source.identity));
     asset.and_then(Result::ok).unwrap_or_else(|| panic!("{name} is not a text asset"))
 }
 
-/// Returns the routes of all files, and their paths for pages.
+/// Returns the asset router and the asset URLs that pages link to.
 pub fn routes<S: Clone + Send + Sync + 'static>() -> (Router<S>, Assets) {
     let scripts = FILES.iter().filter(|(source, _)| source.content_type() == JAVASCRIPT);
     let assets = Assets {
@@ -172,50 +171,50 @@ mod tests {
 
     use super::*;
 
-    async fn request(source: &Source, accepted: &[&str]) -> (Option<HeaderValue>, Vec<u8>) {
+    async fn request(source: &Source, accept_encoding: &[&str]) -> (Option<HeaderValue>, Vec<u8>) {
         let mut headers = HeaderMap::new();
-        for line in accepted {
+        for line in accept_encoding {
             headers.append(header::ACCEPT_ENCODING, line.parse().expect("a header"));
         }
         let response = source.respond(&headers);
         assert_eq!(response.headers()[header::VARY], "accept-encoding");
-        let coding = response.headers().get(header::CONTENT_ENCODING).cloned();
-        (coding, to_bytes(response.into_body(), usize::MAX).await.expect("a body").to_vec())
+        let encoding = response.headers().get(header::CONTENT_ENCODING).cloned();
+        (encoding, to_bytes(response.into_body(), usize::MAX).await.expect("a body").to_vec())
     }
 
     #[tokio::test]
     async fn compressed_assets_decode_to_original_bytes() {
         for source in SOURCES {
-            let (coding, identity) = request(source, &[]).await;
-            assert!(coding.is_none() && !identity.is_empty(), "{}", source.name);
-            let (coding, brotli) = request(source, &["gzip, deflate, br, zstd"]).await;
+            let (encoding, identity) = request(source, &[]).await;
+            assert!(encoding.is_none() && !identity.is_empty(), "{}", source.name);
+            let (encoding, brotli) = request(source, &["gzip, deflate, br, zstd"]).await;
             let mut decoded = Vec::new();
             brotli::Decompressor::new(&brotli[..], 4096).read_to_end(&mut decoded).expect("brotli");
-            assert!(coding.is_some_and(|coding| coding == "br") && decoded == identity, "{}", source.name);
-            let (coding, gzip) = request(source, &["gzip"]).await;
+            assert!(encoding.is_some_and(|encoding| encoding == "br") && decoded == identity, "{}", source.name);
+            let (encoding, gzip) = request(source, &["gzip"]).await;
             let mut decoded = Vec::new();
             GzDecoder::new(&gzip[..]).read_to_end(&mut decoded).expect("gzip");
-            assert!(coding.is_some_and(|coding| coding == "gzip") && decoded == identity, "{}", source.name);
+            assert!(encoding.is_some_and(|encoding| encoding == "gzip") && decoded == identity, "{}", source.name);
         }
     }
 
     /// Firefox before 121 does not support `:has()`, and browsers drop a whole rule if they do not support one of its
     /// selectors.
     #[test]
-    fn css_has_selectors_are_not_in_selector_lists() {
+    fn has_pseudo_class_never_appears_in_selector_list() {
         let css = SOURCES.iter().find(|source| source.name == "postern.css").expect("a style sheet").identity;
         let css = std::str::from_utf8(css).expect("text");
         let before_braces = css.split('{').filter_map(|text| text.rsplit([';', '}', '/']).next());
-        let with_has: Vec<_> = before_braces.filter(|selectors| selectors.contains(":has(")).collect();
-        assert!(!with_has.is_empty());
-        for selectors in with_has {
+        let selector_lists: Vec<_> = before_braces.filter(|selectors| selectors.contains(":has(")).collect();
+        assert!(!selector_lists.is_empty());
+        for selectors in selector_lists {
             assert!(!selectors.contains(','), "{selectors}");
         }
     }
 
     #[tokio::test]
-    async fn coding_is_chosen_by_accept_encoding() {
-        for (accepted, coding) in [
+    async fn content_encoding_follows_accept_encoding() {
+        for (accept_encoding, encoding) in [
             (&["br;q=1.0, gzip;q=0.8"][..], Some("br")),
             (&["BR"], Some("br")),
             (&["br;q=0, gzip"], Some("gzip")),
@@ -226,8 +225,8 @@ mod tests {
             (&["gzip;q=0"], None),
             (&[""], None),
         ] {
-            let (chosen, _) = request(&SOURCES[0], accepted).await;
-            assert_eq!(chosen.as_ref().and_then(|coding| coding.to_str().ok()), coding, "{accepted:?}");
+            let (chosen, _) = request(&SOURCES[0], accept_encoding).await;
+            assert_eq!(chosen.as_ref().and_then(|encoding| encoding.to_str().ok()), encoding, "{accept_encoding:?}");
         }
     }
 }

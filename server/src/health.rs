@@ -65,8 +65,7 @@ impl StoreHealth {
         result
     }
 
-    /// Periodically checks that the store is usable and still the same one. Returns when it was marked as moved, after
-    /// which nothing may be written to it.
+    /// Periodically checks the store's availability and ID. Returns once `postern backup --move` has retired the store.
     pub(crate) async fn watch(&self) -> NotReady {
         let mut previous = Ok(());
         while previous != Err(NotReady::Moved) {
@@ -88,7 +87,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> OpenApiRouter
     PATHS.into_iter().fold(router, |router, path| router.route(path, options(allowed_methods)))
 }
 
-/// Some load balancers send OPTIONS to see whether a server answers.
+/// Handles `OPTIONS`, which some load balancers use for health checks.
 async fn allowed_methods() -> (StatusCode, [(HeaderName, &'static str); 1]) {
     (StatusCode::NO_CONTENT, [(header::ALLOW, "GET, HEAD, OPTIONS")])
 }

@@ -19,8 +19,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// Applies the file that the environment variable `TEST_CLOCK_OFFSET_FILE` names to the time since the Unix epoch: `30`
-/// advances the clock by 30 seconds, and `@30` stops it at Unix time 30. Release builds do not contain this function.
+/// Adjusts the time according to the file named by `TEST_CLOCK_OFFSET_FILE` (debug builds only): `30` advances the
+/// clock by 30 seconds, and `@30` freezes it at Unix time 30.
 #[cfg(debug_assertions)]
 fn adjust_for_tests(now: std::time::Duration) -> Option<std::time::Duration> {
     let text = std::fs::read_to_string(std::env::var_os("TEST_CLOCK_OFFSET_FILE")?).ok()?;

@@ -9,10 +9,10 @@ use nix::sys::prctl::set_dumpable;
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use nix::unistd::{Uid, User};
 
-/// The highest limit of file descriptors that is requested.
+/// Upper bound when raising `RLIMIT_NOFILE`.
 const MAX_DESCRIPTORS: u64 = 1 << 20;
 
-/// File descriptors reserved for other uses than connections: store, listener, mail and log.
+/// File descriptors reserved for the store, listeners, SMTP and logging.
 pub const RESERVED_DESCRIPTORS: usize = 128;
 
 /// Returns the maximum number of open file descriptors.
@@ -54,7 +54,7 @@ pub(crate) fn notify_ready() -> io::Result<()> {
     UnixDatagram::unbound()?.send_to_addr(b"READY=1", &address).map(drop)
 }
 
-/// Returns the name of a user of this machine, or the user id if there is no such user.
+/// Returns the Unix user name for `uid`, falling back to the numeric ID.
 pub(crate) fn user_name(uid: u32) -> String {
     let user = User::from_uid(Uid::from_raw(uid)).ok().flatten();
     user.map_or_else(|| uid.to_string(), |user| user.name)

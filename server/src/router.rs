@@ -38,7 +38,7 @@ use crate::{assets, health};
 /// The maximum size of a request body, in bytes.
 const MAX_BODY_BYTES: usize = 64 * 1024;
 
-/// The maximum size of a body with a whole vault, in bytes: 1,000 entries of 4 KiB, with their names.
+/// Maximum body size for vault requests: 1,000 entries of 4 KiB, plus their names.
 const MAX_VAULT_BODY_BYTES: usize = 4608 * 1024;
 
 /// Lets search engines index only the front page (RFC 9309).
@@ -91,7 +91,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let guard = Guard::new(Arc::new(config.public_origin.clone()), config.client_hosts.clone().into());
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
 
-    // One service for all layers: each call of `Router::layer` would box what is below it for every request.
+    // Compose the layers up front, because each `Router::layer` call adds a per-request allocation.
     let middleware = ServiceBuilder::new()
         .layer(shared(from_fn(drain::layer)))
         .layer(shared(from_fn_with_state(Https(site.is_https()), headers::layer)))
@@ -131,7 +131,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
             proxy_report::PATH,
             get(proxy_report::handler).with_state((services.maintenance.clone(), proxies.trusted())),
         )
-        // Last, because it describes all other routes. It contains no secrets, so compression is safe (BREACH).
+        // Added last, because the OpenAPI document covers all routes. It has no secrets, so BREACH does not apply.
         .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
         .fallback(trailing_slash::redirect)
         .layer(DefaultBodyLimit::max(MAX_BODY_BYTES))
@@ -142,7 +142,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .with_state(site)
 }
 
-/// Puts each route behind the middleware of its session policy, and adds its description to `openapi`.
+/// Wraps each route in the middleware for its session policy, and registers it in `openapi`.
 fn mount(routes: Routes, openapi: &mut Description, site: &Site, sessions: &Arc<Sessions>) -> Router<Site> {
     let submit_once = |is_per_session| {
         let state = Submissions { site: site.clone(), sessions: sessions.clone(), is_per_session };
@@ -165,8 +165,7 @@ fn mount(routes: Routes, openapi: &mut Description, site: &Site, sessions: &Arc<
     })
 }
 
-/// Where password managers find the pages on which an account's passkeys are managed (W3C "A Well-Known URL for Relying
-/// Party Passkey Endpoints") and its other factors ("A Well-Known URL for Changing Passwords").
+/// Serves the W3C well-known URLs that direct password managers to the account page.
 fn well_known(origin: &str) -> Router<Site> {
     let account = format!("{origin}{}", Page::Account);
     let endpoints = Json(json!({ "enroll": account, "manage": account }));

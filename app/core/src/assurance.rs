@@ -1,9 +1,9 @@
-//! The account policy: which proof each change needs, and what the change revokes. Every function is pure. Use cases
-//! call them inside the conditional write that completes a change. `docs/security.md` states the resulting guarantees.
+//! Account security policy: the verification each account change requires, and the access it revokes. These pure
+//! functions are called inside the compare-and-set that commits the change. See `docs/security.md` for the guarantees.
 //!
-//! A proof has a [`Grade`]: email, a code or an unapproved key, or an approved key. An account remembers the highest
-//! grade that it has had, its *required grade*, and only its owner can lower it. So a factor that is suspended, or that
-//! an operator removes, never makes a weaker one sufficient.
+//! Each verification has an assurance level ([`Grade`]): email, a code or unapproved security key, or an approved key.
+//! An account's *required* level is the highest it has reached, and only the owner can lower it. Suspension of a factor
+//! or removal by an operator therefore never makes a weaker factor sufficient.
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
@@ -12,7 +12,7 @@ use crate::model::{
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
 
-/// A change that a session makes to its account.
+/// An account change that requires authorisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AccountAction {
     /// Enrolling a second factor.
@@ -23,17 +23,17 @@ pub enum AccountAction {
     KeepFactor(FactorId),
     /// Approving a security key for level 3.
     ApproveKey,
-    /// Changing or releasing an address.
+    /// Changing or releasing an email address.
     ChangeAddress,
     /// Deleting the account.
     Delete,
-    /// Creating an app password whose highest level is this one.
+    /// Creating an app password with the given maximum access level.
     CreateAppPassword(u8),
     /// Anything else: renaming factors, renewing recovery codes, ending sessions, exporting data.
     Manage,
 }
 
-/// Returns the grade of a proof by this factor.
+/// Returns the assurance level that this factor provides.
 pub fn grade(factor: &FactorRecord) -> Grade {
     if factor.kind == email_code::KIND {
         Grade::Mail
@@ -48,18 +48,18 @@ fn highest_grade<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> Grade {
     factors.filter(|factor| is_second_factor(factor)).map(grade).max().unwrap_or_default()
 }
 
-/// Returns the required grade of an account.
+/// Returns the account's required assurance level.
 pub fn required_grade(holder: &Holder) -> Grade {
     let remembered = holder.account.as_ref().map(|account| account.required_grade).unwrap_or_default();
     remembered.max(highest_grade(holder.factors.iter()))
 }
 
-/// Returns whether an email code alone must not sign in, even if no second factor is usable.
+/// Returns whether sign-in requires a second factor. This can be true even if none is currently usable.
 pub fn requires_second_factor(holder: &Holder) -> bool {
     required_grade(holder) > Grade::Mail
 }
 
-/// Returns the kinds of the usable factors that prove at least `minimum`.
+/// Returns the kinds of confirmed factors whose assurance level is at least `minimum`.
 pub fn kinds_with_grade(holder: &Holder, minimum: Grade) -> Vec<FactorKind> {
     let mut kinds = Vec::new();
     for factor in &holder.factors {
@@ -70,7 +70,7 @@ pub fn kinds_with_grade(holder: &Holder, minimum: Grade) -> Vec<FactorKind> {
     kinds
 }
 
-/// Returns the level of a session.
+/// Returns the session's access level.
 pub fn level(holder: &Holder, session: SessionHandle) -> Level {
     let proofs = holder.proofs(session);
     if holder.account.is_none() {
@@ -85,7 +85,7 @@ pub fn is_recovering(holder: &Holder, session: SessionHandle, now: Timestamp) ->
     holder.session_origin(session).is_some_and(|origin| origin.is_recovery && now <= origin.at + MAX_PROOF_AGE)
 }
 
-/// Returns the highest grade that a session has proved within the last 10 minutes.
+/// Returns the highest assurance level verified in this session within the last 10 minutes.
 pub fn fresh_grade(holder: &Holder, session: SessionHandle, now: Timestamp) -> Option<Grade> {
     step_up::grade_within(MAX_PROOF_AGE, holder.proofs(session), now)
 }
@@ -104,12 +104,12 @@ fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
     needed.unwrap_or_default().max(required.min(Grade::Code))
 }
 
-/// Checks that a session may make a change now, and returns the grade that authorises it.
+/// Checks that the session may perform `action`, and returns its current assurance level.
 ///
 /// # Errors
 ///
-/// [`Refusal::StepUp`] if a fresh proof is missing; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`]
-/// if no usable factor can provide it.
+/// [`Refusal::StepUp`] if step-up is required; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`] if no
+/// usable factor is strong enough.
 pub fn authorize(
     action: AccountAction,
     holder: &Holder,
@@ -129,8 +129,8 @@ pub fn authorize(
     })
 }
 
-/// Adds a confirmed factor that a proof of grade `authorized_by` has authorised, replacing one with the same id.
-/// Returns the grade of the factor. The first second factor of an account signs out everybody but the session `actor`.
+/// Adds or replaces a confirmed factor and returns its assurance level. Adding the account's first second factor
+/// revokes all sessions except `actor`.
 pub fn add_factor(
     holder: &mut Holder,
     mut factor: FactorRecord,
@@ -161,7 +161,7 @@ pub fn add_factor(
     grade
 }
 
-/// Records that factors became usable or stronger in one change, so that a report of that change suspends them.
+/// Tags added or upgraded factors with a new change number, so that a "This wasn't me" link can suspend them.
 pub fn record_addition(holder: &mut Holder, ids: &[FactorId], now: Timestamp) {
     remember_required_grade(holder);
     let Some(account) = &mut holder.account else { return };
@@ -194,7 +194,7 @@ pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
         key.provenance.needs_approval = false;
         key.provenance.authorized_by = Grade::Key;
     }
-    // A suspended first key may be an intruder's. From now on, a relayed code must not be enough to keep it.
+    // A suspended security key may be an attacker's, so a phished code must not be enough to reinstate it.
     let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
     for key in suspended.filter(|factor| grade(factor) == Grade::Key) {
         key.provenance.authorized_by = Grade::Key;
@@ -202,7 +202,7 @@ pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
     record_addition(holder, &[id], now);
 }
 
-/// Returns the required grade that an account would have after its owner removed a factor.
+/// Returns what the account's required assurance level would be after removing factor `id`.
 pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
     let required = required_grade(holder);
     if holder.any_factor(id).is_some_and(|factor| is_second_factor(factor) && grade(factor) == required) {
@@ -212,8 +212,8 @@ pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
     }
 }
 
-/// Removes a factor for the owner's session `actor`. This is the only change that lowers the required grade. Recovery
-/// codes are removed with the last second factor.
+/// Removes a factor at the owner's request. This is the only way to lower the required assurance level. Removing the
+/// last second factor also removes the recovery codes.
 ///
 /// # Errors
 ///
@@ -229,15 +229,15 @@ pub fn remove_as_owner(holder: &mut Holder, id: FactorId, actor: SessionHandle) 
     if let Some(account) = &mut holder.account {
         account.required_grade = required;
     }
-    // Left in place, the session would become valid again if the required grade fell.
+    // Delete the session, or it would become valid again if the required assurance level dropped.
     if level(holder, actor) == Level::NONE {
         holder.sessions.retain(|session| session.handle != actor);
     }
     Ok(())
 }
 
-/// Removes the selected factors, usable or suspended, with the sessions (except `actor`), browser trust and app
-/// password levels that depend on them. The required grade stays.
+/// Removes the selected factors and revokes the sessions (except `actor`), trusted browsers and app password levels
+/// that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_grade(holder);
     let ids: Vec<_> = holder.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
@@ -256,7 +256,7 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
     }
 }
 
-/// Ends all sessions except `actor`, with their unfinished enrolments, and all pending sign-ins, browser trust and app
+/// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers and app
 /// passwords.
 pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
     holder.sessions.retain(|session| Some(session.handle) == actor);
@@ -270,7 +270,7 @@ pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
     }
 }
 
-/// Returns whether a report of the change `since` suspends a factor.
+/// Returns whether the "This wasn't me" link for change `since` would suspend `factor`.
 pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.provenance.added_by >= since
 }
@@ -286,35 +286,35 @@ pub fn report(holder: &mut Holder, address: FactorId, since: ChangeNumber, now: 
     account.changes.record_report(address, since, now);
 }
 
-/// Consumes the recovery link: revokes all access, removes suspended factors and voids all report links.
+/// Consumes the recovery link: revokes all access, removes suspended factors and invalidates "This wasn't me" links.
 pub fn redeem_recovery_link(holder: &mut Holder, now: Timestamp) {
     revoke_access(holder, None);
     if let Some(account) = &mut holder.account {
         account.recovery_link = None;
         account.suspended.clear();
-        account.changes.void_links(now);
+        account.changes.invalidate_links(now);
     }
 }
 
-/// Returns whether a factor can restore a former address: it is older than the change, and at least as strong as the
-/// proof that authorised it.
+/// Returns whether `factor` can authorise restoring a former email address. It must predate the address change and be
+/// at least as strong as the factor used for that change.
 pub fn can_restore(factor: &FactorRecord, former: &FormerAddress) -> bool {
     factor.confirmed_at.is_some()
         && factor.provenance.added_by < former.replaced_by
         && grade(factor) >= former.authorized_by.max(Grade::Code)
 }
 
-/// Returns whether a key may sign in alone. Otherwise a thief could set a PIN on a key that never had one.
+/// Returns whether the key allows passkey-only sign-in. Guards against a thief setting a PIN on a stolen key.
 ///
 /// # Errors
 ///
 /// If the factor is not a readable security key.
-pub fn can_sign_in_alone(key: &FactorRecord) -> Result<bool, Unreadable> {
+pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
     Ok(key.provenance.verified_user_with_email || security_key::State::read(&key.state)?.verified_at_registration)
 }
 
-/// Lets a key that was just used sign in alone from now on, if it verified its user in a session that has passed the
-/// email code. Ignores other kinds of factor.
+/// Enables passkey-only sign-in for a security key that performed user verification in an email-verified session.
+/// Ignores other factor kinds.
 ///
 /// # Errors
 ///

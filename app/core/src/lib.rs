@@ -9,15 +9,15 @@
 //! | [`model`] | ids, addresses, records, refusals |
 //! | [`metrics`] | metrics: names, labels and counters |
 //! | [`rules`] | policies as functions of state and time: throttle, levels, step-up, limits |
-//! | [`factor`] | the kinds of factor: what each stores and how it verifies an answer |
+//! | [`factor`] | the factor kinds: what each stores and how it verifies an answer |
 //! | [`assurance`] | the account policy: which proof a change needs, and what it revokes |
 //! | [`port`] | traits for external services: store, clock, randomness, mail delivery, blocking work |
 //! | [`seal`] | encryption of records, keyed hashes, Argon2id |
 //! | [`engine`] | verification: count the attempt, verify the answer, consume it |
 //! | `testing` | an in-memory store, a settable clock, software security keys, and the conformance suite for stores |
 //!
-//! Where to start: [`model::Holder`] is the central record, [`port::Store`] is the interface of a database, and every
-//! answer to a factor goes through [`engine::count`] and [`engine::verify`].
+//! Where to start: [`model::Holder`] is the user record, [`port::Store`] is the database interface, and verification
+//! goes through [`engine::count_attempt`] and [`engine::verify`].
 
 #![deny(missing_docs)]
 

@@ -1,6 +1,5 @@
-//! Metrics that the domain counts: their names, labels and counters. The process decides whether they are collected;
-//! without a collector, counting costs next to nothing. Label values come from small closed sets and never identify a
-//! person.
+//! Domain metrics: names, labels and counters. They are no-ops unless a recorder is installed. Labels have low
+//! cardinality and never identify a user.
 
 use std::fmt::Display;
 
@@ -8,7 +7,7 @@ use metrics::counter;
 
 use crate::model::{FactorKind, Refusal, SessionKind};
 
-/// Counter: attempts at factors, by `factor` and `result`.
+/// Counter: verification attempts, by `factor` and `result`.
 pub const ATTEMPTS: &str = "postern_attempts_total";
 
 /// Counter: sessions created, by `kind` (`visitor` or `account`).
@@ -17,21 +16,21 @@ pub const SESSIONS_CREATED: &str = "postern_sessions_created_total";
 /// Counter: sessions ended by sign-out, by `kind`. Sessions that expire are not counted.
 pub const SESSIONS_ENDED: &str = "postern_sessions_ended_total";
 
-/// Counter: failed steps that follow a completed change, by `step`.
+/// Counter: failed post-commit steps, by `step`.
 pub const POST_COMMIT_ERRORS: &str = "postern_post_commit_errors_total";
 
-/// The `result` of an attempt whose answer was accepted.
+/// The `result` label for a successful verification.
 pub const PASSED: &str = "passed";
 
-/// The `result` of an attempt that ended in an internal error.
+/// The `result` label for an internal error.
 pub const INTERNAL_ERROR: &str = "fault";
 
-/// Counts an attempt at a factor. `result` is [`PASSED`], [`INTERNAL_ERROR`] or the value of [`refusal_label`].
+/// Counts a verification attempt. `result` is [`PASSED`], [`INTERNAL_ERROR`] or a [`refusal_label`].
 pub fn count_attempt(factor: &FactorKind, result: &'static str) {
     counter!(ATTEMPTS, "factor" => factor.as_str().to_owned(), "result" => result).increment(1);
 }
 
-/// Returns the `result` label of a refused attempt. Refusals that operators do not need to distinguish share the label
+/// Returns the `result` label of a rejected attempt. Refusals that operators do not need to distinguish share the label
 /// `refused`.
 pub const fn refusal_label(refusal: &Refusal) -> &'static str {
     match refusal {
@@ -45,9 +44,8 @@ pub const fn refusal_label(refusal: &Refusal) -> &'static str {
     }
 }
 
-/// Returns the value of a step that follows a completed change, or `None` if the step failed. A failure is only logged
-/// and counted under `step`, because the change itself is done and must be reported as a success. `step` comes from a
-/// small closed set.
+/// Converts the result of a post-commit step to an `Option`. Errors are only logged and counted, because the change is
+/// already committed. `step` is a metric label and must have low cardinality.
 pub fn best_effort<T>(step: &'static str, outcome: Result<T, impl Display>) -> Option<T> {
     outcome
         .inspect_err(|error| {

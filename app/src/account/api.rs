@@ -1,4 +1,4 @@
-//! `/api/v1/session`: the browser session, which programs share with the pages of the portal.
+//! `/api/v1/session`: the cookie-based session shared by API clients and the web UI.
 
 use postern_core::model::{Timestamp, Visit};
 
@@ -21,15 +21,15 @@ struct SessionResponse {
     /// without use.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: String,
-    /// The level of the verified factors: 0 none, 1 email, 2 email and a code, or email in a trusted browser, 3 email
-    /// and a security key, or a passkey.
+    /// The assurance level: 0 for no factor, 1 for email, 2 for email plus a one-time code or trusted browser, 3 for
+    /// email plus a security key, or for a passkey.
     #[schema(minimum = 0, maximum = 3, example = 2)]
     level: u8,
     /// All confirmed factors, oldest first.
     factors: Vec<FactorResponse>,
 }
 
-/// A factor of the session's owner.
+/// An enrolled factor.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Factor)]
 struct FactorResponse {
@@ -38,7 +38,7 @@ struct FactorResponse {
     /// 128 random bits in unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
     id: String,
-    /// The name given by its owner, or the email address.
+    /// The user-chosen factor name, or the address for an email factor.
     #[schema(example = "Authenticator app")]
     name: String,
     #[schema(format = DateTime, example = "2026-11-22T05:01:10Z")]

@@ -11,7 +11,7 @@ use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, Timestamp, Visit};
 
-/// What is stored about an account, in readable form and without secrets.
+/// A human-readable export of an account's data, excluding secrets.
 #[derive(Clone, Debug, Serialize)]
 pub struct Export {
     pub exported_at: String,
@@ -43,12 +43,12 @@ pub struct ExportedSession {
 #[derive(Clone, Debug, Serialize)]
 pub struct ExportedAppPassword {
     pub name: String,
-    /// The level for each host.
+    /// The assurance level granted for each host.
     pub hosts: BTreeMap<String, u8>,
     pub created_at: String,
     pub expires_at: Option<String>,
     pub last_used_at: Option<String>,
-    /// The network of its last use.
+    /// The client network from which the app password was last used.
     pub network: Option<String>,
 }
 
@@ -78,7 +78,7 @@ impl Accounts {
     /// Returns the stored data of the account except its secrets, and notifies the owner.
     ///
     /// # Errors
-    /// Refuses a session that has ended or needs a step-up.
+    /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, visit: &Visit) -> Result<Export> {
         let state = self.holders.load_visit_state(visit).await?;
         let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;

@@ -1,4 +1,4 @@
-//! Turns a visitor into an account. The visitor's record becomes the account's in one write; nothing is copied.
+//! Converts an anonymous session into an account, in place and in a single write.
 
 use super::service::Accounts;
 use crate::email::AccountChange;
@@ -13,17 +13,17 @@ use postern_core::model::{
 };
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
-/// A factor that an account created from this visit can keep.
+/// A factor enrolled in an anonymous session that can be carried over to a new account.
 #[derive(Clone, Debug)]
 pub struct ClaimableFactor {
     pub record: FactorRecord,
     pub verified_at: Option<Timestamp>,
-    /// Whether it was verified within the last 10 minutes. Only then can it be kept.
+    /// Whether the factor was verified in the last 10 minutes, which is required to carry it over.
     pub is_fresh: bool,
 }
 
 impl ClaimableFactor {
-    /// Returns the confirmed factors of a visit, the email address first.
+    /// Returns the session's confirmed factors, email first.
     pub fn list(state: &VisitState) -> Vec<Self> {
         let claimable = |record: &FactorRecord| {
             let verified_at = state.verified_at(record.id);
@@ -38,11 +38,10 @@ impl ClaimableFactor {
 }
 
 impl Accounts {
-    /// Creates an account from this visit, with the address that it proved and the selected factors. Removes all
-    /// others.
+    /// Creates an account from the session's verified email address and `selected` factors. Other factors are removed.
     ///
     /// # Errors
-    /// Refuses if the address or a key is taken, sign-up is closed, or a proof is older than 10 minutes.
+    /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale.
     pub async fn create_from_visit(&self, visit: &Visit, selected: &[FactorId]) -> Result<SignedIn> {
         let outcome = self.convert_visitor(visit, selected).await;
         log_result(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
@@ -69,12 +68,12 @@ impl Accounts {
         let device = self.holders.new_device(visit.session.holder);
         self.holders
             .update(visit, |holder, tx| {
-                // Another tab may have proved a different address in the meantime, which is not reserved.
+                // Another tab may have since verified a different email address, which has not been reserved.
                 let current = check_fresh(visit, holder, selected, tx.now)?;
-                if current.lookup_form() != address.lookup_form() {
+                if current.normalized() != address.normalized() {
                     return Err(Refusal::NotRecentlyVerified.into());
                 }
-                become_account(holder, &signed_in_visit, device, selected, tx.now);
+                convert_to_account(holder, &signed_in_visit, device, selected, tx.now);
                 tx.record(holder, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
@@ -85,13 +84,13 @@ impl Accounts {
     }
 }
 
-/// Returns whether this visit has verified a factor within the last 10 minutes.
+/// Returns whether this session verified the factor in the last 10 minutes.
 fn is_fresh(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
     let proofs = holder.proofs(visit.session.handle).iter();
     proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + MAX_PROOF_AGE)
 }
 
-/// Returns the address. Refuses unless it and all selected factors were verified within the last 10 minutes.
+/// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
 fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
     let address = address_of(holder)?.ok_or(Refusal::NotRecentlyVerified)?;
     let email = holder.find_by_kind(&email_code::KIND).map(|record| record.id);
@@ -101,9 +100,8 @@ fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Times
     if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
 }
 
-/// Turns the visitor's record into an account and the visit into a session of it. Removes the factors that were not
-/// selected.
-fn become_account(
+/// Converts an anonymous user's record into a signed-in account, dropping unselected factors.
+fn convert_to_account(
     holder: &mut Holder,
     signed_in_visit: &Visit,
     device: DeviceId,

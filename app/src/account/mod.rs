@@ -1,4 +1,4 @@
-//! Account self-service: creating an account from a visit, managing it, and reporting unauthorised changes.
+//! Account self-service: creation from an anonymous session, management, and reporting unauthorised changes.
 
 mod api;
 mod export;
@@ -17,7 +17,7 @@ pub use export::Export;
 pub use from_visit::ClaimableFactor;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
-pub use reports::{Reports, RestoreRequirement, TicketDetails};
+pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 
 /// Returns the account pages and `/api/v1/session`. App passwords are shown only while `has_applications` returns true.

@@ -1,5 +1,5 @@
-//! "This wasn't me": the link in notifications by which an owner reports an unauthorised change. The link contains a
-//! sealed ticket; the account's record shows whether it was used.
+//! "This wasn't me" links, which let users report an unauthorised change from a notification email. Each link carries
+//! an encrypted token, and its use is tracked in the account record.
 
 use std::sync::Arc;
 
@@ -13,23 +13,23 @@ use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::model::{EventKind, FactorId, Holder, PendingSignIn, Refusal, Session, Timestamp, Visit};
 use postern_core::rules::limits;
 
-/// The event that a link is about, and what reporting it would do.
+/// The event behind a "This wasn't me" link, and the effects of reporting it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TicketDetails {
+pub struct ReportLinkDetails {
     pub kind: EventKind,
     pub at: Timestamp,
     pub network: String,
     pub effects: ReportEffects,
 }
 
-/// What is needed to restore the address that received a report link.
+/// What a user needs in order to undo an email address change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestoreRequirement {
-    /// Only the link, because the account has never had a second factor.
+    /// The emailed link is sufficient, because the account has never had a second factor.
     Link,
-    /// The link and a factor from before the change.
+    /// The user must also verify a factor enrolled before the email address changed.
     OlderFactor,
-    /// No such factor is usable, so an operator has to set the address.
+    /// No factor predating the change is usable, so an operator must restore the email address.
     Operator,
 }
 
@@ -45,9 +45,9 @@ impl Reports {
         Self { backend: Arc::clone(&holders.backend), holders }
     }
 
-    /// Returns an unexpired ticket with its account.
-    async fn load_report_ticket(&self, visit: &Visit, text: &str) -> Result<(ReportTicket, Holder)> {
-        let Some(ticket) = self.holders.links.open_ticket::<ReportTicket>(&report_ticket_key(), text) else {
+    /// Decrypts a link token, checks its expiry and loads its account.
+    async fn load_report_ticket(&self, visit: &Visit, token: &str) -> Result<(ReportTicket, Holder)> {
+        let Some(ticket) = self.holders.links.open_ticket::<ReportTicket>(&report_ticket_key(), token) else {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %visit.network);
             return Err(Refusal::LinkExpired.into());
         };
@@ -56,15 +56,15 @@ impl Reports {
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
-    /// Returns what a link is about, without using it.
+    /// Returns the details of a "This wasn't me" link without consuming it.
     ///
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
-    pub async fn preview(&self, visit: &Visit, text: &str) -> Result<TicketDetails> {
-        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+    pub async fn preview(&self, visit: &Visit, token: &str) -> Result<ReportLinkDetails> {
+        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
         let effects = ticket.effects(&holder, self.backend.now())?;
-        Ok(TicketDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
+        Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
     /// Reports a change as unauthorised, in one write; see [`assurance::report`].
@@ -72,8 +72,8 @@ impl Reports {
     /// # Errors
     ///
     /// As [`Self::preview`].
-    pub async fn report(&self, visit: &Visit, text: &str) -> Result<ReportEffects> {
-        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+    pub async fn report(&self, visit: &Visit, token: &str) -> Result<ReportEffects> {
+        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
         let id = ticket.holder;
         self.holders.index.renew_entries(id, &holder, self.backend.now()).await?;
         let mut reporter = visit.clone();
@@ -101,26 +101,26 @@ impl Reports {
         Ok(effects)
     }
 
-    /// Returns what is needed to restore the address that received a report link; `None` if it was not replaced. The
-    /// link may have been used for a report.
+    /// Returns what is needed to restore the email address that the link was sent to, or `None` if that address was not
+    /// replaced. Also works after the change has been reported.
     ///
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid or expired.
-    pub async fn address_restore_requirement(&self, visit: &Visit, text: &str) -> Result<Option<RestoreRequirement>> {
-        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+    pub async fn address_restore_requirement(&self, visit: &Visit, token: &str) -> Result<Option<RestoreRequirement>> {
+        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
         let now = self.backend.now();
         Ok(ticket.former_address(&holder, now).and_then(|former| restore_requirement(&holder, former.record.id, now)))
     }
 
-    /// Begins to restore the address that received a report link. Returns the visitor's session with a pending sign-in,
-    /// which an older factor completes, or `None` if no factor was needed and the address is restored.
+    /// Starts restoring the email address that the link was sent to. Returns a session with a pending sign-in if a
+    /// factor must be verified first, or `None` if the address was restored immediately.
     ///
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link cannot restore an address.
-    pub async fn begin_address_restore(&self, visit: &Visit, text: &str) -> Result<Option<Session>> {
-        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+    pub async fn begin_address_restore(&self, visit: &Visit, token: &str) -> Result<Option<Session>> {
+        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
         let (id, now) = (ticket.holder, self.backend.now());
         let former = &ticket.former_address(&holder, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
@@ -128,15 +128,9 @@ impl Reports {
         self.holders.index.renew_entries(id, &holder, now).await?;
         if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = holder.sign_in_epoch().unwrap_or_default();
-            let ends_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
-            let pending = PendingSignIn {
-                holder: id,
-                address,
-                proved_at: now,
-                epoch,
-                expires_at: ends_at,
-                restores: Some(former.id),
-            };
+            let expires_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                PendingSignIn { holder: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..visit.session.clone() }));
         }
         let owner = account_visit(visit, id, now);

@@ -32,7 +32,7 @@ impl Accounts {
         Self { backend: Arc::clone(&holders.backend), holders, email_codes }
     }
 
-    /// Returns the activity of a visit's holder, newest first.
+    /// Returns the user's activity log, newest first.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -45,16 +45,16 @@ impl Accounts {
     /// Ends one other session of the account.
     ///
     /// # Errors
-    /// Refuses a session that has ended or needs a step-up.
+    /// Fails if the current session has ended or needs a step-up.
     pub async fn end_session(&self, visit: &Visit, other: SessionHandle) -> Result<()> {
         self.end_sessions(visit, |handle| handle == other, false).await
     }
 
-    /// Ends all other sessions of the account and all pending sign-ins. Forgets all other browsers, so that the next
-    /// sign-in from each of them is reported as one from a new browser.
+    /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
+    /// sign-in triggers a new-browser notification.
     ///
     /// # Errors
-    /// Refuses a session that has ended or needs a step-up.
+    /// Fails if the current session has ended or needs a step-up.
     pub async fn end_other_sessions(&self, visit: &Visit) -> Result<()> {
         self.end_sessions(visit, |_| true, true).await
     }
@@ -86,10 +86,10 @@ impl Accounts {
         Ok(state)
     }
 
-    /// Sends a code to the address that is to become the account's.
+    /// Sends a verification code to the new email address.
     ///
     /// # Errors
-    /// Refuses an invalid, unchanged or disallowed address, too many emails and a session that needs a step-up.
+    /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
     pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Result<SendReceipt> {
         let state = self.authorize_address_change(visit).await?;
         let new: EmailAddress = address.parse().map_err(Refusal::from)?;
@@ -102,13 +102,13 @@ impl Accounts {
         self.email_codes.send(visit, CodeForm::ChangeAddress, address).await
     }
 
-    /// Changes the account's address to the one that this code was sent to. Ends its other sessions, because they
-    /// passed a code for the old address.
+    /// Verifies `code` and switches the account to the new email address. Ends all other sessions, since they were
+    /// authenticated with the old address.
     ///
     /// # Errors
-    /// Refuses a wrong or expired code, an address that is taken and a session that needs a step-up.
+    /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
     pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Result<EmailAddress> {
-        // Checked first, so that a refusal does not consume the code.
+        // Authorise first, so that a rejected request does not consume the code.
         let state = self.authorize_address_change(visit).await?;
         self.holders.index.renew_entries(visit.session.holder, state.holder(), state.now).await?;
         let outcome = match self.email_codes.consume(visit, Purpose::ChangeAddress, code).await {
@@ -128,7 +128,7 @@ impl Accounts {
                 tx.notify(holder, visit, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = holder.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
-                // Sessions that a passkey opened have no proof of the old address.
+                // Also end passkey-only sessions, which are not tied to the old email address.
                 holder.sessions.retain(|session| session.handle == handle);
                 holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
                 tx.record(holder, visit, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
@@ -145,7 +145,7 @@ impl Accounts {
         Ok(address)
     }
 
-    /// Frees a former address of the account, so that its mailbox can create another account.
+    /// Releases a previous email address so that it can be used to sign up again.
     ///
     /// # Errors
     ///
@@ -172,11 +172,11 @@ impl Accounts {
             .await
     }
 
-    /// Deletes the account. `confirmation` is the address that its owner typed as a confirmation. All sessions end with
-    /// the record. The address of an account with a second factor stays reserved, unless `releases_address`.
+    /// Deletes the account and ends all its sessions. `confirmation` must be the account's email address. If the
+    /// account has a second factor, the address stays reserved unless `releases_address` is set.
     ///
     /// # Errors
-    /// Refuses another address than the account's, and a session that has ended or needs a step-up.
+    /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Result<()> {
         let (now, id) = (self.backend.now(), visit.session.holder);
         let key = keys::holder(id);
@@ -188,8 +188,8 @@ impl Accounts {
             self.holders.index.renew_entries(id, &holder, now).await?;
             let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
             let notifications = deletion_notifications(&holder, notification, now)?;
-            // Deletes only the revision that was checked: in the meantime this session may have ended, or the address
-            // changed.
+            // Compare-and-delete, because the session may have ended or the email address changed since the checks
+            // above.
             if update.delete().await? {
                 if releases_address {
                     metrics::best_effort(
@@ -219,7 +219,7 @@ impl Accounts {
         self.holders.authorize(AccountAction::Delete, visit, holder, now)?;
         let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
-            confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.lookup_form() == address.lookup_form());
+            confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
         if is_confirmed { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
     }
 
@@ -228,7 +228,7 @@ impl Accounts {
         self.holders.trusted_browsers(state.holder(), state.now)
     }
 
-    /// Ends the trust in the browser that was trusted in this session or, without one, in all. Sessions stay open.
+    /// Revokes the trusted browser identified by `session`, or all of them if `None`. Does not end any session.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -250,7 +250,7 @@ impl Accounts {
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no such factor is suspended, and those of [`assurance::authorize`].
+    /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
     pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Result<String> {
         self.holders
             .update(visit, |holder, tx| {
@@ -263,11 +263,11 @@ impl Accounts {
             .await
     }
 
-    /// Approves the security key with this fingerprint for level 3, and returns its name.
+    /// Approves the security key with this fingerprint for assurance level 3, and returns its name.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no such key awaits approval, and those of [`assurance::authorize`].
+    /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
     pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Result<String> {
         self.holders
             .update(visit, |holder, tx| {
@@ -285,7 +285,7 @@ impl Accounts {
     /// Removes an app password. Does nothing if there is none with this id.
     ///
     /// # Errors
-    /// Refuses a session that has ended or needs a step-up.
+    /// Fails if the session has ended or needs a step-up.
     pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Result<()> {
         self.holders
             .update(visit, |holder, tx| {

@@ -33,7 +33,7 @@ pub struct AdminState {
     pub started_at: Timestamp,
 }
 
-/// What operators can inspect and change in the running process.
+/// Runtime status and controls exposed to the admin API.
 #[async_trait::async_trait]
 pub trait Process: Send + Sync {
     async fn store_status(&self) -> StoreStatus;
@@ -115,7 +115,7 @@ struct Database {
     datetime: String,
 }
 
-/// Where data is stored: `embedded` is a file of the process.
+/// The storage backend. `embedded` is a local database file.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = StoreKind)]
@@ -126,7 +126,7 @@ enum Kind {
 
 /// Get the status of the database
 ///
-/// While the database is down, each process counts attempts with a wrong password on its own, for all callers together.
+/// While the database is down, failed sign-ins are rate limited per process instead of per network.
 #[utoipa::path(
     get,
     path = "/database",

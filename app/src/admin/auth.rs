@@ -1,4 +1,4 @@
-//! Authentication for the operators' HTTP routes, by name and password. An attempt is counted before it is verified.
+//! Password authentication for the admin API. Attempts are counted before they are verified.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -12,43 +12,40 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, ThrottleState};
 use postern_core::seal::{LookupKey, PasswordHash};
 
-/// The name under which wrong passwords are counted, by network and by IPv6 /48.
-const FAILURES: &str = "wrong/admin";
+/// Name of the rate limit counter for failed admin sign-ins.
+const FAILURE_COUNTER: &str = "wrong/admin";
 
-/// The name of this authentication in logs and metrics.
+/// The `factor` label for admin sign-ins in logs and metrics.
 const KIND: FactorKind = FactorKind::new("admin");
 
-/// How long the last accepted name and password are recognised without hashing the password again. So a client that
-/// polls every few seconds costs one Argon2id hash per minute.
+/// How long valid credentials are cached, so that a polling client costs only one Argon2id hash per minute.
 const CACHE_TTL: Duration = Duration::from_mins(1);
 
-/// The maximum number of wrong passwords from one network; ten times as many from an IPv6 /48. Without this limit, each
-/// of the 65,536 networks of a /48 would have all attempts of [`limits::ADMIN`].
+/// Per-network rate limit on failed sign-ins, ten times higher for an IPv6 /48. Stops an attacker from multiplying
+/// [`limits::ADMIN`] across the 65,536 subnets of a /48.
 const FAILURES_PER_NETWORK: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
-/// The name and the password that are accepted.
+/// The configured admin credentials.
 #[derive(Clone, Debug)]
 pub struct Admin {
     pub user: String,
     pub password: PasswordHash,
 }
 
-/// The name and the password of a request.
+/// The credentials presented in a request.
 pub struct Login {
     pub user: Secret<String>,
     pub password: Secret<String>,
 }
 
-/// Authenticates operators.
 pub struct AdminAuthenticator {
     backend: Arc<Backend>,
     admin: Admin,
-    /// A random key of this process. Names and passwords are compared by their hashes under this key, so that the
-    /// duration of a comparison reveals nothing about them.
+    /// Random per-process key. Credentials are compared by keyed hash to prevent timing attacks.
     key: LookupKey,
-    /// The hash of the last accepted name and password, and until when it is recognised.
+    /// Keyed hash and cache expiry of the last valid credentials.
     last_accepted: Mutex<Option<([u8; 32], Timestamp)>>,
-    /// The attempts of all networks together, counted while the store is unavailable.
+    /// Process-wide fallback throttle, used while the store is unavailable.
     local_attempts: Mutex<ThrottleState>,
 }
 
@@ -60,26 +57,27 @@ impl AdminAuthenticator {
         Self { backend, admin, key: LookupKey::new(Secret::new(key)), last_accepted, local_attempts }
     }
 
-    /// Returns whether name and password are correct.
+    /// Returns whether the credentials are valid.
     ///
-    /// If the store is unavailable, attempts are counted in this process, for all networks together: operators must be
-    /// able to sign in to examine such an outage.
+    /// Falls back to in-memory throttling if the store is down, so that operators can still investigate the outage.
     ///
     /// # Errors
     ///
-    /// Refuses if the network has sent too many wrong passwords, or the work queue is full.
+    /// Fails if the network has sent too many wrong passwords, or the work queue is full.
     pub async fn authenticate(&self, network: Network, login: Login) -> Result<bool> {
         let (backend, now) = (&self.backend, self.backend.now());
-        let refuse = |refusal: Refusal| {
+        let reject = |refusal: Refusal| {
             log(network, metrics::refusal_label(&refusal));
             Err(refusal.into())
         };
-        if let Ok(Some(until)) = backend.network_limited_until(network, FAILURES, &FAILURES_PER_NETWORK, now).await {
-            return refuse(Refusal::Throttled { until });
+        if let Ok(Some(until)) =
+            backend.network_limited_until(network, FAILURE_COUNTER, &FAILURES_PER_NETWORK, now).await
+        {
+            return reject(Refusal::Throttled { until });
         }
         let hash = self.key.hash("login", &[login.user.expose().as_bytes(), login.password.expose().as_bytes()]);
         let is_cached = lock(&self.last_accepted).is_some_and(|(accepted, until)| accepted == hash && now < until);
-        // Reserved before the attempt is counted, so that a full queue costs nobody an attempt.
+        // Reserve a pool slot first, so that a full queue does not consume an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };
         let attempts_key = Key::new(backend.lookup.name("network", &network.to_string()), "tries/admin");
@@ -87,8 +85,8 @@ impl AdminAuthenticator {
         let is_stored = stored.is_some();
         let attempt = match stored.map_or_else(|| self.count_locally(now), |(attempt, _)| attempt) {
             Attempt::Allowed(attempt) => attempt,
-            Attempt::Wait(until) => return refuse(Refusal::Throttled { until }),
-            Attempt::Blocked => return refuse(Refusal::Blocked),
+            Attempt::Wait(until) => return reject(Refusal::Throttled { until }),
+            Attempt::Blocked => return reject(Refusal::Blocked),
         };
         // If the store fails from here on, the attempt stays counted until the next correct password.
         if let Some(slot) = slot {
@@ -100,7 +98,8 @@ impl AdminAuthenticator {
                 *state = state.refund(state.failures);
             }
             if !verified? {
-                if let Err(error) = backend.count_by_network(network, FAILURES, &FAILURES_PER_NETWORK, now).await {
+                if let Err(error) = backend.count_by_network(network, FAILURE_COUNTER, &FAILURES_PER_NETWORK, now).await
+                {
                     tracing::warn!(%error, "a wrong password could not be counted by network");
                 }
                 log(network, "wrong");
@@ -124,8 +123,7 @@ impl AdminAuthenticator {
         attempt
     }
 
-    /// Compares name and password. Hashes the password even if the name is wrong, so that the duration does not reveal
-    /// whether the name exists.
+    /// Verifies the credentials. Always hashes the password, to prevent username enumeration by timing.
     async fn verify_password(&self, login: Login, slot: Box<dyn WorkSlot>) -> Result<bool> {
         let hash = |name: &str| self.key.hash("user", &[name.as_bytes()]);
         let same_user = hash(login.user.expose()) == hash(&self.admin.user);
@@ -136,7 +134,7 @@ impl AdminAuthenticator {
     }
 }
 
-/// Logs the result without the name that was sent: people sometimes type their password into that field.
+/// Logs the result. Omits the username, which may contain a password entered by mistake.
 fn log(network: Network, result: &'static str) {
     tracing::info!(target: "postern::auth", factor = %KIND, result, %network);
     metrics::count_attempt(&KIND, result);

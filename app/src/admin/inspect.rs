@@ -1,4 +1,4 @@
-//! What operators can see: all accounts, the details of one, and the reasons why somebody cannot sign in.
+//! Read-only admin operations: listing accounts, showing details and diagnosing sign-in problems.
 
 use std::net::IpAddr;
 
@@ -21,12 +21,11 @@ use postern_core::rules::limits;
 /// The maximum number of events in the details of an account.
 const MAX_EVENTS: usize = 10;
 
-/// The maximum number of events of one kind among them.
+/// Maximum number of events per kind in the account details.
 const MAX_EVENTS_PER_KIND: usize = 5;
 
 impl AdminService {
-    /// Returns all accounts in pages, in no particular order. Reads the whole store. Accounts with a damaged record are
-    /// left out.
+    /// Streams all accounts in unordered batches, skipping corrupt records. Scans the whole store.
     ///
     /// # Errors
     ///
@@ -42,7 +41,7 @@ impl AdminService {
     }
 
     fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
-        let holder: Option<Holder> = self.backend.records.open_scanned(value)?;
+        let holder: Option<Holder> = self.backend.records.decrypt_scanned(value)?;
         holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(summarize_account(&holder, now)))
     }
 
@@ -65,8 +64,7 @@ impl AdminService {
         Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
     }
 
-    /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `source` is the IP address from
-    /// which they try, if known.
+    /// Diagnoses why a user cannot sign in. `source` is their IP address, if known.
     ///
     /// # Errors
     ///
@@ -98,7 +96,7 @@ impl AdminService {
                 continue;
             }
             let factor = kind.to_string();
-            match self.holders.next_try(id, &kind, now).await? {
+            match self.holders.next_attempt_for_user(id, &kind, now).await? {
                 NextAttempt::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
                 NextAttempt::Never => reasons.push(Reason::FactorBlocked { factor }),
                 NextAttempt::Left(_) => {}
@@ -144,7 +142,7 @@ impl AdminService {
     }
 }
 
-/// Returns the summary of an account; `None` for a visitor.
+/// Returns the summary of an account; `None` for an anonymous user.
 fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
     let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
     let sessions = sessions(holder, now);
@@ -173,8 +171,8 @@ fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
 }
 
 fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, InternalError> {
-    let is_codes = record.kind == recovery_codes::KIND;
-    let left = is_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
+    let is_recovery_codes = record.kind == recovery_codes::KIND;
+    let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
         id: record.id.to_string(),
         kind: record.kind.to_string(),

@@ -9,10 +9,9 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, PORTAL_SLOT, SideEffects};
 
-/// How long an instance can take to notice the filter.
+/// How long the log filter stays in the store for other instances to pick up.
 const TTL: Duration = Duration::from_hours(1);
 
-/// A log filter, and when it was set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogFilter {
     pub filter: String,
@@ -20,7 +19,7 @@ pub struct LogFilter {
 }
 
 impl AdminService {
-    /// Passes a log filter on to all instances.
+    /// Publishes a log filter to all instances.
     ///
     /// # Errors
     ///
@@ -33,7 +32,7 @@ impl AdminService {
         Ok(())
     }
 
-    /// Returns the log filter that was set last within an hour.
+    /// Returns the latest log filter published within the past hour.
     ///
     /// # Errors
     ///

@@ -1,5 +1,4 @@
-//! What operators can do: `inspect` and change (`service`) accounts through the command line, and use `/api/v1/admin`
-//! (`api`), for which `auth` checks their password.
+//! Administration: account operations for the CLI, and the password-protected `/api/v1/admin` routes.
 
 pub mod api;
 mod auth;

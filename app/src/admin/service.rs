@@ -1,6 +1,5 @@
-//! What operators can do with accounts. There is no authentication here: only commands call these functions, and
-//! whoever runs them has access to the store anyway. Owners are notified of every change, so that they notice if an
-//! operator was tricked into one.
+//! Admin operations on accounts. They are unauthenticated, because only the CLI calls them and it already has store
+//! access. Owners are notified of changes, which exposes social engineering of operators.
 
 use std::sync::Arc;
 
@@ -22,7 +21,7 @@ use postern_core::port::{Expect, Lane, Write};
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
 
-/// The maximum number of groups of an account. Applications get them all in one header.
+/// Maximum groups per account. Forward auth sends them all in one header.
 const MAX_GROUPS: usize = 32;
 
 /// Lets operators inspect and change accounts.
@@ -39,7 +38,7 @@ impl AdminService {
         Self { backend: Arc::clone(&holders.backend), holders, emails, email_codes }
     }
 
-    /// Resets the counts of wrong answers to the account's factors and of wrong email codes for its address.
+    /// Resets the account's failed attempt counters, including those for email codes.
     ///
     /// # Errors
     ///
@@ -58,7 +57,7 @@ impl AdminService {
     /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn reset_factors(&self, address: &EmailAddress) -> Result<()> {
         let found = self.find_account(address).await?;
-        // Wrong answers were counted for the secrets that are removed.
+        // The failed attempts applied to the factors being removed.
         self.reset_all_attempts(found.id, address).await?;
         self.update_account(&found, "factors reset", |holder| {
             assurance::revoke_factors(holder, None, |factor| factor.kind != email_code::KIND);
@@ -69,7 +68,7 @@ impl AdminService {
         .await
     }
 
-    /// Removes one usable or suspended second factor. The account's required grade stays.
+    /// Removes one usable or suspended second factor. The account's required assurance level is unchanged.
     ///
     /// # Errors
     ///
@@ -84,7 +83,7 @@ impl AdminService {
         .await
     }
 
-    /// Approves a security key for level 3. A suspended key becomes usable again.
+    /// Approves a security key for assurance level 3. A suspended key becomes usable again.
     ///
     /// # Errors
     ///
@@ -100,8 +99,8 @@ impl AdminService {
         .await
     }
 
-    /// Returns a link that, together with an email code, lets the owner enrol new factors. It works once within 24
-    /// hours, replaces an earlier one, and is never emailed.
+    /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,
+    /// expires after 24 hours, replaces any earlier link and is never emailed.
     ///
     /// # Errors
     ///
@@ -109,7 +108,7 @@ impl AdminService {
     pub async fn issue_recovery_link(&self, address: &EmailAddress) -> Result<IssuedRecoveryLink> {
         let found = self.find_account(address).await?;
         let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
-        // A lockout would also refuse the code that confirms a new factor of the same kind.
+        // Clear lockouts, which would otherwise block enrolling a replacement factor.
         self.reset_all_attempts(found.id, address).await?;
         self.update_account(&found, "recovery link issued", |holder| {
             account_mut(holder)?.recovery_link = Some(link);
@@ -120,11 +119,11 @@ impl AdminService {
         Ok(IssuedRecoveryLink { url: Secret::new(self.holders.links.recovery_url(found.id, link)?), expires_at })
     }
 
-    /// Replaces the address of an account. Revokes all access, and voids all report and recovery links.
+    /// Changes an account's email address. Revokes all access, and all "This wasn't me" and recovery links.
     ///
     /// # Errors
     ///
-    /// A refusal if another account has or reserves the new address.
+    /// Fails if the new email address is used or reserved by another account.
     pub async fn set_address(&self, address: &EmailAddress, new: &EmailAddress) -> Result<()> {
         let (found, now) = (self.find_account(address).await?, self.backend.now());
         self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
@@ -138,18 +137,18 @@ impl AdminService {
             assurance::revoke_access(holder, None);
             let account = account_mut(holder)?;
             account.recovery_link = None;
-            account.changes.void_links(now);
+            account.changes.invalidate_links(now);
             Ok(AccountChange::AddressChanged(new.masked()))
         })
         .await?;
         metrics::best_effort("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
-        if address.lookup_form() != new.lookup_form() {
+        if address.normalized() != new.normalized() {
             self.holders.notifier.send(old_address_notifications, now).await;
         }
         Ok(())
     }
 
-    /// Frees an address that an account used to have, so that its mailbox can create a new account.
+    /// Releases a reserved former email address, making it available for sign-up.
     ///
     /// # Errors
     ///
@@ -158,7 +157,7 @@ impl AdminService {
         self.holders.index.free_address(address, None).await
     }
 
-    /// Ends all sessions, pending sign-ins and browser trust of the account.
+    /// Revokes the account's sessions, pending sign-ins and trusted browsers.
     ///
     /// # Errors
     ///
@@ -174,11 +173,11 @@ impl AdminService {
         .await
     }
 
-    /// Adds an account to a group, or removes it. The gate tells applications the groups, and its rules can name them.
+    /// Sets an account's group membership. Groups are used in forward auth rules and passed to applications.
     ///
     /// # Errors
     ///
-    /// Refuses if no account has this address, or if it is in too many groups.
+    /// Fails if no account has this address, or if it is in too many groups.
     pub async fn set_group(&self, address: &EmailAddress, group: &GroupName, is_member: bool) -> Result<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
@@ -222,12 +221,11 @@ impl AdminService {
         Ok(())
     }
 
-    /// Invites an address by an email in `language` to create an account, even if sign-up is closed. A later invitation
-    /// replaces an earlier one.
+    /// Emails an invitation, which allows sign-up even when it is closed. Replaces any earlier invitation.
     ///
     /// # Errors
     ///
-    /// Refuses an address that has an account or is reserved.
+    /// Fails if the email address is in use or reserved.
     pub async fn invite(&self, address: &EmailAddress, language: Language) -> Result<Invitation> {
         let now = self.backend.now();
         if self.holders.index.find_by_address(address, now).await?.is_some() {
@@ -238,8 +236,8 @@ impl AdminService {
         }
         let until = now + limits::INVITATION_LIFETIME;
         let key = self.holders.index.invitation_key(address);
-        let sealed = self.backend.records.seal(&key, &until)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(until)), now).await?;
+        let ciphertext = self.backend.records.seal(&key, &until)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(until)), now).await?;
         let email = i18n::with_language(language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
         tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
@@ -284,7 +282,7 @@ impl AdminService {
     }
 }
 
-/// Logs what an operator did to an account. The log names the account by its id, never by its address.
+/// Logs an admin action with the account ID, never the email address.
 fn log(id: HolderId, result: &str, now: Timestamp) {
     tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = %EventSource::Operator);
 }

@@ -1,17 +1,16 @@
-//! What operators see of accounts, to be printed or sent as JSON. Times are in RFC 3339.
+//! Account view models for CLI text and JSON output. Timestamps are RFC 3339.
 
 use serde::{Deserialize, Serialize};
 
 use postern_core::model::{DisplayAddress, GroupName, Secret, SendLimit};
 
-/// The summary of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountSummary {
     #[serde(flatten)]
     pub address: DisplayAddress,
     pub created_at: String,
     pub last_used_at: String,
-    /// The kinds of its factors except the email address, in the order in which they were added.
+    /// Enrolled factor kinds other than email, oldest first.
     pub factors: Vec<String>,
     /// The number of live sessions.
     pub sessions: usize,
@@ -19,7 +18,6 @@ pub struct AccountSummary {
     pub groups: Vec<GroupName>,
 }
 
-/// The details of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountView {
     #[serde(flatten)]
@@ -27,7 +25,7 @@ pub struct AccountView {
     pub created_at: String,
     pub last_used_at: String,
     pub factors: Vec<FactorView>,
-    /// The live sessions, the one used last first.
+    /// Active sessions, most recently used first.
     pub sessions: Vec<SessionView>,
     /// The number of app passwords.
     pub app_passwords: usize,
@@ -42,9 +40,9 @@ pub struct FactorView {
     pub name: String,
     pub added_at: String,
     pub last_used_at: Option<String>,
-    /// For recovery codes: how many are unused.
+    /// Number of unused recovery codes. `None` for other factors.
     pub left: Option<usize>,
-    /// For security keys.
+    /// Security key fingerprint. `None` for other factors.
     pub fingerprint: Option<String>,
     pub needs_approval: bool,
     pub suspended: bool,
@@ -76,30 +74,29 @@ pub enum Reason {
     SignUpClosed,
     /// There is no account, but the address has an invitation, valid until this time.
     Invited { until: String },
-    /// The factor was answered wrongly too often. The next attempt is allowed at this time.
+    /// The factor is in backoff after too many failed attempts.
     FactorWaits { factor: String, until: String },
-    /// The factor was answered wrongly so often that it is locked until the owner verifies another one, or an operator
-    /// unblocks the account.
+    /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
     FactorBlocked { factor: String },
-    /// The account needs a second factor and has no usable one, so that only a recovery link opens it.
+    /// No usable second factor remains, so sign-in requires a recovery link.
     RecoveryLinkNeeded,
     /// A "This wasn't me" report has suspended factors.
     FactorsSuspended,
-    /// Level 3 needs an approved security key, and the account has no usable one.
+    /// Assurance level 3 requires a usable, approved security key, which the account lacks.
     ApprovedKeyNeeded,
-    /// There is no account, and the address is reserved because it belonged to one with a second factor.
+    /// The email address is reserved because it used to belong to an account with a second factor.
     AddressReserved,
-    /// This limit on emails is reached. No email code is sent before this time.
+    /// An email rate limit blocks new codes until the given time.
     SendsUsedUp { limit: SendLimit, until: String },
-    /// Codes for this address have eight digits, because too many were answered wrongly.
+    /// Email codes were lengthened to eight digits after too many failed attempts.
     LongerCodes,
-    /// The portal requires a second factor. The account has none, so it can do nothing but add one.
+    /// Portal policy requires the account to enrol a second factor first.
     SecondFactorNeeded,
     /// Every recovery code is used.
     NoRecoveryCodeLeft,
 }
 
-/// The answer to the question "Why can this person not sign in?"
+/// The reasons why a user cannot sign in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnosis {
     #[serde(flatten)]
@@ -108,7 +105,6 @@ pub struct Diagnosis {
     pub reasons: Vec<Reason>,
 }
 
-/// An invitation that was sent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invitation {
     #[serde(flatten)]
@@ -116,7 +112,7 @@ pub struct Invitation {
     pub until: String,
 }
 
-/// A recovery link, for the operator to pass on by another channel than the account's mailbox.
+/// A recovery link, which the operator must deliver out of band.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IssuedRecoveryLink {
     pub url: Secret<String>,

@@ -31,16 +31,17 @@ return. In addition, any path can return 404 or 405, and 500 if an internal erro
 Requests that change something are accepted from pages of this origin and from programs, which send neither \
 `Sec-Fetch-Site` nor `Origin`.";
 
-const API_SECRET: &str = "The API secret that was returned when the key was activated: 44 characters in base64.";
+const API_SECRET_DESCRIPTION: &str =
+    "The API secret that was returned when the key was activated: 44 characters in base64.";
 
-const GATEWAY: &str = "\
+const GATEWAY_KEY_DESCRIPTION: &str = "\
 The key of the gateway through which API keys are requested. Needed only if the operator has configured one \
 (`clients.gateway_key`).";
 
 /// Builder for the OpenAPI document.
 pub struct Description {
     document: OpenApi,
-    /// The maximum number of shares of a group of custodians on this portal.
+    /// The configured maximum number of shares per quorum group.
     max_shares: u8,
 }
 
@@ -63,8 +64,8 @@ impl Description {
                 "apiKey",
                 header_scheme("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."),
             )
-            .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET))
-            .security_scheme("gateway", header_scheme("x-api-key", GATEWAY));
+            .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET_DESCRIPTION))
+            .security_scheme("gateway", header_scheme("x-api-key", GATEWAY_KEY_DESCRIPTION));
         let document = OpenApiBuilder::new()
             .info(info.build())
             .servers(Some([server.build()]))
@@ -74,7 +75,7 @@ impl Description {
         Self { document, max_shares }
     }
 
-    /// Adds the description of a router, and returns the router itself.
+    /// Merges the router's OpenAPI paths into the document and returns the plain axum router.
     pub fn register<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
         let (routes, document) = router.split_for_parts();
         debug_assert_eq!(conflicting_schema(&self.document, &document), None, "two schemas have one name");
@@ -114,7 +115,7 @@ fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
     }
 }
 
-/// Returns all kinds of problem as a Markdown table.
+/// Returns all problem types as a Markdown table.
 fn problem_table() -> String {
     let mut table = "| `type` | Status | Meaning |\n|---|---|---|\n".to_owned();
     for kind in problem_kind::ALL {
@@ -148,7 +149,7 @@ fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
     [get, put, post, delete, patch].into_iter().flatten()
 }
 
-/// Gives a form the schema of the JSON body, without `null`: forms have only text, and omit members without a value.
+/// Makes the URL-encoded body schema non-nullable, since forms cannot express `null`.
 fn describe_form(body: &mut RequestBody, schemas: &Schemas) {
     let Some(RefOr::T(form)) = body.content.get_mut("application/x-www-form-urlencoded") else { return };
     let Some(mut object) = resolve(form.schema.as_ref(), schemas).cloned() else { return };
@@ -178,7 +179,7 @@ fn may_be_empty(body: &RequestBody, schemas: &Schemas) -> bool {
     body.content.values().all(|content| matches!(content, RefOr::T(content) if is_optional(content.schema.as_ref())))
 }
 
-/// Returns the object that a schema is or refers to.
+/// Resolves `$ref`s to an object schema.
 fn resolve<'a>(schema: Option<&'a RefOr<Schema>>, schemas: &'a Schemas) -> Option<&'a Object> {
     match schema? {
         RefOr::Ref(reference) => resolve(schemas.get(reference.ref_location.rsplit('/').next()?), schemas),

@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn first_colon_ends_the_name_and_malformed_credentials_are_none() {
+    fn basic_auth_splits_at_first_colon_and_rejects_malformed_headers() {
         assert_eq!(parse(&["basic OmE6Yg=="]), Some(pair("", "a:b")));
         for lines in [
             &[][..],

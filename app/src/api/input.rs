@@ -1,4 +1,4 @@
-//! Extracts JSON bodies, and whole numbers in them. Other bodies are refused with a problem document.
+//! JSON body extractors and integer deserialisers. Invalid input is rejected with a problem document.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::problem::Problem;
 use super::{media_type, problem_kind};
 
-/// A JSON body. An empty one is an empty object, for routes where every member is optional.
+/// JSON body extractor. An empty body is treated as `{}`.
 pub struct Json<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
@@ -26,7 +26,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
         }
         // serde_json does not check the encoding of members that it ignores (RFC 8259 §8.1).
         let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::invalid_utf8())? };
-        // serde would also read a struct from an array, by the order of its members.
+        // serde would otherwise accept an array as a struct with positional fields.
         if body.trim_ascii_start().starts_with('[') {
             return Err(Problem::new(problem_kind::MALFORMED, "The body is not a JSON object."));
         }
@@ -43,8 +43,8 @@ impl<T: Serialize> IntoResponse for Json<T> {
     }
 }
 
-/// As [`Json`], also if the body is declared as text: a browser does that for every string. Only for routes that
-/// authenticate by headers, which pages of other origins cannot send.
+/// Like [`Json`], but also accepts `text/plain`, the `fetch` default for strings. Only CSRF-safe on routes that
+/// authenticate with custom headers.
 pub struct JsonOrText<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrText<T> {
@@ -64,22 +64,22 @@ const MAX_EXACT_FLOAT: f64 = 9_007_199_254_740_992.0;
 /// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
 /// Members that may be missing also need `#[serde(default)]`.
 pub fn optional_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<Option<T>, D::Error> {
-    let number = Option::<WholeNumber>::deserialize(deserializer)?;
-    number.map(|WholeNumber(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
+    let number = Option::<Integer>::deserialize(deserializer)?;
+    number.map(|Integer(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
 }
 
-/// Asks the format for a `u64`, so that forms parse their text while JSON strings are rejected.
-struct WholeNumber(u64);
+/// Uses `deserialize_u64`, which accepts numeric text in forms but rejects JSON strings.
+struct Integer(u64);
 
-impl<'de> Deserialize<'de> for WholeNumber {
+impl<'de> Deserialize<'de> for Integer {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_u64(WholeNumberVisitor).map(Self)
+        deserializer.deserialize_u64(IntegerVisitor).map(Self)
     }
 }
 
-struct WholeNumberVisitor;
+struct IntegerVisitor;
 
-impl Visitor<'_> for WholeNumberVisitor {
+impl Visitor<'_> for IntegerVisitor {
     type Value = u64;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

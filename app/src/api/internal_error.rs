@@ -1,4 +1,4 @@
-//! How pages and the API report internal errors: the cause is logged, and the client gets only a reference to it.
+//! Internal error reporting: the cause is logged, and the client sees only a correlation ID.
 
 use std::hash::{BuildHasher as _, RandomState};
 
@@ -6,30 +6,30 @@ use http::{HeaderName, StatusCode};
 use postern_core::engine::InternalError;
 use postern_core::port::WorkError;
 
-/// The response header with the reference of an internal error. The log contains the same reference.
+/// Response header carrying the correlation ID of a logged internal error.
 pub const REFERENCE: HeaderName = HeaderName::from_static("x-postern-reference");
 
-/// Returns a reference such as `7F3A-09BC`. It grants nothing, so it needs no secure randomness.
+/// Returns a correlation ID such as `7F3A-09BC`. It is not secret, so no CSPRNG is needed.
 pub fn next_reference() -> String {
     let hash = RandomState::new().hash_one(());
     format!("{:04X}-{:04X}", hash >> 48, (hash >> 32) & 0xffff)
 }
 
-/// What an internal error means for the client.
+/// Client-facing classification of an internal error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InternalErrorKind {
     /// The store is unavailable, or a record is damaged or contended. The request may succeed later.
     Unavailable,
-    /// The client already has too much expensive work in the queue.
+    /// The client has exceeded its quota in the blocking pool.
     ShareExceeded,
-    /// The queue for expensive work is full.
+    /// The blocking pool's queue is full.
     Overloaded,
-    /// A defect of the portal.
+    /// A bug.
     Internal,
 }
 
 impl InternalErrorKind {
-    /// Seconds after which a request can be repeated if the portal was unavailable or busy.
+    /// `Retry-After` value in seconds for outages and overload.
     pub const RETRY_AFTER: u64 = WorkError::RETRY_AFTER;
 
     const fn classify(error: &InternalError) -> Self {
@@ -58,7 +58,7 @@ pub struct InternalErrorReport {
 }
 
 impl InternalErrorReport {
-    /// Logs an internal error once, with the reference that the client gets.
+    /// Logs the error under a new correlation ID.
     pub fn log(error: &InternalError) -> Self {
         let reference = next_reference();
         let kind = InternalErrorKind::classify(error);

@@ -18,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn case_and_parameters_do_not_matter() {
+    fn media_type_match_ignores_case_and_parameters() {
         let is_json = |declared: &'static str| {
             is(&HeaderMap::from_iter([(header::CONTENT_TYPE, HeaderValue::from_static(declared))]), JSON)
         };

@@ -1,5 +1,5 @@
-//! What the JSON routes of all features share: problem documents, extractors and the OpenAPI document. A handler parses
-//! the request, calls one use case and responds. Every route is registered together with its description.
+//! Shared JSON API infrastructure: problem documents, extractors and the OpenAPI document. A handler parses the
+//! request, calls one use case and responds. Every route is registered together with its description.
 
 mod description;
 pub mod header;

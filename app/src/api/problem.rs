@@ -18,20 +18,20 @@ use super::schemas::FactorKind;
 #[derive(Debug)]
 pub struct Problem {
     kind: &'static Kind,
-    /// The status of `kind`, unless the problem was made for another status.
+    /// Defaults to `kind.status`.
     status: StatusCode,
     pub(crate) detail: String,
     retry_after: Option<u64>,
     retry_at: Option<RetryAt>,
-    /// The kinds of factor that can be verified for a step-up.
+    /// The factor kinds that can be verified for a step-up.
     factors: Vec<String>,
 }
 
-/// An error (RFC 9457). Programs can rely on `type`, which never changes. `detail` is for people who read their logs.
+/// An error (RFC 9457). `type` is stable and machine-readable; `detail` is human-readable.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Problem)]
 pub struct Body<'a> {
-    /// Identifies the kind of problem.
+    /// Identifies the problem type.
     #[serde(rename = "type")]
     #[schema(format = "uri", pattern = "^urn:postern:[a-z-]+$", example = "urn:postern:not-enrolled")]
     type_: String,
@@ -50,13 +50,13 @@ pub struct Body<'a> {
     /// The same text as `detail`, for older clients.
     #[schema(example = "The factor does not exist or belongs to someone else.")]
     error: &'a str,
-    /// With `urn:postern:step-up`: the kinds of factor that can be verified.
+    /// With `urn:postern:step-up`: the factor kinds that can be verified.
     #[serde(skip_serializing_if = "<[String]>::is_empty")]
     #[schema(required = false, value_type = Vec<FactorKind>, example = json!(["totp"]))]
     factors: &'a [String],
 }
 
-/// An error that has a problem document. `?` converts it in handlers.
+/// Conversion to a [`Problem`], which lets handlers use `?`.
 pub trait ToProblem {
     fn to_problem(&self) -> Problem;
 }
@@ -68,7 +68,7 @@ impl<E: ToProblem> From<E> for Problem {
 }
 
 impl ToProblem for &'static Kind {
-    /// Uses the meaning of the kind as the detail.
+    /// Uses the problem type's generic description as `detail`.
     fn to_problem(&self) -> Problem {
         Problem::new(self, self.meaning)
     }
@@ -164,7 +164,7 @@ impl Problem {
         Self { retry_after: Some(secs), ..self }
     }
 
-    /// Asks the client to wait until a point in time, which [`set_retry_after`] turns into the header.
+    /// Sets the earliest retry time, which [`set_retry_after`] converts to `Retry-After`.
     #[must_use]
     pub fn retry_at(self, at: Timestamp) -> Self {
         Self { retry_at: Some(RetryAt(at)), ..self }
@@ -200,7 +200,7 @@ impl Problem {
         }
         let (line, column) = (error.line(), error.column());
         let path = path_error.path().to_string();
-        // The error message quotes values of the body. Only names of members, which the API defines, are taken from it.
+        // serde's message may quote secret values, so extract only the field name.
         let message = error.to_string();
         let member_after =
             |start: &str| message.strip_prefix(start).and_then(|rest| rest.split('`').next()).map(str::to_owned);
@@ -213,7 +213,7 @@ impl Problem {
         } else {
             format!("The member {path} is of the wrong type")
         };
-        // Errors in forms have no position.
+        // URL-encoded bodies have no line or column.
         let at = if line > 0 { format!(" (line {line}, column {column})") } else { String::new() };
         Self::new(kind::MALFORMED, format!("{detail}{at}."))
     }
@@ -227,7 +227,7 @@ impl Problem {
         Self::new(kind::MALFORMED, "The body is not UTF-8.")
     }
 
-    /// Returns the problem for a request that was refused before it reached a use case.
+    /// Returns the problem for a request that was rejected before it reached a use case.
     pub fn from_status(status: StatusCode) -> Self {
         let (kind, detail) = match status {
             StatusCode::NOT_FOUND => (kind::NOT_FOUND, kind::NOT_FOUND.meaning),
@@ -245,7 +245,7 @@ impl Problem {
         Self { status, ..Self::new(kind, detail) }
     }
 
-    /// Returns the problem for a request whose `Host` is not the one of this portal.
+    /// Returns the problem for an unexpected `Host` header.
     pub fn wrong_host(origin: &str) -> Self {
         Self::new(kind::HOST, format!("The address of this portal is {origin}."))
     }
@@ -276,7 +276,7 @@ impl ToProblem for Refusal {
             Self::NotACode => new(kind::NOT_A_CODE, "A code has 6 or 8 digits."),
             Self::NotAnAddress(error) => new(kind::NOT_AN_ADDRESS, &error.to_string()),
             Self::BadSetting(field) => new(kind::BAD_SETTING, &format!("{field} is out of range.")),
-            // The routes of browser sessions respond with 200 and `status: false` instead.
+            // Browser session routes return 200 with `status: false` instead.
             Self::Wrong { .. } | Self::Replayed { .. } => kind::WRONG.into(),
             Self::Throttled { until } => wait(kind::THROTTLED, until, "Too many failed attempts in a row."),
             Self::Blocked => new(

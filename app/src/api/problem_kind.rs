@@ -1,9 +1,9 @@
-//! The kinds of problem that the API responds with: stable type, status, title and meaning. Responses and the OpenAPI
+//! The problem types that the API responds with: stable type, status, title and meaning. Responses and the OpenAPI
 //! document both use them.
 
 use http::StatusCode;
 
-/// A kind of problem (RFC 9457 §3.1.1). Its `type` is `urn:postern:` followed by `code`.
+/// A problem type (RFC 9457 §3.1.1). Its `type` is `urn:postern:` followed by `code`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kind {
     pub code: &'static str,
@@ -32,7 +32,6 @@ macro_rules! kinds {
             retryable: kinds!(@ $($retryable)?),
         };)*
 
-        /// All kinds of problem.
         pub const ALL: &[Kind] = &[$(*$name),*];
     };
     (@) => { false };

@@ -1,5 +1,5 @@
 //! The error responses of routes in the OpenAPI document. `ErrorResponses<(SessionRoute, JsonBody, …)>` in the
-//! `responses` of a route adds one response for each status, which lists the possible kinds of problem.
+//! `responses` of a route adds one response for each status, which lists the possible problem types.
 
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
@@ -15,15 +15,14 @@ use utoipa::{IntoResponses, ToSchema};
 use super::problem::Body;
 use super::problem_kind::{self, Kind};
 
-/// A set of kinds of problem.
+/// A set of problem types.
 pub trait Refusals {
     fn kinds() -> Vec<Kind>;
 }
 
-/// The error responses of a route.
 pub struct ErrorResponses<T>(PhantomData<T>);
 
-/// `Name: KIND, KIND;` declares a set.
+/// Declares [`Refusals`] sets with the syntax `Name: KIND, KIND;`.
 macro_rules! refusals {
     ($($(#[$doc:meta])* $name:ident: $($kind:ident),*;)*) => {
         $($(#[$doc])*
@@ -38,7 +37,7 @@ macro_rules! refusals {
 }
 
 refusals! {
-    /// Routes under `/api/` that authenticate neither a session nor the headers of a client or an operator.
+    /// Routes under `/api/` without session, API key or admin authentication.
     ApiRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE;
     /// Routes for monitoring, which accept any `Host`.
     MonitoringRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG;
@@ -50,12 +49,12 @@ refusals! {
     GateRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, STORE_UNAVAILABLE, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
     /// Routes that rate limit wrong app passwords.
     AppPasswordRateLimit: TOO_MANY_REFUSALS;
-    /// Routes that change something.
+    /// State-changing routes, which are subject to the CSRF check.
     StateChange: ORIGIN;
     JsonBody: MEDIA_TYPE;
-    /// Routes whose body has a code.
+    /// Routes that take a one-time code.
     CodeInput: NOT_A_CODE;
-    /// Routes that have a member or header with a limited range.
+    /// Routes with a range-checked field or header.
     BoundedInput: BAD_SETTING;
     FactorCreation: STEP_UP, SUSPENDED;
     PasskeySignIn: SUSPENDED;
@@ -63,11 +62,11 @@ refusals! {
     FactorRename: FIXED_NAME;
     EnrolledFactor: NOT_ENROLLED;
     FactorAttempt: THROTTLED, BLOCKED;
-    /// Routes that verify a factor of a client's user. Such a factor is never locked.
+    /// Verification routes for API clients, which throttle but never lock out.
     ClientAttempt: THROTTLED;
     UniqueFactor: ALREADY_ENROLLED;
     SessionStart: TOO_MANY_SESSIONS;
-    /// Routes that only a session without an account can use.
+    /// Routes restricted to anonymous sessions.
     VisitorOnly: SIGNED_IN;
     EmailRequest: NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
     EmailCodeAttempt: NO_CODE, CODE_VOID, ADDRESS_OF_ACCOUNT;
@@ -80,13 +79,13 @@ refusals! {
     ApiKeyRequest: GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
     ApiKeyActivation: GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
     ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
-    /// Routes that respond to a wrong code with 401, and to others too if the client has chosen that.
+    /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
     CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
     U2fKeyRegistration: U2F_REFUSED, ALREADY_ENROLLED, TOO_MANY_KEYS;
     U2fKeyAssertion: U2F_REFUSED, U2F_CLONED;
     VaultRoute: BAD_SETTING;
     VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
-    /// Routes with bodies or responses that may be larger than elsewhere.
+    /// Routes with a raised body size limit.
     LargeBody: BUSY;
     VaultWrite: TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
     VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
@@ -130,7 +129,7 @@ impl<T: Refusals> IntoResponses for ErrorResponses<T> {
     }
 }
 
-/// Returns the response for one status, which lists the given kinds of problem.
+/// Returns the response for one status, which lists the given problem types.
 fn response(kinds: &[Kind]) -> Response {
     let lines: Vec<String> = kinds.iter().map(|kind| format!("`{}`: {}", kind.urn(), kind.meaning)).collect();
     let urns = kinds.iter().map(|kind| kind.urn());

@@ -7,7 +7,7 @@ use serde::Serialize;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
-/// A kind of factor.
+/// A factor kind.
 pub struct FactorKind;
 
 impl PartialSchema for FactorKind {

@@ -1,4 +1,4 @@
-//! The groups of routes in the OpenAPI document.
+//! OpenAPI tags.
 
 pub const SESSION: &str = "Session";
 pub const EMAIL_CODE: &str = "Email code";
@@ -15,7 +15,7 @@ pub const GATE: &str = "Gate";
 pub const HEALTH: &str = "Health";
 pub const REFERENCE: &str = "This reference";
 
-/// The tag of the operator routes, which exist only if operators have a name and a password.
+/// Tag for the admin routes, which are mounted only if admin credentials are configured.
 pub const OPERATORS: (&str, &str) = ("Operators", "Status of the server and the database, and the log level.");
 
 /// All other tags with their descriptions, in the order in which they are shown.

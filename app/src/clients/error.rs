@@ -11,14 +11,14 @@ use crate::api::{Problem, ToProblem, problem_kind};
 /// Why a client operation was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ClientRefusal {
-    /// The client may also be disabled or rotated: callers are not told which.
+    /// Also returned for disabled and rotated API keys, so that callers cannot tell these cases apart.
     #[error("the API key or the API secret is wrong, or the key is not active")]
     InvalidCredentials,
     #[error("this API key was not sent to this email address, or it has expired")]
     UnknownApiKey,
     #[error("this API key is already activated. Its secret can't be shown again. Request another key")]
     AlreadyActivated,
-    /// Another secret of the key was saved or used before.
+    /// A different secret for this API key has already been confirmed or used.
     #[error("another secret of this API key is already in use")]
     SecretReplaced,
     #[error("API keys can only be requested and activated through a gateway")]
@@ -27,22 +27,22 @@ pub enum ClientRefusal {
     TooManyApiKeys,
     #[error("one of the API keys is already being replaced by another one, or both are the same")]
     RotatedElsewhere,
-    /// Records of another client are still being moved to this one, so it can be neither deleted nor rotated.
+    /// The client is the target of an unfinished key rotation, so it cannot be deleted or rotated.
     #[error(
         "one of the API keys is still replacing a third one. Finish that rotation first: repeat the request with the \
          third key as the old one until no records are left"
     )]
     RotationUnfinished,
-    /// Only a session of the account manages the API keys of its address.
+    /// The email address belongs to an account, so managing its API keys requires signing in.
     #[error("verify the email address first, or sign in to its account")]
     AddressHasAccount,
-    /// The session has not proved the address within the last 10 minutes.
+    /// The email address has not been verified in this session within the last 10 minutes.
     #[error("verify the email address first, or sign in to its account")]
     AddressNotProved,
     /// Too many failed requests from this network, for this API key or in total.
     #[error("too many failed requests")]
     TooManyRefusals { until: Timestamp },
-    /// A refusal that all products share, for example by the verification engine or a limit on emails.
+    /// An error that is not specific to API clients, such as a wrong code or an email rate limit.
     #[error("refused: {}", .0.code())]
     #[serde(untagged)]
     Shared(Refusal),

@@ -1,5 +1,5 @@
-//! TOTP, WebAuthn and raw FIDO U2F for the users of a client. The client names the relying party. A key that was
-//! registered with U2F also passes WebAuthn logins.
+//! TOTP, WebAuthn and FIDO U2F operations on an API client's users. The client specifies the relying party. Security
+//! keys registered through U2F also work with WebAuthn.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
@@ -29,14 +29,14 @@ pub struct TotpEnrolment {
     pub provisioning: Provisioning,
 }
 
-/// The relying party and the user of a ceremony, and the client's authenticator preferences.
+/// Client-supplied parameters for a WebAuthn ceremony.
 #[derive(Clone, Debug)]
 pub struct CeremonyParams {
     pub rp: RelyingParty,
     pub name: String,
     pub display_name: String,
-    /// Whether a new key should be discoverable (WebAuthn Level 3, 5.4.6). Security keys have room for few discoverable
-    /// credentials, and list the users of those.
+    /// Whether to create a discoverable credential (WebAuthn Level 3 §5.4.6). These use up limited storage on the
+    /// security key and expose the user name to whoever holds it.
     pub resident_key: Preference,
     pub user_verification: Preference,
 }
@@ -51,14 +51,14 @@ pub enum Preference {
 pub struct CredentialId(pub Vec<u8>);
 
 impl CredentialId {
-    /// Returns the name of the key in the API: SHA-256 as unpadded base64url.
+    /// Returns the API's `key_handle_hash`: the SHA-256 of the credential ID, as unpadded base64url.
     pub fn hash(&self) -> String {
         BASE64URL_NOPAD.encode(&Sha256::digest(&self.0))
     }
 }
 
 impl Caller {
-    /// Adds a user with a new secret, which expires unless a code confirms it.
+    /// Creates a user with a pending TOTP enrolment, which expires unless confirmed.
     ///
     /// # Errors
     ///
@@ -80,13 +80,13 @@ impl Caller {
         Ok(TotpEnrolment { id, provisioning })
     }
 
-    /// Verifies a code. The first correct one confirms the secret.
+    /// Verifies a TOTP code. The first success confirms the enrolment.
     ///
     /// # Errors
     ///
     /// `Wrong`, `Replayed` or `Throttled`; `NotEnrolled` if there is no such user.
     pub async fn verify_totp(&self, id: &SubjectId, code: &Code) -> Result<()> {
-        self.backend().check_codes_expired(self.now())?;
+        self.backend().check_restore_replay_window(self.now())?;
         let (now, user) = (self.now(), self.user(Totp, id).await?);
         let result = engine::count_and_verify(&user, &totp::KIND, &Submission::Code(code), now).await;
         if let Some(Refusal::Wrong { next, .. } | Refusal::Replayed { next, .. }) = shared_refusal(&result)
@@ -100,7 +100,7 @@ impl Caller {
         Ok(())
     }
 
-    /// Removes a user with a TOTP secret.
+    /// Deletes a TOTP user.
     ///
     /// # Errors
     ///
@@ -133,7 +133,7 @@ impl Caller {
         Ok(users)
     }
 
-    /// Begins the registration of a key. Adds a user unless `id` names one; the client may choose the ids.
+    /// Begins a WebAuthn registration, creating the user if `id` is `None` or unknown.
     ///
     /// # Errors
     ///
@@ -150,7 +150,7 @@ impl Caller {
         let id = id.unwrap_or_else(|| self.records.entropy.id());
         let user = User::new(self, SecurityKeys, &id);
         let existing = match existing {
-            // Writing a user without keys extends the time to register one.
+            // No security key is registered yet, so rewrite the record to renew its TTL.
             Ok(keys) if keys.is_empty() => user.change(|holder| Ok(usable_credentials(holder)?)).await,
             existing => existing,
         };
@@ -176,7 +176,7 @@ impl Caller {
         Ok((id, options))
     }
 
-    /// Verifies an attestation and adds the key.
+    /// Verifies a WebAuthn attestation and stores the credential.
     ///
     /// # Errors
     ///
@@ -193,14 +193,14 @@ impl Caller {
             let slot = (user.key.slot(), CeremonyKind::Registration);
             let state = ceremony::take::<RegistrationCeremony>(&self.records, slot, &hash, self.now()).await?;
             let state = state.ok_or(BadRegistration(KeyResponseError::NoCeremony))?;
-            check_same_party(&state.rp, rp).map_err(BadRegistration)?;
+            check_relying_party(&state.rp, rp).map_err(BadRegistration)?;
             let key = security_key::verify_registration(&state, response);
             self.add_key(&user, key.map_err(|error| UseCaseError::from_key_error(error, BadRegistration))?).await
         };
         self.record_attempt(SecurityKeys, attempt.await).await
     }
 
-    /// Begins an authentication with any of a user's keys. The `appid` extension includes U2F keys.
+    /// Begins a WebAuthn authentication. U2F credentials are included through the `appid` extension.
     ///
     /// # Errors
     ///
@@ -238,7 +238,7 @@ impl Caller {
             let slot = (user.key.slot(), CeremonyKind::Authentication);
             let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } =
                 ceremony::begin_key_attempt(&user, slot, &hash, |_| true, now).await?;
-            check_same_party(&ceremony.rp, rp).map_err(BadAssertion)?;
+            check_relying_party(&ceremony.rp, rp).map_err(BadAssertion)?;
             let key = keys.iter().find(|key| key.credential_id == response.credential_id());
             let key = key.ok_or(BadAssertion(KeyResponseError::UnknownKey))?;
             let assertion = security_key::verify_assertion(&ceremony, key, response)
@@ -249,7 +249,7 @@ impl Caller {
         self.record_attempt(SecurityKeys, attempt.await).await
     }
 
-    /// Removes a user with all keys.
+    /// Deletes a user and all their security keys.
     ///
     /// # Errors
     ///
@@ -258,18 +258,18 @@ impl Caller {
         self.user(SecurityKeys, id).await?.remove().await
     }
 
-    /// As [`remove_keys`](Self::remove_keys), but idempotent.
+    /// Same as [`remove_keys`](Self::remove_keys), but idempotent.
     ///
     /// # Errors
     ///
-    /// `NoClient` if a rotation is moving the user away.
+    /// `InvalidCredentials` if a rotation is moving the user away.
     pub async fn remove_user(&self, id: &SubjectId) -> Result<()> {
         let removed = self.remove_keys(id).await;
         if shared_refusal(&removed) == Some(&Refusal::NotEnrolled) { Ok(()) } else { removed }
     }
 
-    /// Removes a key by its [hash](CredentialId::hash), or all U2F keys by `u2f`. The last key is removed with the
-    /// user.
+    /// Removes the credential with this [hash](CredentialId::hash), or all U2F credentials if `hash` is `u2f`. Removing
+    /// the last credential also deletes the user.
     ///
     /// # Errors
     ///
@@ -303,7 +303,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// `NoClient` if the client was disabled or rotated meanwhile.
+    /// `InvalidCredentials` if the client was disabled or rotated meanwhile.
     pub async fn begin_u2f(&self, app_id: AppId) -> Result<(SubjectId, u2f::Ceremony)> {
         let id = self.records.entropy.id();
         let user = User::new(self, SecurityKeys, &id);
@@ -315,7 +315,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// As [`finish_registration`](Self::finish_registration).
+    /// Same as [`finish_registration`](Self::finish_registration).
     pub async fn finish_u2f(&self, id: &SubjectId, response: &RawRegisterResponse) -> Result<CredentialId> {
         let attempt = async {
             let user = self.user(SecurityKeys, id).await?;
@@ -345,7 +345,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// As [`finish_login`](Self::finish_login).
+    /// Same as [`finish_login`](Self::finish_login).
     pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &RawSignResponse) -> Result<()> {
         let attempt = async {
             let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
@@ -360,7 +360,7 @@ impl Caller {
         self.record_attempt(SecurityKeys, attempt.await).await.map(drop)
     }
 
-    /// Removes the user of a U2F key.
+    /// Deletes a U2F user.
     ///
     /// # Errors
     ///
@@ -419,7 +419,7 @@ impl Caller {
         if result != metrics::INTERNAL_ERROR {
             tracing::info!(target: "postern::auth", %client, %factor, result, problem, %network);
         }
-        // Throttled attempts and unknown users verify nothing, and should not cause another write.
+        // Nothing was verified for throttled or unknown users, so skip the counter write.
         if problem.is_some() && !matches!(shared, Some(Refusal::NotEnrolled | Refusal::Throttled { .. })) {
             self.slot.record_usage(FAILURES, 1).await;
         }
@@ -435,12 +435,12 @@ fn is_u2f(key: &State) -> bool {
     key.app_id.is_some()
 }
 
-/// For a U2F key, the browser decides whether it belongs to the relying party.
+/// Returns whether the credential matches the RP ID. Always true for U2F, where the browser checks the AppID.
 fn is_usable_for(key: &State, rp: &RelyingParty) -> bool {
     is_u2f(key) || key.rp_id == rp.id
 }
 
-fn check_same_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
+fn check_relying_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
     if expected.id == actual.id && expected.origin == actual.origin {
         Ok(())
     } else {

@@ -1,8 +1,7 @@
 //! Clients: services that call the API to verify second factors of their own users. Users are encrypted with keys
 //! derived from the client's API secret, so the store and the master key are not enough to read them.
 //!
-//! [`Clients`] (`service`, `portable`) manages API keys and authenticates a [`Caller`], which enrols and verifies the
-//! `factors` of its users. Below them are `rotation`, `user` and `records`.
+//! [`Clients`] manages API keys. Authentication yields a [`Caller`], which enrols and verifies its users' factors.
 
 mod api;
 mod error;

@@ -26,10 +26,10 @@ use super::user::User;
 
 const PAGE_SIZE: usize = 100;
 
-/// How many users are loaded or written at the same time.
+/// Maximum number of users read or written concurrently.
 const CONCURRENCY: usize = 32;
 
-/// The first line of an export.
+/// API client metadata, written as the first line of an export file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PortableClient {
     pub key: ApiKey,
@@ -41,7 +41,7 @@ pub struct PortableClient {
     pub options: ClientOptions,
 }
 
-/// A user with confirmed factors of one kind.
+/// An exported user, with either a TOTP secret or security keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PortableUser {
@@ -68,7 +68,7 @@ pub struct PortableTotp {
     /// The lifetime of a code in seconds.
     pub period: Option<u64>,
     pub label: Option<String>,
-    /// The time step of the last accepted code: that code and earlier ones are not accepted again.
+    /// The last accepted TOTP time step, for replay protection.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_step: Option<u64>,
 }
@@ -84,18 +84,18 @@ pub struct PortableKeys {
 pub struct Export {
     pub client: PortableClient,
     caller: Caller,
-    /// The users who are not exported yet.
+    /// Store keys of the users still to be exported.
     remaining: Vec<Key>,
 }
 
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportSummary {
-    /// New users with a TOTP secret.
+    /// Number of TOTP users created.
     pub totp: u64,
-    /// New users with security keys.
+    /// Number of WebAuthn users created.
     pub webauthn: u64,
-    /// Users who existed already.
+    /// Number of users skipped because they already exist.
     pub existing: u64,
     pub left_out: Vec<SkippedItem>,
 }
@@ -121,9 +121,9 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoClient` if the pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if it is part of a rotation.
-    pub async fn begin_export(&self, pair: ApiCredentials<'_>) -> Result<Export> {
-        let caller = self.verify_not_rotating(pair).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if the API key is part of a rotation.
+    pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
+        let caller = self.verify_not_rotating(credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let mut remaining = Vec::new();
         for kind in UserKind::ALL {
             remaining.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
@@ -133,8 +133,7 @@ impl Clients {
         Ok(Export { client: PortableClient { key, email, verifier, options }, caller, remaining })
     }
 
-    /// Returns the next users, or `None` after the last. Skips unconfirmed users, and unreadable ones, which are
-    /// logged.
+    /// Returns the next batch of users, or `None` when done. Skips pending enrolments and unreadable records.
     ///
     /// # Errors
     ///
@@ -153,22 +152,22 @@ impl Clients {
         Ok(Some(users.into_iter().flatten().collect()))
     }
 
-    /// Adds users to the client of `pair`, and first creates it from `client` if there is none. Existing users stay as
-    /// they are, so an interrupted import can be repeated.
+    /// Imports users, first creating the API client from `client` if needed. Existing users are left unchanged, so an
+    /// interrupted import can be retried.
     ///
     /// # Errors
     ///
-    /// As [`begin_export`](Self::begin_export), and `NoApiKey` if `client` is needed but missing.
+    /// Same as [`begin_export`](Self::begin_export), and `UnknownApiKey` if `client` is needed but missing.
     pub async fn import(
         &self,
-        pair: ApiCredentials<'_>,
+        credentials: ApiCredentials<'_>,
         client: Option<&PortableClient>,
         users: Vec<PortableUser>,
         dry_run: bool,
     ) -> Result<ImportSummary> {
-        let caller = match self.verify_not_rotating(pair).await? {
+        let caller = match self.verify_not_rotating(credentials).await? {
             Some(caller) => caller,
-            None => self.import_client(pair, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run).await?,
+            None => self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run).await?,
         };
         let (mut total, mut users) = (ImportSummary::default(), users.into_iter());
         while users.len() > 0 {
@@ -191,8 +190,8 @@ impl Clients {
         Ok(total)
     }
 
-    async fn verify_not_rotating(&self, pair: ApiCredentials<'_>) -> Result<Option<Caller>> {
-        let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, pair).await? else { return Ok(None) };
+    async fn verify_not_rotating(&self, credentials: ApiCredentials<'_>) -> Result<Option<Caller>> {
+        let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, credentials).await? else { return Ok(None) };
         if caller.client.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
@@ -202,16 +201,16 @@ impl Clients {
 
     async fn import_client(
         &self,
-        pair: ApiCredentials<'_>,
+        credentials: ApiCredentials<'_>,
         portable: &PortableClient,
         dry_run: bool,
     ) -> Result<Caller> {
-        let key: ApiKey = pair.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
-        let secret = pair.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
         let (slot, verifier, now) = (self.slot(key.as_str()), verifier(&secret), self.backend.now());
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
-        // An existing client has another secret, or is disabled.
+        // Authentication already failed, so a stored client is either disabled or has a different secret.
         if slot.load().await?.is_some() || !matches_file {
             return Err(ClientRefusal::InvalidCredentials.into());
         }
@@ -280,7 +279,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
 fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
     let PortableTotp { secret, algorithm, digits, period, label, last_step, .. } = totp;
     let describe_error = |refusal: Refusal| match refusal {
-        Refusal::BadSetting(member) => format!("TOTP: its {member} is not supported"),
+        Refusal::BadSetting(member) => format!("TOTP: unsupported {member}"),
         other => format!("TOTP: {}", other.code()),
     };
     let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period)).map_err(describe_error)?;
@@ -289,7 +288,7 @@ fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
     Ok(totp::State { last_step, ..totp::State::new(setting, secret, label) })
 }
 
-/// Returns a user, or `None` if no factor is confirmed.
+/// Converts a user record to the export format. Returns `None` if it has no confirmed factor.
 fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
     let Some(subject) = holder.subject.as_ref().filter(|subject| subject.transfer.is_none()) else { return Ok(None) };
     let uuid = subject.id;

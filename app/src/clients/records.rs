@@ -1,4 +1,4 @@
-//! The records of clients, and the keys that encrypt them.
+//! Storage layout and encryption keys for API clients.
 //!
 //! Slots are keyed hashes. The records in the last two rows can be found and decrypted only with the API secret.
 //!
@@ -31,14 +31,14 @@ use crate::backend::Backend;
 
 pub(super) const CLIENT: &str = "client";
 
-/// The counter of failed attempts. [`UserKind::counter`] names the others.
+/// Name of the usage counter for failed verification attempts.
 pub(super) const FAILURES: &str = "usage/failures";
 const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.counter(), FAILURES];
 
 /// Maximum number of entries in a client's log of throttled users.
 const MAX_THROTTLED: usize = 100;
 
-/// Each user of a client has factors of one kind.
+/// The factor kind of an API client's user. Each user has exactly one.
 #[derive(Clone, Copy)]
 pub(super) enum UserKind {
     Totp,
@@ -56,7 +56,7 @@ impl UserKind {
         }
     }
 
-    /// Returns the name of the counter of users with a confirmed factor.
+    /// Returns the name of the usage counter for enrolled users of this kind.
     pub const fn counter(self) -> &'static str {
         match self {
             Self::Totp => "usage/totp",
@@ -77,7 +77,7 @@ pub(super) fn credential_index(client: &Client) -> String {
     format!("credential/{}", client.id)
 }
 
-/// Deletes the records with this name in all slots.
+/// Scans the store and deletes every record called `name`.
 pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
     for slot in backend.store.slots(name, backend.now()).await? {
         backend.store.delete(&Key::new(slot, name), Expect::Anything, backend.now()).await?;
@@ -85,7 +85,7 @@ pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), Inte
     Ok(())
 }
 
-/// Access to the slot of one API key, whose client need not exist.
+/// Handle to the records stored for one API key. The client record may not exist.
 pub(super) struct ClientSlot {
     backend: Arc<Backend>,
     pub key: Key,
@@ -125,14 +125,14 @@ impl ClientSlot {
     }
 
     /// Adds to a counter atomically and returns the sum.
-    pub async fn add_usage(&self, counter: &str, by: i64) -> Result<u64, InternalError> {
-        let tally = Tally { key: Key::new(self.key.slot(), counter), delta: by, limit: u64::MAX };
+    pub async fn add_usage(&self, counter: &str, delta: i64) -> Result<u64, InternalError> {
+        let tally = Tally { key: Key::new(self.key.slot(), counter), delta, limit: u64::MAX };
         Ok(self.backend.store.tally(&tally).await?.unwrap_or_default())
     }
 
-    /// As [`add_usage`](Self::add_usage), after a committed change: a failure is only logged.
-    pub async fn record_usage(&self, counter: &'static str, by: i64) {
-        metrics::best_effort(counter, self.add_usage(counter, by).await);
+    /// Like [`add_usage`](Self::add_usage), but best-effort: errors are logged and ignored.
+    pub async fn record_usage(&self, counter: &'static str, delta: i64) {
+        metrics::best_effort(counter, self.add_usage(counter, delta).await);
     }
 
     pub async fn reset_usage(&self) -> Result<(), InternalError> {
@@ -142,7 +142,7 @@ impl ClientSlot {
         Ok(())
     }
 
-    /// Logs the slot of a throttled user. Without the API secret, this reveals only how many there are.
+    /// Appends a user's hashed ID to the client's list of throttled users.
     pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
         let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
         let value = self.backend.records.seal(&log, &user.slot())?;
@@ -151,7 +151,7 @@ impl ClientSlot {
         Ok(self.backend.store.append(entry, now).await?)
     }
 
-    /// Returns the slots of the logged users who are still throttled.
+    /// Returns the hashed ID and backoff state of each user who is still throttled.
     pub async fn throttled(&self) -> Result<Vec<(String, ThrottleState)>, InternalError> {
         let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
         let entries = self.backend.store.recent(&log, MAX_THROTTLED, now).await?;
@@ -168,7 +168,7 @@ impl ClientSlot {
     }
 }
 
-/// A client expires if it is not activated in time, and some time after a rotation has emptied it.
+/// Returns the client record's expiry time. Only unactivated and fully rotated clients expire.
 fn expires_at(client: &Client) -> Option<Timestamp> {
     match client.activated {
         None => Some(client.requested_at + API_KEY_ACTIVATION_PERIOD),
@@ -176,8 +176,8 @@ fn expires_at(client: &Client) -> Option<Timestamp> {
     }
 }
 
-/// The keys that find and decrypt a client's users. They are stored only during a rotation, encrypted with the other
-/// client's secret.
+/// Encryption and lookup keys derived from an API secret. Persisted only during a key rotation, wrapped with the other
+/// client's encryption key.
 #[derive(Serialize, Deserialize)]
 pub(super) struct DerivedKeys {
     sealing: Secret<[u8; 32]>,
@@ -204,7 +204,7 @@ fn derive(secret: &ApiSecret, info: &[u8]) -> Secret<[u8; 32]> {
     Secret::new(*key)
 }
 
-/// An authenticated client, and the only way to reach its users.
+/// An authenticated API client. Holds the encryption keys needed to access its users.
 pub struct Caller {
     pub(super) factors: Factors,
     pub(super) client: Client,
@@ -213,7 +213,7 @@ pub struct Caller {
     pub(super) records: Records,
     pub(super) index: LookupKey,
     pub(super) network: Network,
-    /// The source of an unfinished rotation to this client.
+    /// The client being replaced, while a key rotation to this client is in progress.
     pub(super) source: Option<Box<Caller>>,
 }
 

@@ -1,7 +1,7 @@
 //! Rotation: moves all users of a client (the source) to another API key and secret (the target), and re-encrypts them.
 //!
-//! The two clients are in two slots, so no write covers both. Every step is one conditional write, in an order from
-//! which a rotation can be resumed after any interruption:
+//! The two client records cannot be updated atomically. Each step is therefore one conditional write, ordered so that
+//! an interrupted rotation can be resumed:
 //!
 //! 1. the source is read;
 //! 2. the target is marked as receiving from the source, and stores the source's keys, encrypted with its own secret;
@@ -9,11 +9,10 @@
 //! 4. each user is frozen, copied and deleted. Several requests can do this at the same time;
 //! 5. the source is marked as done, then the target's mark is removed.
 //!
-//! The mark of a target counts only while its source is marked as rotating to it and is not done. If the source has not
-//! reached step 3, the target's mark is overruled by writing the source's record once more: a delayed step 3 then finds
-//! the record changed and starts again. So if two clients are rotated to each other, one request finds the other's
-//! mark, or its own record changed. The target of an unfinished rotation cannot be rotated until its source is done or
-//! has rolled back.
+//! The target's marker is valid only while the source is rotating to it. Before step 3, it can be invalidated by
+//! bumping the source's revision: the delayed compare-and-set then fails and restarts. If two clients are rotated to
+//! each other concurrently, one request therefore sees either the other's marker or a write conflict. A target cannot
+//! itself be rotated until the incoming rotation has finished or been rolled back.
 
 use std::sync::Arc;
 
@@ -33,18 +32,18 @@ use super::records::{Caller, ClientSlot, UserKind, credential_index, delete_all}
 use super::user::{User, is_confirmed};
 use crate::backend::Backend;
 
-/// How many users are moved at the same time.
+/// Maximum number of users migrated concurrently.
 const CONCURRENCY: usize = 32;
 
-/// How long one request moves users. The next request moves the rest.
-const MAX_SECS: u64 = 50;
+/// Time budget for one rotation request. Remaining users are migrated by the next request.
+const TIME_BUDGET_SECS: u64 = 50;
 
-/// How many failed attempts are copied with a user. After this many, the back-off has reached its maximum.
+/// Cap on the failure count copied for a migrated user. The backoff is already at its maximum by then.
 const MAX_COPIED_FAILURES: u32 = 60;
 
 const NO_BACK_OFF: Policy = Policy { free_attempts: u32::MAX, ..limits::SUBJECT };
 
-/// How many users one request has moved, and how many are left.
+/// Key rotation progress: users migrated by this request, and users remaining.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rotation {
     pub totp_complete: u64,
@@ -62,7 +61,7 @@ impl Rotation {
 enum NextStep {
     MoveUsers,
     Done,
-    /// The source was being rotated to a target that was disabled.
+    /// An earlier rotation must be undone first, because its new API key was disabled.
     RollBack,
 }
 
@@ -71,7 +70,7 @@ pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
     let (started_at, mut rolled_back) = (from.now(), None);
     for _ in 0..MAX_WRITE_ATTEMPTS {
         match begin(from, to, rolled_back).await? {
-            // No user was added since, because the old API key is accepted for nothing else.
+            // Nothing to migrate: a rotated API key cannot create users.
             NextStep::Done => return Ok(Rotation::default()),
             NextStep::MoveUsers => {
                 let rotation = Transfer { from, to, is_rollback: false }.move_all(started_at).await?;
@@ -89,7 +88,7 @@ pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
     Err(InternalError::Contended.into())
 }
 
-/// Does steps 1 to 3, as far as necessary. `rolled_back` is a disabled target from which all users were moved back.
+/// Marks both clients as rotating (module docs, steps 1 to 3). `rolled_back` is an earlier target, already emptied.
 async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Result<NextStep> {
     let backend = from.backend();
     for _ in 0..MAX_WRITE_ATTEMPTS {
@@ -98,7 +97,7 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
             if done.to != to.client.id {
                 return Err(ClientRefusal::RotatedElsewhere.into());
             }
-            remove_mark(to, |mark| mark.from == source.id).await?;
+            clear_marker(to, |marker| marker.from == source.id).await?;
             return Ok(NextStep::Done);
         }
         let is_started = source.is_rotating_to(to.client.id);
@@ -113,7 +112,7 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
         if target.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
-        let is_marked = target.incoming.as_ref().is_some_and(|mark| mark.from == source.id);
+        let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
         if !is_marked && !ensure_not_target(backend, &target).await? {
             continue;
         }
@@ -127,7 +126,7 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
             return Ok(NextStep::MoveUsers);
         }
 
-        // Written even if the mark exists, so that a request that is about to overrule it finds the record changed.
+        // Always write, so that a concurrent attempt to clear the rotation marker fails its compare-and-set.
         target.incoming =
             Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
         if target.options == ClientOptions::default() {
@@ -146,7 +145,7 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
     Err(InternalError::Contended.into())
 }
 
-/// Deletes the source's credential index and counters, and does step 5.
+/// Deletes the old client's credential index and counters, and marks the rotation as finished.
 async fn finish(from: &Caller, to: &Caller) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.client)).await?;
     from.slot.reset_usage().await?;
@@ -158,13 +157,13 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
         Ok(())
     };
     from.slot.update(mark_done).await?.ok_or(ClientRefusal::InvalidCredentials)?;
-    Ok(remove_mark(to, |mark| mark.from == from.client.id).await?)
+    Ok(clear_marker(to, |marker| marker.from == from.client.id).await?)
 }
 
-async fn remove_mark(target: &Caller, matches: impl Fn(&IncomingRotation) -> bool) -> Result<(), InternalError> {
+async fn clear_marker(target: &Caller, matches: impl Fn(&IncomingRotation) -> bool) -> Result<(), InternalError> {
     for _ in 0..MAX_WRITE_ATTEMPTS {
         let Some((mut client, revision)) = target.slot.load().await? else { return Ok(()) };
-        let is_marked = client.incoming.take_if(|mark| matches(mark)).is_some();
+        let is_marked = client.incoming.take_if(|marker| matches(marker)).is_some();
         if !is_marked || target.slot.write(&client, Expect::Revision(revision)).await? {
             return Ok(());
         }
@@ -172,11 +171,11 @@ async fn remove_mark(target: &Caller, matches: impl Fn(&IncomingRotation) -> boo
     Err(InternalError::Contended)
 }
 
-/// Refuses the target of an unfinished rotation, and prevents a rotation to it that has not reached step 3. Returns
-/// `false` if another request wrote first: the client must then be loaded again.
+/// Fails if a rotation to `client` is in progress, and invalidates any that is still starting. Returns `false` on a
+/// write conflict, in which case the caller must reload the client and retry.
 pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -> Result<bool> {
-    let Some(mark) = &client.incoming else { return Ok(true) };
-    let slot = ClientSlot::new(backend, mark.key.as_str());
+    let Some(marker) = &client.incoming else { return Ok(true) };
+    let slot = ClientSlot::new(backend, marker.key.as_str());
     match slot.load().await? {
         Some((source, _)) if source.is_rotating_to(client.id) => Err(ClientRefusal::RotationUnfinished.into()),
         Some((source, revision)) if source.rotated.is_none() => {
@@ -186,8 +185,8 @@ pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -
     }
 }
 
-/// Moves all users of a disabled target back, including those who were added there. First gives the target up, so that
-/// no more users are moved there. Returns the target's id, and how many users are left there.
+/// Aborts a rotation whose target was disabled, and moves all the target's users back to `source`. Returns the target's
+/// ID and the number of users still to be moved.
 async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, Rotation)> {
     let abandon = |client: &mut Client| match &mut client.rotated {
         Some(OutgoingRotation { to, finished_at: None, target: Some(target), .. }) => {
@@ -199,7 +198,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
     let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::InvalidCredentials)?;
     for kind in UserKind::ALL {
         for slot in source.user_slots(kind).await? {
-            // A request that is about to delete this user finds the record changed.
+            // Unfreezing bumps the revision, so a concurrent migration cannot delete this user.
             set_frozen(&User::in_slot(source, kind, &slot), false).await?;
         }
     }
@@ -214,7 +213,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
 }
 
 impl Caller {
-    /// Encrypts the keys of another client, bound to the ids of both.
+    /// Encrypts `other`'s derived keys under this client's key, with both client IDs as associated data.
     fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
         self.records.seal(&Key::new(self.client.id, format_args!("rotation/{}", other.client.id)), &other.keys)
     }
@@ -224,26 +223,26 @@ impl Caller {
         Ok(Self::new(&self.factors, slot, other, keys, self.network))
     }
 
-    /// Sets `source` if a rotation to this client is unfinished. Removes a stale mark, which contains the old keys.
+    /// Sets `self.source` if an incoming rotation is in progress. Otherwise clears any stale rotation marker.
     pub(super) async fn load_source(&mut self) -> Result<(), InternalError> {
-        let Some(mark) = &self.client.incoming else { return Ok(()) };
-        let slot = ClientSlot::new(self.backend(), mark.key.as_str());
+        let Some(marker) = &self.client.incoming else { return Ok(()) };
+        let slot = ClientSlot::new(self.backend(), marker.key.as_str());
         match slot.load().await? {
             Some((source, _)) if source.is_rotating_to(self.client.id) => {
-                self.source = Some(Box::new(self.unwrap_keys(slot, source, &mark.keys)?));
+                self.source = Some(Box::new(self.unwrap_keys(slot, source, &marker.keys)?));
             }
-            // A request may be about to do step 3.
+            // A concurrent request may be starting this rotation, so keep the marker.
             Some((source, _)) if source.rotated.is_none() => {}
-            _ => remove_mark(self, |current| current == mark).await?,
+            _ => clear_marker(self, |current| current == marker).await?,
         }
         Ok(())
     }
 
-    /// Returns a user, after moving the record here if it is still with the source of a rotation.
+    /// Returns a user handle, first migrating the user on demand if a key rotation is in progress.
     pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<User<'_>> {
         if let Some(from) = &self.source {
             let transfer = Transfer { from, to: self, is_rollback: false };
-            // A refusal means that this client was disabled after it was authenticated, and the source has rolled back.
+            // Rejected only if this client was disabled mid-request and the rotation was rolled back.
             let moved = transfer.move_user(&User::new(from, kind, id)).await;
             moved.map_err(|error| error.map_refusal(|_| ClientRefusal::InvalidCredentials))?;
         }
@@ -251,7 +250,7 @@ impl Caller {
     }
 }
 
-/// Step 4, or its reverse.
+/// Migrates users between two clients during a key rotation or its rollback.
 struct Transfer<'a> {
     from: &'a Caller,
     to: &'a Caller,
@@ -269,7 +268,7 @@ impl Transfer<'_> {
     async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Result<(u64, u64)> {
         let slots = self.from.user_slots(kind).await?;
         let moves = slots.into_iter().map(|slot| async move {
-            if started_at.secs_until(self.from.now()) >= MAX_SECS {
+            if started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
                 return false;
             }
             let moved = self.move_user(&User::in_slot(self.from, kind, &slot)).await;
@@ -286,7 +285,7 @@ impl Transfer<'_> {
     async fn move_user(&self, old: &User<'_>) -> Result<()> {
         let (now, store) = (self.from.now(), &self.from.records.store);
         let Some((mut holder, revision)) = set_frozen(old, true).await? else { return Ok(()) };
-        // A rollback unfreezes all users. If this one was frozen after that, it stays frozen.
+        // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
         if !source.slot.load().await?.is_some_and(|(source, _)| source.is_rotating(target.client.id, self.is_rollback))
         {
@@ -296,8 +295,8 @@ impl Transfer<'_> {
         subject.transfer = None;
         let new = User::new(self.to, old.kind, &subject.id);
 
-        // An existing record was copied by an interrupted request and may have changed since, so it is kept. In a
-        // rollback it is the original that an interrupted request left behind, and is overwritten.
+        // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
+        // rollback, where it is the stale original.
         let existing = store.load(&new.key, now).await?.map(|record| record.revision);
         if existing.is_none() {
             copy_attempts(old, &new).await?;
@@ -324,7 +323,7 @@ impl Transfer<'_> {
     }
 }
 
-/// Forbids or allows changes of a user. Returns the record, or `None` if it is missing or a tombstone.
+/// Locks or unlocks a user record for migration. Returns it, or `None` if it is missing or a tombstone.
 async fn set_frozen(user: &User<'_>, is_frozen: bool) -> Result<Option<(Holder, Revision)>, InternalError> {
     let (state, now) = (is_frozen.then_some(TransferState::Leaving), user.caller.now());
     for _ in 0..MAX_WRITE_ATTEMPTS {
@@ -343,7 +342,7 @@ async fn set_frozen(user: &User<'_>, is_frozen: bool) -> Result<Option<(Holder, 
     Err(InternalError::Contended)
 }
 
-/// Copies the count of failed attempts, so that a rotation does not grant new ones.
+/// Copies the failure count, so that key rotation does not reset a user's backoff.
 async fn copy_attempts(from: &User<'_>, to: &User<'_>) -> Result<(), InternalError> {
     let (now, store) = (from.caller.now(), &from.caller.records.store);
     let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);

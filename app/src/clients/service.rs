@@ -1,7 +1,7 @@
 //! The life cycle of API keys: request, activation, authentication, rotation, disabling and deletion.
 //!
-//! A person may close the page with the secret too early, so pages can show further secrets for an API key. The first
-//! one that is saved or used becomes the only valid one.
+//! A user may close the page before saving the API secret, so the UI can issue replacements. The first secret to be
+//! confirmed or used revokes the others.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
 use crate::holders::{Holders, VisitState};
 
-/// Limits API keys that one network requests for one address.
+/// Rate limit on API key requests, per network and email address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
 
 /// Minimum interval between writes of `last_used_at`.
@@ -52,7 +52,7 @@ pub struct ApiCredentials<'a> {
     pub secret: &'a str,
 }
 
-/// An API secret that is shown on a page.
+/// A newly issued API secret, for one-time display.
 #[derive(Debug)]
 pub struct ShownSecret {
     pub secret: ApiSecret,
@@ -60,7 +60,7 @@ pub struct ShownSecret {
     pub fingerprint: String,
 }
 
-/// A client as its owner sees it.
+/// A client and its usage statistics, for the owner's API key list.
 #[derive(Clone, Debug)]
 pub struct OwnedClient {
     pub client: Client,
@@ -69,7 +69,7 @@ pub struct OwnedClient {
     pub throttled_users: usize,
 }
 
-/// A client as an operator sees it.
+/// A row in the operator's client listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientSummary {
     pub key: String,
@@ -89,13 +89,13 @@ impl Clients {
         Self { backend: Arc::clone(&holders.backend), holders, emails, gateway_key: None }
     }
 
-    /// Requires this key, if there is one, to request and activate API keys.
+    /// Sets the gateway key that callers must present to request or activate API keys.
     #[must_use]
     pub fn with_gateway_key(self, gateway_key: Option<Secret<String>>) -> Self {
         Self { gateway_key: gateway_key.map(Arc::new), ..self }
     }
 
-    /// Compares in constant time. Without a gateway, anybody may request API keys.
+    /// Checks the gateway key in constant time. Always succeeds if none is configured.
     pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
         let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
         if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::GatewayRequired) }
@@ -119,7 +119,7 @@ impl Clients {
         Ok(())
     }
 
-    /// Creates an API key that expires unless it is activated. Counts against the rate limits of emails.
+    /// Creates an API key that expires unless activated. Counts against the email rate limits.
     pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
         let now = self.backend.now();
         let requests = Key::new(self.emails.address_and_network_slot(address, network), "key-pause");
@@ -139,12 +139,12 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
+    /// `UnknownApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
     pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
         self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
     }
 
-    /// Activates an API key if necessary, and returns a secret for a page.
+    /// Activates an API key if necessary, and issues an unconfirmed secret for display in the UI.
     ///
     /// # Errors
     ///
@@ -159,14 +159,14 @@ impl Clients {
         network: Network,
         owner: &EmailAddress,
         key: &str,
-        on_page: bool,
+        is_from_ui: bool,
     ) -> Result<ApiSecret> {
         let slot = self.slot(key);
         let Some((mut client, revision)) = slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)) else {
-            return self.refuse(network, key, ClientRefusal::UnknownApiKey).await;
+            return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
         };
-        if client.activated.is_some() && !(on_page && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
-            return self.refuse(network, key, ClientRefusal::AlreadyActivated).await;
+        if client.activated.is_some() && !(is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
+            return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
         }
         self.add_to_owner(&client).await?;
         let mut bytes = [0; 32];
@@ -175,9 +175,9 @@ impl Clients {
         let (at, verifier) = (self.backend.now(), verifier(&secret));
         let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
-        activation.unsaved.extend(on_page.then_some(verifier));
+        activation.unsaved.extend(is_from_ui.then_some(verifier));
         if !slot.write(&client, Expect::Revision(revision)).await? {
-            return self.refuse(network, key, ClientRefusal::AlreadyActivated).await;
+            return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
         }
         tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
         Ok(secret)
@@ -187,7 +187,7 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
+    /// `UnknownApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
     pub async fn confirm_saved(&self, owner: &EmailAddress, key: &str, fingerprint: &str) -> Result<()> {
         let slot = self.slot(key);
         slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)).ok_or(ClientRefusal::UnknownApiKey)?;
@@ -199,16 +199,16 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoClient` if the key or secret is wrong or the client is not active, or `TooManyRefusals` after many of those.
+    /// `InvalidCredentials` for a wrong secret or an inactive API key; `TooManyRefusals` after repeated failures.
     pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<Caller> {
         let verified = self.verify_enabled(network, ApiCredentials { key, secret }).await?;
         let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.client.rotated.is_none()) else {
-            return self.refuse(network, key, ClientRefusal::InvalidCredentials).await;
+            return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
         };
         let now = self.backend.now();
         if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
             caller.client.last_used_at = Some(now);
-            // On a conflict, another request has recorded the use.
+            // Ignore write conflicts: a concurrent request has already updated `last_used_at`.
             caller.slot.write(&caller.client, Expect::Revision(revision)).await?;
         }
         caller.load_source().await?;
@@ -218,20 +218,20 @@ impl Clients {
     pub(super) async fn verify_enabled(
         &self,
         network: Network,
-        pair: ApiCredentials<'_>,
+        credentials: ApiCredentials<'_>,
     ) -> Result<Option<(Caller, Revision)>> {
-        Ok(self.verify(network, pair).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
+        Ok(self.verify(network, credentials).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
     }
 
-    /// Returns the client if the secret is correct, even a disabled one. Timing is equal for unknown clients.
-    async fn verify(&self, network: Network, pair: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
-        let slot = self.slot(pair.key.parse().as_ref().map_or("", ApiKey::as_str));
+    /// Verifies API credentials, including those of disabled clients. Unknown API keys take the same time.
+    async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
+        let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
         let mut found = slot.load().await?;
-        let secret = pair.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
+        let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
         let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
         let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
-        // Users are encrypted with this secret from now on.
+        // First use confirms this secret, since user records will be encrypted with it.
         if !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
@@ -243,8 +243,8 @@ impl Clients {
         Ok(found.map(|(client, revision)| (Caller::new(&self.holders.factors, slot, client, keys, network), revision)))
     }
 
-    /// Counts a refusal and returns it, or [`ClientRefusal::TooManyRefusals`].
-    async fn refuse<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Result<T> {
+    /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
+    async fn reject_credentials<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Result<T> {
         let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
         if let Count::Over(until) = count {
             return Err(ClientRefusal::TooManyRefusals { until }.into());
@@ -258,15 +258,15 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoClient` if a pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if one is part of another rotation.
+    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if either key is part of another rotation.
     pub async fn rotate(&self, network: Network, old: ApiCredentials<'_>, new: ApiCredentials<'_>) -> Result<Rotation> {
         let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
-            (None, _) => return self.refuse(network, old.key, ClientRefusal::InvalidCredentials).await,
-            (_, None) => return self.refuse(network, new.key, ClientRefusal::InvalidCredentials).await,
+            (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
+            (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
             (Some((from, _)), Some((to, _))) => (from, to),
         };
         if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
-            return self.refuse(network, old.key, ClientRefusal::InvalidCredentials).await;
+            return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await;
         }
         if from.client.id == to.client.id {
             return Err(ClientRefusal::RotatedElsewhere.into());
@@ -279,8 +279,8 @@ impl Clients {
         Ok(rotation)
     }
 
-    /// Returns the verified address whose API keys a session manages. If the address has an account, only sessions of
-    /// the account may: otherwise an email code would bypass its second factor.
+    /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
+    /// must be signed in; otherwise an email code would bypass the account's second factor.
     pub(super) async fn owner(&self, state: &VisitState) -> Result<EmailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
@@ -292,7 +292,7 @@ impl Clients {
         Ok(address)
     }
 
-    /// Returns the activated clients of an address, oldest first.
+    /// Returns the activated clients owned by an email address, oldest first.
     ///
     /// # Errors
     ///
@@ -332,7 +332,7 @@ impl Clients {
         Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::UnknownApiKey)?)
     }
 
-    /// An account session follows the step-up rules; a visitor must have verified the address within 10 minutes.
+    /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
     pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         if visit.is_signed_in() {
             return Ok(self.holders.check_may_manage(visit, state)?);
@@ -352,23 +352,23 @@ impl Clients {
         self.disable(self.find_owned(&owner, id).await?.key.as_str(), &visit.network.to_string()).await
     }
 
-    /// Disables a client for anybody who has its secret.
+    /// Disables a client, using its API secret as authorization.
     ///
     /// # Errors
     ///
-    /// `NoClient` if the key or secret is wrong, or `TooManyRefusals` after many of those.
+    /// `InvalidCredentials`, or `TooManyRefusals` after repeated failures.
     pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
             Some((caller, _)) => self.disable(caller.client.key.as_str(), &network.to_string()).await,
-            None => self.refuse(network, key, ClientRefusal::InvalidCredentials).await,
+            None => self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await,
         }
     }
 
-    /// Disables any client.
+    /// Disables a client without checking ownership.
     ///
     /// # Errors
     ///
-    /// `NoApiKey` if there is none with this key.
+    /// `UnknownApiKey` if there is none with this key.
     pub async fn disable_for_operator(&self, key: &str) -> Result<()> {
         self.disable(key, "operator").await
     }
@@ -387,12 +387,12 @@ impl Clients {
     ///
     /// # Errors
     ///
-    /// `NoApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
+    /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
     pub async fn delete_for_operator(&self, key: &str) -> Result<()> {
         let slot = self.slot(key);
         self.load_deletable(&slot).await?;
         self.disable_for_operator(key).await?;
-        // A disabled client cannot become the target of a rotation, but it may have become one just before.
+        // Check again: a rotation to this client may have started just before it was disabled.
         let client = self.load_deletable(&slot).await?;
         for kind in UserKind::ALL {
             delete_all(&self.backend, &kind.record_name(&client)).await?;
@@ -426,14 +426,14 @@ impl Clients {
         let mut clients = BTreeMap::new();
         while let Some(values) = scan.next().await? {
             for value in values {
-                let client = self.backend.records.open_scanned::<Client>(&value)?;
+                let client = self.backend.records.decrypt_scanned::<Client>(&value)?;
                 clients.extend(client.map(|client| ((client.requested_at, value.key), client)));
             }
         }
-        let mut lines = Vec::new();
+        let mut summaries = Vec::new();
         for client in clients.into_values() {
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
-            lines.push(ClientSummary {
+            summaries.push(ClientSummary {
                 key: client.key.to_string(),
                 address: (&client.address).into(),
                 state: client.state().name().to_owned(),
@@ -445,12 +445,12 @@ impl Clients {
                 failures,
             });
         }
-        Ok(lines)
+        Ok(summaries)
     }
 
-    /// Returns the key of an address's list of API keys. An entry counts only if its client has the same address.
+    /// Returns the store key of an owner's API key index. Entries may be stale, so readers re-check ownership.
     fn owner_index(&self, owner: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("address", &owner.lookup_form()), "clients")
+        Key::new(self.backend.lookup.name("address", &owner.normalized()), "clients")
     }
 
     async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
@@ -463,7 +463,7 @@ impl Clients {
         Ok(clients)
     }
 
-    /// Adds a client to the list of its address, and prunes the expired ones.
+    /// Adds a client to its owner's API key index, and prunes expired entries.
     pub(super) async fn add_to_owner(&self, client: &Client) -> Result<()> {
         let (index, now) = (self.owner_index(&client.address), self.backend.now());
         let mut update = self.backend.records.update(&index, now);

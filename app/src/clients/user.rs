@@ -1,7 +1,7 @@
-//! The record of a client's user (a *subject*), and the credential index.
+//! User records of API clients, and the credential index.
 //!
-//! The index makes a security key unique among the users of a client (WebAuthn Level 3, 7.1.26). An entry is reserved
-//! before the user's record is written. After ten minutes it counts only if that record contains the credential.
+//! The index keeps WebAuthn credentials unique per client (WebAuthn Level 3 §7.1, step 26). An entry is reserved before
+//! the user record is written, and goes stale after ten minutes unless that record contains the credential.
 
 use std::time::Duration;
 
@@ -19,12 +19,12 @@ use serde::{Deserialize, Serialize};
 use super::error::{ClientRefusal, Result};
 use super::records::{Caller, UserKind, credential_index};
 
-/// How long a user who is removed during a rotation leaves a tombstone. No request takes as long.
+/// Tombstone lifetime for users deleted during a key rotation. Must outlast any in-flight request.
 const TOMBSTONE_TTL: Duration = Duration::from_mins(10);
 
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
-/// Access to the record of a user, who need not exist.
+/// Handle to a user record, which may not exist.
 pub(super) struct User<'a> {
     pub caller: &'a Caller,
     pub kind: UserKind,
@@ -33,7 +33,7 @@ pub(super) struct User<'a> {
 
 #[derive(Serialize, Deserialize)]
 struct IndexEntry {
-    /// The slot of the user's record.
+    /// Hashed ID of the user who owns the credential.
     slot: String,
     reserved_at: Timestamp,
 }
@@ -93,7 +93,7 @@ impl<'a> User<'a> {
         Self { caller, kind, key: Key::new(slot, kind.record_name(&caller.client)) }
     }
 
-    /// Returns the key of the counter of failed attempts.
+    /// Returns the store key of the user's failed-attempt counter.
     pub fn attempts(&self) -> Key {
         engine::attempts_key(&self.key, &self.kind.factor())
     }
@@ -102,7 +102,7 @@ impl<'a> User<'a> {
         self.records().update(&self.key, self.caller.now())
     }
 
-    /// Loads the record. Refuses if it is missing, a tombstone, or being moved to another client.
+    /// Loads the record. Fails if it is missing, a tombstone, or being moved to another client.
     pub async fn load(&self, update: &mut Update<'_>) -> Result<Holder> {
         let holder = update.load().await?.ok_or(Refusal::NotEnrolled)?;
         self.admit(&holder, self.caller.now())?;
@@ -130,8 +130,8 @@ impl<'a> User<'a> {
         }
     }
 
-    /// Creates the record; fails with [`InternalError::Contended`] if it exists. Refuses if a rotation has begun since
-    /// the caller was authenticated, because it may have listed the users already and would miss this one.
+    /// Creates the user record, or fails with [`InternalError::Contended`] if it exists. Undoes the write if a key
+    /// rotation started mid-request, since the rotation could miss the new user.
     pub async fn create(&self, holder: &Holder) -> Result<()> {
         self.save(&self.update(), holder).await?.ok_or(InternalError::Contended)?;
         let client = self.caller.slot.load().await?;
@@ -152,8 +152,8 @@ impl<'a> User<'a> {
         }
     }
 
-    /// Removes the user with attempts and index entries. Returns `false` if the record has changed since `update`
-    /// loaded it. During a rotation it leaves a tombstone, because another request may be about to copy the user here.
+    /// Deletes the user, their attempt counter and their index entries. Returns `false` on a write conflict. Leaves a
+    /// tombstone during key rotation, so that a concurrent migration cannot resurrect the user.
     pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Result<bool> {
         let is_removed = match (&self.caller.source, &holder.subject) {
             (Some(_), Some(subject)) => {
@@ -173,7 +173,7 @@ impl<'a> User<'a> {
         Ok(is_removed)
     }
 
-    /// Reserves a credential. Refuses with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
+    /// Reserves a credential. Fails with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
     pub async fn reserve_credential(&self, credential: &State) -> Result<()> {
         let now = self.caller.now();
         if let Some(source) = &self.caller.source
@@ -197,7 +197,7 @@ impl<'a> User<'a> {
         }
     }
 
-    /// Deletes the index entries of removed credentials. A failure is only logged, as stale entries do not count.
+    /// Deletes the credentials' index entries. Best-effort, since stale entries are ignored.
     pub async fn release_credentials(&self, credentials: &[State]) {
         for credential in credentials {
             let key = index_key(self.caller, credential);
@@ -230,7 +230,7 @@ fn index_key(caller: &Caller, credential: &State) -> Key {
     Key::new(caller.index.name("credential", &qualified_id(credential)), credential_index(&caller.client))
 }
 
-/// Returns whether the user that an index entry names has the credential.
+/// Returns whether the user referenced by `entry` still owns the credential.
 async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
     let holder = User::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<Holder>().await?;
     Ok(usable_credentials(&holder.unwrap_or_default())?.iter().any(|key| qualified_id(key) == qualified_id(credential)))

@@ -10,10 +10,10 @@ use postern_core::model::{
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 
-/// The maximum number of sources that a digest names.
+/// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
 
-/// An event that the owner is notified of, with the name of the factor or app password, or the masked address.
+/// An account event that triggers a notification. Strings hold a factor or app password name, or a masked email.
 pub enum AccountChange {
     FactorAdded(String),
     FactorRenamed(String),
@@ -23,10 +23,10 @@ pub enum AccountChange {
     Created,
     SignedIn,
     CodesRenewed,
-    /// With the number of codes left.
+    /// Holds the number of remaining recovery codes.
     RecoveryCodeUsed(usize),
     AddressChanged(String),
-    /// The same change, for the email to the replaced address.
+    /// Like `AddressChanged`, but sent to the old email address.
     AddressReplaced(String),
     AddressRestored(String),
     FactorThrottled(String),
@@ -148,7 +148,7 @@ fn title(kind: EventKind) -> String {
 /// What a "This wasn't me" report does to an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportEffects {
-    /// The number of live sessions that end.
+    /// Number of active sessions revoked.
     pub sessions_ended: usize,
     /// The names of the factors that are suspended, including recovery codes.
     pub suspended: Vec<String>,
@@ -159,7 +159,7 @@ pub struct ReportEffects {
 }
 
 impl ReportEffects {
-    /// Lists what the report did.
+    /// Returns one localised line per effect.
     pub(crate) fn summary(&self) -> Vec<String> {
         let mut lines = vec![t!("report-sessions-ended", count = self.sessions_ended)];
         lines.extend(self.suspended.iter().map(|name| t!("report-factor-suspended", name = name)));
@@ -182,7 +182,7 @@ impl ReportEffects {
 pub struct ChangeOrigin {
     pub source: EventSource,
     pub browser: BrowserName,
-    /// The demo shows the email to this session.
+    /// The session whose demo outbox receives the email.
     pub session: Option<SessionHandle>,
     pub at: Timestamp,
 }
@@ -247,8 +247,7 @@ fn content(message: Message, when: String, source: String, report_link: Option<S
     }
 }
 
-/// The notifications that were held back for one address in one period. Its size is bounded by the number of kinds of
-/// event.
+/// Rate-limited notifications for one recipient and period, aggregated by event kind.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Digest {
     pub to: EmailAddress,
@@ -257,11 +256,10 @@ pub(super) struct Digest {
     pub counts: Vec<(EventKind, u32)>,
     pub sources: Vec<EventSource>,
     pub has_more_sources: bool,
-    /// The link "This wasn't me" that covers all of the notifications.
+    /// A single "This wasn't me" link covering all aggregated notifications.
     pub report_link: Option<String>,
     /// The session that caused the newest notification.
     pub requested_by: Option<SessionHandle>,
-    /// The language of the account.
     pub language: Language,
 }
 
@@ -298,7 +296,7 @@ impl Digest {
     }
 
     /// Renders the digest in the language of the account.
-    pub fn render(self, from: Sender<'_>, written_at: Timestamp) -> Email {
+    pub fn render(self, from: Sender<'_>, created_at: Timestamp) -> Email {
         i18n::with_language(self.language, || {
             let (since, until) = (time::full(self.since), time::full(self.until));
             let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
@@ -311,7 +309,7 @@ impl Digest {
                 content.list.push(t!("notification-occurrences", title = title(kind), count = count));
             }
             let (to, requested_by) = (self.to, self.requested_by);
-            content.render(from, Envelope { to, created_at: written_at, ttl: NOTIFICATION_LIFETIME, requested_by })
+            content.render(from, Envelope { to, created_at, ttl: NOTIFICATION_LIFETIME, requested_by })
         })
     }
 }

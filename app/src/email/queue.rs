@@ -20,7 +20,7 @@ use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 const EXPIRY_GRACE: Duration = Duration::from_hours(24);
 
 /// Limit on notifications of one kind to one address. Further ones go into a digest.
-const PER_KIND: Window = Window { limit: 3, span: DIGEST_PERIOD };
+const LIMIT_PER_KIND: Window = Window { limit: 3, span: DIGEST_PERIOD };
 
 /// The first deferred notification opens a digest period. Each period produces one digest.
 const DIGEST_WINDOW: Window = Window { limit: 1, span: DIGEST_PERIOD };
@@ -30,12 +30,12 @@ const DIGEST_PERIOD: Duration = Duration::from_mins(10);
 const HOUR: Duration = Duration::from_hours(1);
 const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
 const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
-const PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
+const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
-/// A limit: its name, the key under which emails are counted, and the window.
+/// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
 
-/// A job of the queue that sends a digest.
+/// Queued job that sends a digest email.
 #[derive(Serialize, Deserialize)]
 struct DigestJob {
     slot: String,
@@ -63,8 +63,7 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Returns the email of a queued job; `None` if it is a digest that has expired. Jobs of the bulk lane are emails
-    /// or digests.
+    /// Decrypts a queued job and returns its email, or `None` for an expired digest.
     ///
     /// # Errors
     ///
@@ -84,10 +83,10 @@ impl EmailQueue {
         merge_links: impl Fn(&str, &str) -> Result<String, InternalError>,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let slot = self.backend.lookup.name("address", &notification.email.to.lookup_form());
+        let slot = self.backend.lookup.name("address", &notification.email.to.normalized());
         if !bypasses_digest(notification.kind) {
             let key = Key::new(&slot, format_args!("news/{}", notification.kind));
-            if let Count::Over(_) = self.backend.store.count(&key, &PER_KIND, now).await? {
+            if let Count::Over(_) = self.backend.store.count(&key, &LIMIT_PER_KIND, now).await? {
                 return self.add_to_digest(slot, notification, merge_links, now).await;
             }
         }
@@ -142,9 +141,9 @@ impl EmailQueue {
         Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, expires_at }, now).await?)
     }
 
-    /// Returns the digest that a job sends; `None` if it has expired. Every attempt returns the same email.
-    async fn render_digest(&self, sealed: &[u8]) -> Result<Option<Email>, InternalError> {
-        let DigestJob { slot, period_end } = self.backend.records.open(&digest_job_key(), sealed)?;
+    /// Renders a digest job's email, or returns `None` if it has expired. Retries produce the same email.
+    async fn render_digest(&self, ciphertext: &[u8]) -> Result<Option<Email>, InternalError> {
+        let DigestJob { slot, period_end } = self.backend.records.open(&digest_job_key(), ciphertext)?;
         let now = self.backend.now();
         let digest = self.backend.records.load::<Digest>(&digest_key(&slot, period_end), now).await?;
         Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
@@ -154,16 +153,15 @@ impl EmailQueue {
         Sender { portal: &self.backend.settings.name, origin: &self.backend.settings.origin }
     }
 
-    /// Counts a requested email against every limit that applies. Refuses with [`Refusal::TooManySends`] at the first
-    /// that is reached.
+    /// Counts an email against all applicable rate limits. Fails with [`Refusal::TooManySends`] if any is exceeded.
     pub(crate) async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
 
-    /// Counts an email that was requested by a browser which signed in to this address before. Only this limit applies,
-    /// so that requests by others cannot keep the owner out, not even if the portal's total is reached.
+    /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
+    /// attacker cannot lock the owner out by exhausting them.
     pub(crate) async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
-        let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.mailbox_form()));
+        let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.without_subaddress()));
         let limit = (SendLimit::AddressAndDevice, Key::new(slot, "sends"), PER_ADDRESS_AND_DEVICE);
         self.count_against_limits(vec![limit], now).await
     }
@@ -177,7 +175,7 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Returns the limits on emails to this address that are requested from this network.
+    /// Returns the rate limits that apply to this recipient and requesting network.
     pub(crate) fn send_limits(&self, to: &EmailAddress, network: Option<Network>) -> Vec<Limit> {
         let mut limits = Vec::new();
         if let Some(network) = network {
@@ -188,15 +186,15 @@ impl EmailQueue {
             let pair_slot = self.address_and_network_slot(to, network);
             limits.push((SendLimit::AddressAndNetwork, Key::new(pair_slot, "sends"), PER_ADDRESS_AND_NETWORK));
         }
-        let address = self.backend.lookup.name("address", &to.mailbox_form());
-        limits.push((SendLimit::Address, Key::new(address, "sends"), PER_ADDRESS));
+        let address = self.backend.lookup.name("address", &to.without_subaddress());
+        limits.push((SendLimit::Address, Key::new(address, "sends"), LIMIT_PER_ADDRESS));
         limits.extend(self.global_limit().map(|(key, window)| (SendLimit::Portal, key, window)));
         limits
     }
 
-    /// Returns the slot in which emails to an address are counted for one network.
+    /// Returns the store slot for the per-recipient, per-network rate limit.
     pub(crate) fn address_and_network_slot(&self, to: &EmailAddress, network: Network) -> String {
-        self.backend.lookup.name("address and network", &format!("{} {network}", to.mailbox_form()))
+        self.backend.lookup.name("address and network", &format!("{} {network}", to.without_subaddress()))
     }
 
     /// Returns the key and window of the global email rate limit, if one is configured.
@@ -205,8 +203,8 @@ impl EmailQueue {
         Some((Key::new("letters", "sends"), Window { limit, span: HOUR }))
     }
 
-    /// Returns when the next bulk email may be sent; `None` if one may be sent now. Only bulk emails wait here, because
-    /// requested ones were counted at the request.
+    /// Returns when the global rate limit next allows a bulk email, or `None` if it does now. User-requested emails are
+    /// limited at request time instead.
     ///
     /// # Errors
     ///
@@ -241,8 +239,7 @@ fn digest_key(slot: &str, period_end: Timestamp) -> Key {
     Key::new(slot, format_args!("digest/{}", period_end.as_millis()))
 }
 
-/// Returns whether a notification is always sent at once: for events that need an email code, for a restored address,
-/// and for a deleted account.
+/// Returns whether this event kind is always emailed immediately rather than batched into a digest.
 const fn bypasses_digest(kind: EventKind) -> bool {
     matches!(
         kind,

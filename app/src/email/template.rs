@@ -16,7 +16,7 @@ pub struct Sender<'a> {
     pub origin: &'a str,
 }
 
-/// The recipient of an email, and how long it may be delivered.
+/// Delivery metadata for an email.
 #[derive(Clone, Debug)]
 pub struct Envelope {
     pub to: EmailAddress,
@@ -38,7 +38,7 @@ pub(super) struct Content {
     pub details: Vec<(String, String)>,
     pub question: Option<String>,
     pub button: String,
-    /// The target of the button. Without one, neither question nor button is shown.
+    /// The button's URL. If `None`, the question and button are omitted.
     pub link: Option<String>,
     pub notes: Vec<String>,
 }
@@ -67,21 +67,13 @@ impl Content {
     }
 
     pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Email {
-        let Envelope { to, created_at: written_at, ttl, requested_by } = envelope;
+        let Envelope { to, created_at, ttl, requested_by } = envelope;
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
         let text = Secret::new(PlainText { email: self, sender }.to_string());
         let html = Html { email: self, sender, portal, subject: &subject, language: i18n::current() };
         let html = Secret::new(html.to_string());
-        Email {
-            to,
-            subject: Secret::new(subject),
-            text,
-            html,
-            created_at: written_at,
-            expires_at: written_at + ttl,
-            requested_by,
-        }
+        Email { to, subject: Secret::new(subject), text, html, created_at, expires_at: created_at + ttl, requested_by }
     }
 }
 
@@ -97,11 +89,10 @@ pub enum CodeForm {
 }
 
 impl CodeForm {
-    /// All forms.
     pub const ALL: [Self; 6] =
         [Self::ConfirmAddress, Self::SignIn, Self::StepUp, Self::ChangeAddress, Self::ApiKeys, Self::DisableApiKey];
 
-    /// Returns the purpose for which its codes are accepted.
+    /// Returns the purpose that this form's codes are bound to.
     pub const fn purpose(self) -> Purpose {
         match self {
             Self::ConfirmAddress | Self::StepUp | Self::ApiKeys | Self::DisableApiKey => Purpose::Prove,
@@ -110,7 +101,7 @@ impl CodeForm {
         }
     }
 
-    /// Returns the path of its page.
+    /// Returns the URL path of the form's page.
     pub const fn path(self) -> &'static str {
         match self {
             Self::ConfirmAddress => "/email-code",
@@ -184,7 +175,7 @@ pub fn invitation(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     .render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })
 }
 
-/// Renders the email that tells an owner that the portal was restored from a backup of the time `as_of`.
+/// Renders the email announcing a restore from a backup taken at `as_of`.
 pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-restored", "subject"),
@@ -199,7 +190,7 @@ pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Times
     .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
-/// Renders the email with which an operator tests the delivery of emails.
+/// Renders the delivery test email.
 pub fn test(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-test", "subject"),

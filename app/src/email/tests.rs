@@ -67,7 +67,7 @@ fn changes() -> [AccountChange; 26] {
     ]
 }
 
-/// Writes the notification of an event like the portal does.
+/// Renders a sample notification for an event kind.
 fn notification(kind: EventKind) -> Sample {
     let change = changes().into_iter().find(|change| change.kind() == kind).expect("a change of this kind");
     let (link, expected_link) = match kind {
@@ -172,13 +172,12 @@ fn text_and_html_parts_have_same_content() {
     });
 }
 
-/// Returns the label of the button.
 fn button_label(html: &str) -> Option<&str> {
     html.split_once("<a ")?.1.split_once('>')?.1.split('<').next()
 }
 
 #[test]
-fn subject_names_the_portal_and_what_happened() {
+fn subject_has_portal_prefix_and_omits_api_key_and_factor_name() {
     in_each_language(|language, Sample { name, email, code, .. }| {
         let subject = email.subject.expose();
         let topic = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
@@ -204,7 +203,7 @@ fn emails_have_only_expected_link_and_no_remote_content() {
 }
 
 #[test]
-fn code_is_alone_on_its_line_and_no_notification_has_one() {
+fn codes_appear_on_own_line_and_never_in_notifications() {
     in_each_language(|language, Sample { name, email, code, .. }| {
         let text = email.text.expose();
         let codes: Vec<_> = text.lines().filter(|line| line.parse::<postern_core::model::Code>().is_ok()).collect();

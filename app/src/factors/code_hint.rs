@@ -1,9 +1,9 @@
-//! The hint below a field for a code.
+//! The hint shown below a code input.
 
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
 
-/// Renders the hint below a code field: the time to wait, or the attempts left and `hint`.
+/// Renders the backoff countdown, or the remaining attempts followed by `hint`.
 pub fn code_hint(answer: &AnswerState, hint: Option<AnyView>) -> AnyView {
     if let Some(secs) = answer.wait_secs {
         return view! { <Countdown text=countdown!("oath-try-in") secs=secs /> }.into_any();

@@ -1,6 +1,6 @@
-//! The kinds of factor, one folder each. [`postern_core::factor`] has their verification rules.
+//! One module per factor kind. The verification logic is in [`postern_core::factor`].
 //!
-//! A kind is a type that implements [`FactorModule`] and a line in [`built_in`].
+//! To add a factor kind, implement [`FactorModule`] and register it in [`built_in`].
 
 mod code_hint;
 pub mod email;
@@ -20,8 +20,7 @@ use postern_core::factor::{
     email_code::EmailFactor, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
 };
 
-/// Returns the kinds that every portal offers. `totp_skew` is the number of time steps before and after the current one
-/// whose codes are accepted, 0 or 1 (RFC 6238 §5.2).
+/// Returns the built-in factor kinds. `totp_skew` is the allowed clock drift in time steps, 0 or 1 (RFC 6238 §5.2).
 pub fn built_in(totp_skew: u64) -> FactorCatalog {
     FactorCatalog::new(vec![
         Arc::new(EmailFactor),

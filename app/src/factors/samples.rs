@@ -1,4 +1,4 @@
-//! Factor cards and sessions for the samples of several pages.
+//! Factor card and session fixtures for sample pages.
 
 use crate::ui::components::{CardView, FactorCardState, Link, SessionView, next_step};
 use postern_core::factor::{email_code, hotp, security_key, totp};
@@ -14,9 +14,9 @@ pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorC
     ]
 }
 
-/// Returns the link to the next step after a page.
-pub fn next_step_link(cards: &[CardView], here: &str) -> Option<Link> {
-    next_step(cards, here, "/")
+/// Returns the link to the walkthrough step that follows the given page.
+pub fn next_step_link(cards: &[CardView], current_path: &str) -> Option<Link> {
+    next_step(cards, current_path, "/")
 }
 
 pub fn session(level: u8) -> SessionView {

@@ -1,10 +1,9 @@
 //! Forward auth: the endpoints that reverse proxies call to authorize each request to an application.
 //!
-//! There is one route for each family of proxies. It reads only the headers that its proxies set, because clients can
-//! send those of the other family through them.
+//! Each proxy family has its own route, which reads only the headers that family sets. Clients could spoof the others.
 //!
-//! Proxies call them for every request, so [`fast_path`] decides before all other middleware. Only denied
-//! requests reach the routes, which explain why.
+//! For speed, [`fast_path`] authorizes requests ahead of all other middleware. Only denied requests reach the handlers,
+//! which build the error response.
 
 use std::sync::Arc;
 
@@ -39,7 +38,7 @@ pub trait ProxyTrust: Send + Sync {
     fn report_malformed(&self, route: &str);
 }
 
-/// The state of the routes and of [`fast_path`].
+/// State shared by the forward auth handlers and [`fast_path`].
 pub struct ForwardAuth {
     pub gate: Gate,
     pub site: Site,
@@ -48,20 +47,20 @@ pub struct ForwardAuth {
 
 /// Why a request is not passed to the application.
 enum Denial {
-    /// The proxy's own request is invalid, for this reason.
+    /// The proxy's subrequest is untrusted or malformed. Contains the error message.
     Proxy(&'static str),
-    /// The request has a one-time code for a pass.
+    /// The request redeems a one-time code for the gate cookie.
     CodeExchange(Target),
     Browser(Target, Method, GateRefusal),
-    Program(Target, AppPasswordRefusal),
+    AppPassword(Target, AppPasswordRefusal),
     Internal(InternalError),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ProxyFamily {
-    /// Caddy, Traefik and HAProxy pass any refusal on to the client.
+    /// Caddy, Traefik and HAProxy: send `X-Forwarded-*` headers and relay any error response to the client.
     Forwarded,
-    /// nginx passes on status 401 and 403 only, and follows no `Location`.
+    /// nginx: sends `X-Original-*` headers and relays only 401 and 403, not redirects.
     Original,
 }
 
@@ -71,7 +70,7 @@ impl ProxyFamily {
         let single_value = |name: &str| {
             let mut values = headers.get_all(name).iter();
             let value = values.next().filter(|_| values.next().is_none())?;
-            // Some clients do not escape bytes outside ASCII. No host, method or canonical path has any.
+            // Some clients send raw non-ASCII bytes. Lossy decoding is safe, as canonical values are ASCII.
             Some(String::from_utf8_lossy(value.as_bytes()))
         };
         let (target, method) = match self {
@@ -100,12 +99,12 @@ impl ProxyFamily {
     }
 }
 
-/// Returns the routes, which need the layer [`fast_path`].
+/// Returns the forward auth routes. They must be wrapped in the [`fast_path`] middleware.
 pub fn routes() -> OpenApiRouter<Arc<ForwardAuth>> {
     OpenApiRouter::new().routes(routes!(forward_auth)).routes(routes!(auth_request))
 }
 
-/// Responds to allowed requests, and passes all others on to the routes.
+/// Middleware that responds directly to allowed requests and forwards denied ones to the handlers.
 pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, next: Next) -> Response {
     let (mut parts, body) = request.into_parts();
     if matches!(parts.method, http::Method::GET | http::Method::HEAD) {
@@ -117,11 +116,11 @@ pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, n
     next.run(Request::from_parts(parts, body)).await
 }
 
-/// Decide a request that Caddy, Traefik or HAProxy reports
+/// Authorize a request for Caddy, Traefik or HAProxy
 ///
-/// Reads `X-Forwarded-Method`, `X-Forwarded-Proto`, `X-Forwarded-Host` and `X-Forwarded-Uri`, and answers only proxies
-/// in `trusted_proxies`. Programs send an app password in `Authorization`, as the password of HTTP Basic or as a bearer
-/// token.
+/// Reads `X-Forwarded-Method`, `X-Forwarded-Proto`, `X-Forwarded-Host` and `X-Forwarded-Uri`. The caller must be in
+/// `trusted_proxies`. Non-browser clients send an app password in `Authorization`, as the HTTP Basic password or as a
+/// bearer token.
 #[utoipa::path(
     get,
     path = FORWARD_AUTH,
@@ -138,7 +137,7 @@ async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denia
     auth.deny(ProxyFamily::Forwarded, &denial, &headers).await.into_response()
 }
 
-/// Decide a request that nginx reports
+/// Authorize a request for nginx
 ///
 /// Reads `X-Original-Method` and `X-Original-URL`, and answers only proxies in `trusted_proxies`.
 #[utoipa::path(
@@ -161,8 +160,8 @@ impl ForwardAuth {
         let Parts { headers, uri, .. } = parts;
         let network =
             self.proxies.client_network(parts).ok_or(Denial::Proxy("The gate answers only trusted proxies."))?;
-        // Through the portal's own proxy, which is trusted too, anybody could ask about any URL. HTTP/2 has the host in
-        // the URI (RFC 9113 8.3.1).
+        // Reject calls to the portal's public host name: they arrive through a trusted proxy, so anyone could probe the
+        // access rules. HTTP/2 carries the host in the URI (RFC 9113 §8.3.1).
         let hosts = headers.get_all(header::HOST).iter().filter_map(|host| host.to_str().ok());
         if hosts.chain(uri.authority().map(Authority::as_str)).any(|host| self.gate.is_portal(host)) {
             return Err(Denial::Proxy("Proxies have to ask under an internal address, not under that of the portal."));
@@ -180,7 +179,7 @@ impl ForwardAuth {
         match app_password(headers) {
             Some(password) => {
                 self.gate.check_app_password(request, password.expose()).await.map_err(|error| match error {
-                    UseCaseError::Refused(refusal) => Denial::Program(target, refusal),
+                    UseCaseError::Refused(refusal) => Denial::AppPassword(target, refusal),
                     UseCaseError::InternalError(error) => Denial::Internal(error),
                 })
             }
@@ -196,7 +195,7 @@ impl ForwardAuth {
             Denial::Proxy(detail) => return Err(forbidden(detail)),
             Denial::Internal(error) => return Err(error.to_problem()),
             Denial::CodeExchange(target) => return self.exchange_code(family, target, headers).await,
-            Denial::Program(target, refusal) => return Ok(deny_program(family, target, *refusal)),
+            Denial::AppPassword(target, refusal) => return Ok(deny_app_password(family, target, *refusal)),
             Denial::Browser(target, method, refusal) => (target, method.is_get() && is_page_request(headers), *refusal),
         };
         let Self { gate, site, .. } = self;
@@ -208,7 +207,7 @@ impl ForwardAuth {
         if !is_page {
             let detail = format!("Sign in at {} with a browser, or verify another factor there.", site.origin);
             let response = Problem::new(problem_kind::SIGN_IN_NEEDED, detail).into_response();
-            let may_have_password = refusal.pass_state() == PassState::Missing && is_program(headers);
+            let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
             return Ok(if may_have_password { with_basic_challenge(response, target) } else { response });
         }
         let needs_code = gate.settings().cookie_domain(target.host()).is_some_and(|domain| !gate.is_own_domain(domain));
@@ -217,7 +216,7 @@ impl ForwardAuth {
         Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::Gate), nonce.and_then(nonce_cookie)))
     }
 
-    /// Sets the pass. Without a code that is valid for this domain, the browser starts again at the application's root.
+    /// Exchanges a one-time code for the gate cookie. Redirects to the application's root if the code is invalid.
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
         Ok(match self.gate.tokens.redeem_code(code, headers).await? {
@@ -238,16 +237,15 @@ fn accepts_html(headers: &HeaderMap) -> bool {
     accepted.any(|kinds| kinds.to_str().is_ok_and(|kinds| kinds.contains("text/html")))
 }
 
-/// Returns whether a browser loads a page: it accepts HTML, and no script or WebSocket waits for the answer.
+/// Returns whether this is a browser navigation, as opposed to an XHR or WebSocket request.
 fn is_page_request(headers: &HeaderMap) -> bool {
     accepts_html(headers)
         && !headers.contains_key("x-requested-with")
         && !headers.contains_key(header::SEC_WEBSOCKET_KEY)
 }
 
-/// Allows a request. The headers are for the application, and all of them are always set: a proxy may pass on
-/// what the client sent where one is missing. `Cookie` has the cookies of the request without that of the gate, and
-/// `Authorization` what the client sent, unless it is an app password.
+/// Builds the 200 response with identity headers for the upstream application. Every header is set, even if empty, so
+/// that clients cannot spoof it. `Cookie` and `Authorization` are echoed with the gate's credentials removed.
 fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCode> {
     let Identity { user, email, name, groups, level } = identity;
     let groups = groups.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
@@ -269,9 +267,8 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
     Ok(response)
 }
 
-/// Returns the app password of a request: the password of HTTP Basic (RFC 7617), with any user name, or a bearer token
-/// (RFC 6750). With `https://postern_…@host`, programs send it as the user name, which applications write to their
-/// logs.
+/// Extracts an app password from HTTP Basic credentials (RFC 7617) or a bearer token (RFC 6750). It is also recognized
+/// as the user name (`https://postern_…@host`), so that it is stripped before the application can log it.
 fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
     let credential = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
     let password = basic_credentials(headers).map(credential).or_else(|| bearer_token(headers))?;
@@ -290,16 +287,16 @@ fn without_app_password(headers: &HeaderMap) -> HeaderValue {
     single.cloned().unwrap_or_else(|| HeaderValue::from_static(""))
 }
 
-/// Returns whether a program sends a request that could have a password. Calendar apps and Git send one only if they
-/// are asked for it. Browsers must not be asked for the requests of their scripts, as they would open a dialog.
-fn is_program(headers: &HeaderMap) -> bool {
+/// Returns whether the request comes from a non-browser client. Git and calendar apps need a Basic challenge before
+/// they send credentials, whereas a browser would open a password dialog.
+fn is_non_browser(headers: &HeaderMap) -> bool {
     let is_from_page = |site: &HeaderValue| site != "none";
     let is_from_script =
         headers.get("sec-fetch-site").is_some_and(is_from_page) || headers.contains_key("x-requested-with");
     !is_from_script && !headers.contains_key(header::SEC_WEBSOCKET_KEY) && !accepts_html(headers)
 }
 
-/// Adds `WWW-Authenticate`. The realm is one host, as app passwords are.
+/// Adds a `WWW-Authenticate: Basic` header. The realm is the host, since app passwords are scoped by host.
 fn with_basic_challenge(mut response: Response, target: &Target) -> Response {
     let challenge = format!("Basic realm=\"{}\", charset=\"UTF-8\"", target.host());
     if let Ok(challenge) = HeaderValue::from_str(&challenge) {
@@ -308,8 +305,8 @@ fn with_basic_challenge(mut response: Response, target: &Target) -> Response {
     response
 }
 
-/// Denies a request with an app password. Programs are never redirected.
-fn deny_program(family: ProxyFamily, target: &Target, refusal: AppPasswordRefusal) -> Response {
+/// Builds the error response for a rejected app password. Never redirects.
+fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordRefusal) -> Response {
     let reason = match refusal {
         AppPasswordRefusal::Wrong => {
             let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
@@ -319,7 +316,7 @@ fn deny_program(family: ProxyFamily, target: &Target, refusal: AppPasswordRefusa
             let detail = "There were too many requests with a wrong app password from this network.";
             let problem = match family {
                 ProxyFamily::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
-                // nginx passes on no other status than 401 and 403.
+                // nginx relays only 401 and 403.
                 ProxyFamily::Original => forbidden(detail),
             };
             return problem.into_response();
@@ -387,7 +384,7 @@ mod tests {
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {
-            let response = deny_program(ProxyFamily::Original, &target, AppPasswordRefusal::Gate(refusal));
+            let response = deny_app_password(ProxyFamily::Original, &target, AppPasswordRefusal::Gate(refusal));
             assert_eq!((response.status(), response.headers().get("www-authenticate")), (StatusCode::FORBIDDEN, None));
             let body = to_bytes(response.into_body(), 10_000).await.expect("readable body");
             assert!(String::from_utf8_lossy(&body).contains(part), "{refusal:?}");
@@ -407,7 +404,7 @@ mod tests {
             (&[("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ==")], false),
             (&[("accept", "text/html,*/*")], false),
         ] {
-            assert_eq!(is_program(&headers(lines)), expected, "{lines:?}");
+            assert_eq!(is_non_browser(&headers(lines)), expected, "{lines:?}");
         }
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::app_passwords::AppPasswordRequest;
 use super::service::Gate;
-use crate::holders::{NAME_MEMBER, checked_name};
+use crate::holders::{FACTOR_NAME_FIELD, checked_name};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::model::{Refusal, Secret, Timestamp};
@@ -17,10 +17,10 @@ const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
     let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lasts)];
-    Routes::new().page(PAGE, load).form::<Create>(PAGE, &echoed)
+    Routes::new().page(PAGE, load_page).form::<Create>(PAGE, &echoed)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, gate) = context::<Gate>()?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
@@ -50,7 +50,7 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
 #[component]
 fn NewAppPasswordPage(
     hosts: Vec<String>,
-    /// Whether an application has areas that need a higher level than the rest.
+    /// Whether any application has paths that require a higher assurance level.
     has_protected: bool,
     flash: Option<FlashMessage>,
     now: Timestamp,
@@ -58,7 +58,7 @@ fn NewAppPasswordPage(
     let flash = flash.unwrap_or_default();
     let note = flash.refusal().map(|refusal| describe(refusal, now, &AppPasswordWording));
     let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
-    let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(member)) if member == NAME_MEMBER);
+    let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(member)) if member == FACTOR_NAME_FIELD);
     let content = if hosts.is_empty() {
         view! { <p><a href=Page::Account.path()>{t!("app-password-back")}</a></p> }.into_any()
     } else {
@@ -177,7 +177,7 @@ fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> im
     }
 }
 
-/// The messages for a refused app password.
+/// Error messages for the app password form.
 struct AppPasswordWording;
 
 impl Wording for AppPasswordWording {

@@ -1,4 +1,4 @@
-//! Creates app passwords and authenticates the programs that send them.
+//! App password creation and authentication.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use postern_core::rules::gate::{Access, HostPattern};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
-/// The maximum number of hosts of one app password.
+/// Maximum number of hosts per app password.
 const MAX_HOSTS: usize = 10;
 
 /// A host or wildcard pattern to which an app password can grant access.
@@ -27,9 +27,9 @@ const MAX_HOSTS: usize = 10;
 pub struct OfferedHost {
     /// `wiki.example.org` or `*.example.org`
     pub host: String,
-    /// The lowest level among the host's rules that the session meets.
+    /// The lowest assurance level among this host's access rules that the session satisfies.
     pub lowest_level: u8,
-    /// The highest level among the host's rules that the session meets.
+    /// The highest assurance level among this host's access rules that the session satisfies.
     pub highest_level: u8,
 }
 
@@ -39,20 +39,20 @@ pub struct AppPasswordRequest<'a> {
     pub name: &'a str,
     /// A subset of [`Gate::offered_hosts`].
     pub hosts: &'a [String],
-    /// Whether it gets each host's highest level instead of the lowest.
+    /// Whether to grant each host's highest available assurance level instead of its lowest.
     pub has_highest_level: bool,
-    /// `None` means that it never expires.
+    /// The password's lifetime, or `None` for no expiry.
     pub ttl: Option<Duration>,
 }
 
 impl Gate {
-    /// Returns whether there are applications that need a sign-in.
+    /// Returns whether any access rule requires sign-in.
     pub fn has_applications(&self) -> bool {
         self.settings().rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
     }
 
-    /// Returns the hosts available for a new app password: those with a rule that the session meets and that requires
-    /// no recent verification.
+    /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its
+    /// access rules and that rule has no `max_age`.
     pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
         for rule in self.settings().rules.iter() {
@@ -78,7 +78,7 @@ impl Gate {
     ///
     /// # Errors
     ///
-    /// `BadSetting` for an invalid name or not 1 to 10 offered hosts; `TooManyAppPasswords` after 20; `StepUp`.
+    /// `BadSetting` for an invalid name or host list, `TooManyAppPasswords`, or `StepUp`.
     pub async fn create_app_password(
         &self,
         visit: &Visit,
@@ -119,12 +119,12 @@ impl Gate {
         Ok(value.to_text())
     }
 
-    /// As [`check`](Self::check), for a program that sends an app password. Cookies are ignored. Reads
-    /// the store once, and writes at most once a minute for each app password.
+    /// Like [`check`](Self::check), but authenticates with an app password instead of cookies. Costs one store read,
+    /// and at most one write a minute per password.
     ///
     /// # Errors
     ///
-    /// A [`AppPasswordRefusal`] if the password is wrong or does not meet the rule.
+    /// [`AppPasswordRefusal`] if the password is invalid or does not satisfy the access rule.
     pub async fn check_app_password(
         &self,
         request: GateRequest<'_>,
@@ -137,7 +137,7 @@ impl Gate {
         };
         let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
         if let Some(value) = &value
-            && let Some(state) = self.authenticate_program(value, network, request.target.host()).await?
+            && let Some(state) = self.authenticate_app_password(value, network, request.target.host()).await?
         {
             let checked =
                 check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
@@ -153,9 +153,9 @@ impl Gate {
         Err(UseCaseError::Refused(AppPasswordRefusal::Wrong))
     }
 
-    /// Returns the state of the account whose app password a program sends; `None` if the password is wrong, has
-    /// expired or was removed, or is not for `host`. Records at most once a minute that it is used.
-    async fn authenticate_program(
+    /// Returns the account state for an app password, or `None` if the password is invalid, expired or not scoped to
+    /// `host`. Updates its last-used time at most once a minute.
+    async fn authenticate_app_password(
         &self,
         value: &AppPasswordValue,
         network: Network,
@@ -173,15 +173,15 @@ impl Gate {
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
             // This write extends the account's TTL, so its index entries must be renewed too.
-            if self.holders.repository.account_expiry(now).is_some() && last.map(day) != Some(day(now)) {
+            if self.holders.repository.account_expiry(now).is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
                 self.holders.index.renew_entries(value.holder, &holder, now).await?;
             }
-            // On a conflict, the next request records it.
+            // Ignore write conflicts: the next request will update the last-used time.
             let (key, expires_at) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
             let expect = Expect::Revision(revision);
             self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await?;
         }
-        // The account's record has no session with this handle, so it never has a recent verification.
+        // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {
             handle: SessionHandle::from(*value.id.as_bytes()),
             holder: value.holder,
@@ -194,12 +194,12 @@ impl Gate {
     }
 }
 
-/// Returns the number of the day, in UTC.
-const fn day(at: Timestamp) -> i64 {
+/// Returns the number of days since the Unix epoch.
+const fn epoch_day(at: Timestamp) -> i64 {
     at.as_millis().div_euclid(24 * 60 * 60 * 1000)
 }
 
-/// Returns the level of an app password at a host: that of the most specific pattern that covers it.
+/// Returns the assurance level that an app password grants for `host`. The most specific host pattern wins.
 fn level_for_host(password: &AppPassword, host: &str) -> Option<u8> {
     let patterns =
         password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::parse(pattern).ok()?, *level)));

@@ -1,4 +1,4 @@
-//! Why the gate denies a request.
+//! Forward auth denial reasons.
 
 use postern_core::engine;
 use postern_core::model::Timestamp;
@@ -8,24 +8,24 @@ use serde::{Deserialize, Serialize};
 /// The state of a request's gate cookie, the *pass*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PassState {
-    /// There is no pass.
+    /// No gate cookie was sent.
     Missing,
-    /// The pass cannot be decrypted, or its session has ended.
+    /// The gate cookie cannot be decrypted, or its session has ended.
     Invalid,
-    /// There are passes of several sessions.
+    /// The request carries gate cookies from more than one session.
     Several,
-    /// The pass is valid, but the rule demands more.
+    /// The gate cookie is valid, but does not satisfy the access rule.
     Valid,
 }
 
 /// The reason why a request is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GateRefusal {
-    /// No rule allows the request, whoever sends it.
+    /// No access rule matches the request.
     Unmatched(Unmatched),
     /// There is no valid session.
     SignIn(PassState),
-    /// The session does not meet the rule.
+    /// The session does not satisfy the access rule.
     Session(Shortfall),
     /// The portal requires a second factor, and the account has none.
     SecondFactorNeeded,
@@ -37,7 +37,7 @@ impl GateRefusal {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
     }
 
-    /// Returns the state of the browser's pass.
+    /// Returns the gate cookie state implied by this denial.
     pub const fn pass_state(self) -> PassState {
         match self {
             Self::SignIn(state) => state,
@@ -45,7 +45,7 @@ impl GateRefusal {
         }
     }
 
-    /// Returns the name of the reason in the log.
+    /// Returns the value for the `reason` log field.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Unmatched(Unmatched::NoRule) => "no rule",
@@ -59,7 +59,7 @@ impl GateRefusal {
     }
 }
 
-/// Why a program with an app password is denied.
+/// Why a request with an app password was denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppPasswordRefusal {
     /// The app password is wrong, has expired or was removed, or is not for this host.

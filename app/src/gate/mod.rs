@@ -1,5 +1,5 @@
-//! The gate: forward auth for other applications. A reverse proxy asks it about each request (`api`). A browser proves
-//! its session with a cookie, the *pass*, which it gets on the gate's `page`; a program sends an app password.
+//! The gate: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie (`Pass`),
+//! issued at `/gate`. Other clients send an app password.
 
 pub mod api;
 mod app_password_page;

@@ -21,19 +21,19 @@ use crate::ui::{Notice, RefusedForm, Site, handle_refusal};
 
 const PAGE: Page = Page::Gate;
 
-/// Session note that holds the time and domain of the browser's last pass.
+/// Session storage key for the last gate cookie's issue time and domain, used to detect redirect loops.
 const LAST_PASS: &str = "/gate/issued";
 
-/// A browser that is redirected here again so soon after it got a pass has probably not sent the pass.
+/// A browser that returns this soon after receiving a gate cookie is assumed to be in a redirect loop.
 const REDIRECT_LOOP_WINDOW: Duration = Duration::from_mins(2);
 
 pub fn routes() -> Routes {
-    Routes::new().page_with(SessionPolicy::Optional, PAGE, load)
+    Routes::new().page_with(SessionPolicy::Optional, PAGE, load_page)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (site, gate, mut parts) = (site(), expect_context::<Gate>(), expect_context::<Parts>());
-    // An ended session is replaced at once, because the next page explains why the browser is there.
+    // Silently replace an expired session: the sign-in page explains the redirect.
     parts.extensions.insert(extract::<CurrentSession>().await?.resume_or_begin().await?);
     let context = RequestContext::from_extensions(site.clone(), &parts.extensions)?;
     let (visit, notes) = (&context.visit, Notes::new(Arc::clone(&gate.backend)));
@@ -68,7 +68,7 @@ async fn load() -> UiResult {
     if let Some(PassCookie { domain, .. }) = &pass {
         let last: Option<(Timestamp, String)> = notes.get(visit, LAST_PASS).await?;
         let had_pass = last.is_some_and(|(at, last_domain)| at <= ticket.issued_at && last_domain == *domain);
-        // A valid pass with too low a level is not a loop: this one replaces it.
+        // Returning with a valid cookie is a step-up, not a redirect loop.
         if had_pass && new_ticket.is_some() && ticket.pass != PassState::Valid {
             notes.delete(visit, LAST_PASS).await?;
             let has_cookie = cookies::values(&parts.headers, COOKIE).next().is_some();
@@ -85,12 +85,12 @@ async fn load() -> UiResult {
         }
         pass => (target.to_string(), pass.and_then(PassCookie::header)),
     };
-    // Not a redirect: after a form, `form-action` forbids those to other origins.
+    // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
     let (heading, text, link) = (t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host));
     Ok(Notice { heading, text, link, href, refreshes: true }.reply(&site).cookie(cookie))
 }
 
-/// Asks for a stronger or more recent factor, or says which one the account has to add.
+/// Redirects to step-up authentication, or tells the user which factor to enrol first.
 async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefusal, host: &str) -> UiResult {
     let required_grade = match refusal {
         GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
@@ -99,9 +99,14 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     };
     let with = assurance::kinds_with_grade(state.holder(), required_grade);
     if !with.is_empty() {
-        let typed = vec![("host".into(), host.to_owned())];
-        let form =
-            RefusedForm { path: PAGE.to_string(), runs_once: false, has_all_fields: false, page: PAGE, echoed: typed };
+        let echoed = vec![("host".into(), host.to_owned())];
+        let form = RefusedForm {
+            path: PAGE.to_string(),
+            has_submission_token: false,
+            has_all_fields: false,
+            page: PAGE,
+            echoed,
+        };
         return Ok(Reply::redirect(handle_refusal(context, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
@@ -116,7 +121,7 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     Ok(notice(&site(), heading, text, link).status(StatusCode::FORBIDDEN))
 }
 
-/// Explains a refusal that no sign-in can resolve. Proxies also show this page at the address of the application.
+/// Renders the 403 page for a denial that signing in cannot fix. Proxies also serve it on the application's host.
 pub fn forbidden(site: &Site, refusal: GateRefusal, host: &str) -> Reply {
     let (heading, text) = match (refusal, site.support.as_deref()) {
         (GateRefusal::Unmatched(Unmatched::AmbiguousPath), _) => (t!("gate-no-rule"), t!("gate-ambiguous-path")),
@@ -130,7 +135,7 @@ pub fn forbidden(site: &Site, refusal: GateRefusal, host: &str) -> Reply {
     notice(site, heading, text, (t!("gate-account"), Page::Account)).status(StatusCode::FORBIDDEN)
 }
 
-/// Explains why the gate does not receive the pass that the browser got a moment ago.
+/// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
 fn redirect_loop(target: &Target, state: PassState, has_cookie: bool) -> Notice {
     let host = target.host();
     let text = match state {

@@ -1,4 +1,4 @@
-//! Applies the gate's rules to a request and a session.
+//! Evaluates forward auth access rules.
 
 use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -16,7 +16,7 @@ use crate::holders::{Holders, VisitState};
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
     pub rules: Rules,
-    /// The domains whose hosts get the cookie, in lower case.
+    /// Lower-case domains for which the gate cookie is set.
     pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
 }
@@ -24,14 +24,14 @@ pub struct GateSettings {
 /// The value of the `Remote-User` header.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RemoteUser {
-    /// The id of the account, which never changes.
+    /// The immutable account ID.
     #[default]
     Id,
-    /// The address of the account.
+    /// The account's email address.
     Email,
 }
 
-/// The use cases of the gate.
+/// The forward auth service.
 #[derive(Clone)]
 pub struct Gate {
     pub(super) backend: Arc<Backend>,
@@ -41,14 +41,14 @@ pub struct Gate {
     pub(super) tokens: Arc<Tokens>,
 }
 
-/// A request to an application, as a reverse proxy reports it.
+/// The original request that a reverse proxy wants authorized.
 #[derive(Clone, Copy, Debug)]
 pub struct GateRequest<'a> {
     pub target: &'a Target,
     pub method: &'a Method,
     /// The values of all cookies with the name [`COOKIE`](super::COOKIE).
     pub passes: &'a [&'a str],
-    /// The network of the client.
+    /// The client's IP network.
     pub network: Network,
 }
 
@@ -60,13 +60,13 @@ pub struct Identity {
     pub user: String,
     /// The normalised email address, unique among accounts.
     pub email: String,
-    /// The address as it was typed. Accounts have no other name.
+    /// The display name, which is the email address in its original spelling.
     pub name: String,
     pub groups: Vec<GroupName>,
     pub level: u8,
 }
 
-/// Checks each requirement separately. A refusal that no step-up can resolve takes precedence over the others.
+/// Checks all access requirements. On failure, prefers an error that step-up cannot resolve.
 pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Result<T>) -> Result<T> {
     let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
         Ok(_) => 2,
@@ -99,8 +99,7 @@ impl Gate {
         Arc::clone(&self.settings.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Decides whether a request is allowed. Reads the store at most once, and writes at most once a minute for each
-    /// session, to record its use.
+    /// Authorizes a request using its gate cookie. Costs at most one store read, and one write a minute per session.
     ///
     /// # Errors
     ///
@@ -114,14 +113,14 @@ impl Gate {
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
         let admitted = self.holders.touch_session(&pass.visit(request.network)).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
-        // A stolen pass must not benefit from factors that the session verifies later.
+        // A stolen gate cookie must not gain privileges from a later step-up.
         let level = state.level.min(pass.level);
         let address =
             check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
         Ok(self.identity(&state, level, &address))
     }
 
-    /// Returns a pass for a session that may open the page at `target`; `None` if the page is public.
+    /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
     ///
     /// # Errors
     ///
@@ -145,8 +144,7 @@ impl Gate {
         Target::new("https", host, "/").is_ok_and(|target| target.host() == &*self.portal_host)
     }
 
-    /// Returns what a session needs for a request, and the domain whose cookie names the session; `None` if the request
-    /// is public.
+    /// Returns the access requirements and cookie domain for a request, or `None` if the target is public.
     pub(super) fn requirements<'s>(
         &self,
         settings: &'s GateSettings,
@@ -157,7 +155,7 @@ impl Gate {
         if requirements.is_empty() {
             return Ok(None);
         }
-        // A step-up to the highest level also meets the lower ones.
+        // Check the highest assurance level first, so that one step-up satisfies all requirements.
         requirements.sort_by_key(|requirement| Reverse(requirement.level));
         // If the portal were behind its own gate, nobody could sign in.
         let domain = settings.cookie_domain(target.host()).filter(|_| target.host() != &*self.portal_host);
@@ -165,26 +163,26 @@ impl Gate {
     }
 
     pub(super) fn identity(&self, state: &VisitState, level: Level, address: &EmailAddress) -> Identity {
-        let email = address.lookup_form();
+        let email = address.normalized();
         let user = match self.settings().remote_user {
             RemoteUser::Id => state.session.holder.to_string(),
             RemoteUser::Email => email.clone(),
         };
         let groups = state.account().map(|account| account.groups.clone()).unwrap_or_default();
-        Identity { user, email, name: address.wire_form(), groups, level: level.number() }
+        Identity { user, email, name: address.to_punycode(), groups, level: level.number() }
     }
 }
 
 impl GateSettings {
-    /// Returns the domain whose cookie a host gets: the longest one that contains the host.
+    /// Returns the most specific configured cookie domain that covers `host`.
     pub(super) fn cookie_domain(&self, host: &str) -> Option<&str> {
         let domains = self.cookie_domains.iter().map(String::as_str);
         domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
     }
 }
 
-/// Checks whether a session meets a requirement, and returns the address of its account. Factors that it passed after
-/// `until` do not count as fresh.
+/// Checks a session against an access requirement and returns the account's email address. Verifications after `until`
+/// are ignored.
 pub(super) fn check_session(
     requirement: &Requirement,
     state: &VisitState,
@@ -194,7 +192,7 @@ pub(super) fn check_session(
     let account = state.account().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let address = state.address()?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let mut proofs = state.holder().proofs(state.session.handle).to_vec();
-    // The clocks of two instances may differ.
+    // Allow for clock skew between instances.
     proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
     let session = SessionProofs {
         address: &address,

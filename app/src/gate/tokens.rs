@@ -24,20 +24,20 @@ use crate::backend::Backend;
 use crate::holders::{RecordCache, VisitState};
 use crate::session::cookies;
 
-/// The cookie with the pass. Browsers accept it only over https (RFC 6265bis 4.1.3.1).
+/// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
 pub const COOKIE: &str = "__Secure-postern-gate";
 
-/// The cookie that binds a code to the browser that was sent to the portal, against login CSRF. The prefix keeps other
-/// hosts of the domain from setting it (RFC 6265bis 4.1.3.2).
+/// Name of the cookie that binds a one-time code to the browser, preventing login CSRF. The `__Host-` prefix stops
+/// sibling subdomains from setting it (RFC 6265bis §4.1.3.2).
 const NONCE_COOKIE: &str = "__Host-postern-gate-start";
 
-/// The path prefix at which applications' hosts redeem a code.
+/// Path prefix on protected hosts where a one-time code is exchanged for the gate cookie.
 pub const CODE_PATH: &str = "/postern-gate/pass/";
 
 pub const TICKET_TTL: Duration = Duration::from_hours(1);
 const CODE_TTL: Duration = Duration::from_mins(2);
 
-/// Maximum length of path and query in a ticket. By default, nginx accepts 4 KiB for all headers of a response.
+/// Maximum length of the return URL's path and query. nginx limits response headers to 4 KiB by default.
 const MAX_RETURN_PATH_BYTES: usize = 1_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,12 +45,12 @@ pub struct Pass {
     holder: HolderId,
     handle: SessionHandle,
     started_at: Timestamp,
-    /// The level that the session had when the pass was issued.
+    /// The session's assurance level when the cookie was issued.
     pub level: Level,
     pub issued_at: Timestamp,
 }
 
-/// A cookie to set.
+/// The gate cookie's encrypted value and attributes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassCookie {
     pub value: String,
@@ -60,7 +60,7 @@ pub struct PassCookie {
 }
 
 impl Pass {
-    /// Returns a visit for the pass's session. Does not check that the session is still active.
+    /// Builds a [`Visit`] for the cookie's session, without checking that the session is still active.
     pub fn visit(&self, network: Network) -> Visit {
         let session = Session {
             handle: self.handle,
@@ -86,7 +86,7 @@ pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
     cookies::build(NONCE_COOKIE, nonce, TICKET_TTL, true).to_string().try_into().ok()
 }
 
-/// Returns the `Cookie` header for the application behind the gate.
+/// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
 pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
     cookies::without(headers, &[COOKIE, NONCE_COOKIE])
 }
@@ -96,7 +96,7 @@ pub struct Ticket {
     pub return_to: String,
     pub pass: PassState,
     pub issued_at: Timestamp,
-    /// Set if the browser needs a code.
+    /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
     pub nonce: Option<String>,
 }
 
@@ -108,7 +108,7 @@ pub struct Grant {
     pub return_to: String,
 }
 
-/// Issues and reads passes, tickets and codes.
+/// Issues and validates gate cookies, return URL tokens and one-time codes.
 pub struct Tokens {
     backend: Arc<Backend>,
     passes: RecordCache<Pass>,
@@ -126,8 +126,8 @@ impl Tokens {
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
     }
 
-    /// Any application in the domain can set a cookie with this name, so all values are examined, and passes of
-    /// different sessions are refused.
+    /// Decrypts the gate cookie. Any subdomain can set a cookie with the same name, so all values are checked and the
+    /// request is rejected if they belong to different sessions.
     pub fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
         let open = |value: &&str| {
             let key = Key::new(value, domain);
@@ -137,7 +137,7 @@ impl Tokens {
             })
         };
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
-        // Of several passes of one session, the newest counts.
+        // Keep only the newest cookie for each session.
         passes.sort_by_key(|pass| (pass.handle, Reverse(pass.issued_at)));
         passes.dedup_by_key(|pass| pass.handle);
         match (passes.pop(), passes.is_empty(), values.is_empty()) {
@@ -162,14 +162,14 @@ impl Tokens {
         self.decrypt::<Ticket>("gate-return", text).filter(|ticket| self.backend.now() < ticket.issued_at + TICKET_TTL)
     }
 
-    /// Returns the nonce that a browser has, or a new one.
+    /// Returns the nonce from the request's cookie, or generates a new one.
     pub fn nonce(&self, headers: &HeaderMap) -> String {
         let is_valid = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
         cookies::values(headers, NONCE_COOKIE).find(is_valid).map_or_else(|| self.random(), str::to_owned)
     }
 
-    /// Returns the URL at which a browser exchanges a code for `pass`. It has https, whatever the proxy reported: the
-    /// nonce may be that of an attacker who sent the browser here and reads its unencrypted traffic.
+    /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
+    /// attacker who chose the nonce could otherwise intercept and redeem the code.
     pub async fn issue_code(&self, target: &Target, pass: PassCookie, nonce: String) -> Result<String, InternalError> {
         let (code, now, records) = (self.random(), self.backend.now(), &self.backend.records);
         let (key, grant) = (self.code_key(&code), Grant { nonce, pass, return_to: target.to_string() });

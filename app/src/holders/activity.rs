@@ -10,7 +10,7 @@ use postern_core::metrics;
 use postern_core::model::{ActivityCategory, Event, EventKind, EventSource, FactorKind, HolderId, Timestamp, Visit};
 use postern_core::port::LogEntry;
 
-/// Writes and reads the activity logs of holders.
+/// Reads and writes per-user activity logs.
 #[derive(Clone)]
 pub struct ActivityLog {
     backend: Arc<Backend>,
@@ -21,7 +21,7 @@ impl ActivityLog {
         Self { backend }
     }
 
-    /// Returns an entry for the activity log of the visit's holder.
+    /// Builds an activity log entry for the current user.
     pub(crate) fn event(
         &self,
         visit: &Visit,
@@ -30,17 +30,16 @@ impl ActivityLog {
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
         let event = Event { at: now, kind, factor: factor.clone(), source: visit.network.into() };
-        // All events of a visitor are in one part of the log. If the visit becomes an account, the next entry in this
-        // part extends the lifetime of all of them.
-        let (part, expires_at) = if visit.is_signed_in() {
+        // Anonymous users' events share one category, so the first entry after sign-up extends the TTL of them all.
+        let (category, expires_at) = if visit.is_signed_in() {
             (kind.category(), now + self.backend.settings.activity_retention)
         } else {
             (ActivityCategory::Account, visit.session.expires_at)
         };
-        self.entry(visit.session.holder, &event, part, expires_at)
+        self.entry(visit.session.holder, &event, category, expires_at)
     }
 
-    /// Returns an entry for the activity log of an account, for an event that no session of the account caused.
+    /// Builds an activity log entry for an event triggered outside the account's sessions.
     pub(crate) fn external_event(
         &self,
         account: HolderId,
@@ -56,22 +55,22 @@ impl ActivityLog {
         &self,
         holder: HolderId,
         event: &Event,
-        part: ActivityCategory,
+        category: ActivityCategory,
         expires_at: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let log = keys::activity(holder, part);
+        let log = keys::activity(holder, category);
         let value = self.backend.records.seal(&log, event)?;
-        Ok(LogEntry { log, value, capacity: part.capacity(), expires_at: Some(expires_at) })
+        Ok(LogEntry { log, value, capacity: category.capacity(), expires_at: Some(expires_at) })
     }
 
-    /// Returns the events of a holder, newest first. Does not check any session.
+    /// Returns a user's events, newest first. The caller must authorise access.
     pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
-        let logs = ActivityCategory::ALL.map(|part| keys::activity(id, part));
+        let logs = ActivityCategory::ALL.map(|category| keys::activity(id, category));
         let entries_per_log = self.backend.store.recent_each(&logs, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
         for (log, entries) in logs.iter().zip(entries_per_log) {
-            for sealed in entries {
-                let event = self.backend.records.open::<Event>(log, &sealed).map(Some);
+            for ciphertext in entries {
+                let event = self.backend.records.open::<Event>(log, &ciphertext).map(Some);
                 events.extend(InternalError::skip_unreadable(event)?);
             }
         }
@@ -82,7 +81,7 @@ impl ActivityLog {
     }
 }
 
-/// An entry of the authentication log other than a refusal.
+/// An event in the authentication log. Rejections are logged separately.
 #[derive(Clone, Copy)]
 pub(crate) enum AuthEvent {
     Verified,
@@ -122,25 +121,25 @@ impl AuthEvent {
         }
     }
 
-    /// Returns whether the use case counts as an attempt at a factor.
+    /// Returns whether the event counts towards the verification attempt metric.
     const fn is_attempt(self) -> bool {
         !matches!(self, Self::CodeRequested | Self::SavedToAccount)
     }
 }
 
-/// Logs an authentication event of a visit: the holder, the kind of factor, the result and the network.
+/// Logs an authentication event with the user ID, factor kind, result and network.
 pub(crate) fn log(visit: &Visit, factor: &FactorKind, event: AuthEvent) {
     log_outcome(visit, factor, event.as_str(), None);
 }
 
-/// As `log`. `problem` is the type of the refusal, if the event is one.
+/// Emits the log line. `problem` is the error code if the request was rejected.
 fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option<&str>) {
     let (holder, network) = (&visit.session.holder, visit.network);
     tracing::info!(target: "postern::auth", %holder, %factor, result, problem, %network);
 }
 
-/// Logs the outcome of a use case: `success` if it succeeded, else the refusal. Internal errors are logged where the
-/// request is answered, with a reference. Also counts attempts in the metrics.
+/// Logs `success` or the rejection, updates the attempt metric and passes `outcome` through. Internal errors are logged
+/// later, when the response is built.
 pub(crate) fn log_result<T>(visit: &Visit, factor: &FactorKind, success: AuthEvent, outcome: Result<T>) -> Result<T> {
     let result = match &outcome {
         Ok(_) => {

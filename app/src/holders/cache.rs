@@ -20,7 +20,7 @@ pub(crate) struct RecordCache<T> {
 
 struct Entry<T> {
     key: Key,
-    sealed: Vec<u8>,
+    ciphertext: Vec<u8>,
     content: T,
 }
 
@@ -32,17 +32,17 @@ impl<T> Default for RecordCache<T> {
 
 impl<T: Clone> RecordCache<T> {
     /// Returns the cached content if both key and ciphertext match.
-    pub fn get(&self, key: &Key, sealed: &[u8]) -> Option<T> {
+    pub fn get(&self, key: &Key, ciphertext: &[u8]) -> Option<T> {
         self.with_slot(key, |slot| {
-            let entry = slot.as_ref().filter(|entry| entry.sealed == sealed && entry.key == *key)?;
+            let entry = slot.as_ref().filter(|entry| entry.ciphertext == ciphertext && entry.key == *key)?;
             Some(entry.content.clone())
         })
     }
 
     /// Caches a decrypted record, unless it exceeds `MAX_BYTES`.
-    pub fn insert(&self, key: &Key, sealed: Vec<u8>, content: &T) {
-        if sealed.len() <= MAX_BYTES {
-            let entry = Entry { key: key.clone(), sealed, content: content.clone() };
+    pub fn insert(&self, key: &Key, ciphertext: Vec<u8>, content: &T) {
+        if ciphertext.len() <= MAX_BYTES {
+            let entry = Entry { key: key.clone(), ciphertext, content: content.clone() };
             self.with_slot(key, |slot| *slot = Some(entry));
         }
     }
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn number_and_size_of_records_are_bounded() {
+    fn cache_limits_entry_count_and_size() {
         let cache = RecordCache::default();
         let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "holder")).collect();
         for key in &keys {

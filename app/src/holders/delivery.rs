@@ -6,26 +6,26 @@ use super::service::Holders;
 use postern_core::engine::Result;
 use postern_core::model::{FactorRecord, FactorState, HolderId, NextAttempt, Refusal, Timestamp, Visit};
 
-/// Sends the challenges of a kind of factor at sign-in and step-up.
+/// Delivers one-time codes for sign-in and step-up.
 #[async_trait]
 pub trait ChallengeSender: Send + Sync {
     /// Sends a new code, which replaces the previous one.
     ///
     /// # Errors
-    /// Refuses requests over a rate limit, which the implementation must enforce.
+    /// Rejects requests over a rate limit, which the implementation must enforce.
     async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()>;
 
-    /// Returns where a code goes, and whether one was sent.
+    /// Returns the destination and delivery status of the current code.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is corrupt.
     async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery>;
 }
 
-/// A confirmed factor that a session may challenge.
+/// The enrolled factor to send a code to, and the requesting session.
 #[derive(Clone, Copy)]
 pub struct Recipient<'a> {
-    /// During a sign-in, this is still a visitor's session.
+    /// The requesting session, which is still anonymous during sign-in.
     pub visit: &'a Visit,
     pub factor: &'a FactorRecord,
     pub(crate) account: HolderId,
@@ -36,7 +36,7 @@ impl Recipient<'_> {
     /// by the engine like any other.
     ///
     /// # Errors
-    /// The refusal of `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
+    /// Returns the error from `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
     pub async fn update_state(
         self,
         holders: &Holders,

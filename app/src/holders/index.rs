@@ -1,8 +1,7 @@
-//! Indexes that find an account by its address or by a security key. An entry counts only if the account's record
-//! contains the address or key as well; an entry without confirmation becomes free after ten minutes.
+//! Account indexes by email address and credential ID. An entry is valid only if the account record agrees with it;
+//! orphaned entries can be reclaimed after ten minutes.
 //!
-//! So that each write needs only one slot of the store, an entry is reserved first, then the account's record is
-//! written, then the entry of the earlier address or key is released.
+//! Updates avoid cross-slot transactions: reserve the new entry, write the account, then release the old entry.
 //!
 //! The addresses of an account with a second factor are *protected*: their entries outlive the account and its changes
 //! of address. Otherwise anyone with mailbox access could sign up under the address and inherit its access to
@@ -28,12 +27,11 @@ use postern_core::{assurance, metrics};
 /// How long an entry is reserved for a record that is about to be written.
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
-/// How much longer than the account an entry is kept. Entries are renewed at each sign-in, but the lifetime of the
-/// account also grows while a session is used, and by the link in a notification.
+/// Margin by which an index entry outlives its account. Entries are renewed at sign-in, but session activity and
+/// notification links can extend the account's TTL after that.
 const ENTRY_EXTRA_LIFETIME: Duration = Duration::from_hours(4 * 24);
 
-/// The id that is loaded for an address without an account, so that the response time does not reveal whether it has
-/// one.
+/// Dummy account ID loaded on an index miss, to prevent account enumeration by timing.
 const DUMMY_ID: [u8; 16] = [0; 16];
 
 #[derive(Serialize, Deserialize)]
@@ -50,23 +48,23 @@ struct Entry {
 #[derive(Clone, Copy)]
 pub(crate) enum UniqueKey<'a> {
     Address(&'a EmailAddress),
-    /// A credential id. WebAuthn Level 3, 7.1.26.
+    /// A credential ID (WebAuthn Level 3 §7.1, step 26).
     Credential(&'a [u8]),
 }
 
 impl UniqueKey<'_> {
-    /// Returns until when the former owner can restore this address.
+    /// Returns the deadline for the former owner to restore this email address.
     fn restorable_until(self, holder: &Holder, now: Timestamp) -> Result<Option<Timestamp>, Unreadable> {
         let (Self::Address(address), Some(account)) = (self, &holder.account) else { return Ok(None) };
         for former in account.former_addresses(now) {
-            if email_code::State::read(&former.record.state)?.address.lookup_form() == address.lookup_form() {
+            if email_code::State::read(&former.record.state)?.address.normalized() == address.normalized() {
                 return Ok(Some(former.restorable_until()));
             }
         }
         Ok(None)
     }
 
-    /// Returns whether the holder's record contains the address or key.
+    /// Returns whether the account has this email address or credential ID.
     fn belongs_to(self, holder: &Holder) -> Result<bool, Unreadable> {
         match self {
             Self::Address(address) => has_address(holder, address),
@@ -82,7 +80,7 @@ impl UniqueKey<'_> {
     }
 }
 
-/// An account that was found by its address.
+/// The result of an index lookup.
 pub(crate) struct FoundAccount {
     pub id: HolderId,
     pub holder: Holder,
@@ -103,7 +101,7 @@ impl AccountIndex {
     fn entry_key(&self, unique: UniqueKey<'_>) -> Key {
         match unique {
             UniqueKey::Address(address) => {
-                Key::new(self.backend.lookup.name("account", &address.lookup_form()), "account-of-address")
+                Key::new(self.backend.lookup.name("account", &address.normalized()), "account-of-address")
             }
             UniqueKey::Credential(id) => {
                 Key::new(self.backend.lookup.name("credential", &BASE64URL_NOPAD.encode(id)), "account-of-credential")
@@ -111,7 +109,7 @@ impl AccountIndex {
         }
     }
 
-    /// Returns the account of an address.
+    /// Looks up an account by email address.
     pub(crate) async fn find_by_address(
         &self,
         address: &EmailAddress,
@@ -120,8 +118,7 @@ impl AccountIndex {
         self.find(UniqueKey::Address(address), now).await
     }
 
-    /// Returns the account that has an address or a key. Makes the same number of round trips whether there is one or
-    /// not.
+    /// Looks up an account by email address or credential ID. Hits and misses take the same number of round trips.
     pub(crate) async fn find(
         &self,
         unique: UniqueKey<'_>,
@@ -134,14 +131,13 @@ impl AccountIndex {
         Ok(is_confirmed.then_some(FoundAccount { id, holder }))
     }
 
-    /// Reserves an entry for an account whose record is about to contain the address or key. Refuses if another account
-    /// has it.
+    /// Reserves an index entry ahead of the account write. Fails if another account owns the entry.
     pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Result<()> {
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {
             match update.load::<Entry>().await? {
-                Some(entry) if entry.holder != id => self.check_free(&entry, unique, now).await?,
+                Some(entry) if entry.holder != id => self.check_reclaimable(&entry, unique, now).await?,
                 Some(entry) if entry.is_protected => return Ok(()),
                 _ => {}
             }
@@ -153,8 +149,8 @@ impl AccountIndex {
         }
     }
 
-    /// Checks that the entry of another account may be taken over.
-    async fn check_free(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Result<()> {
+    /// Checks that another account's index entry is stale and can be reclaimed.
+    async fn check_reclaimable(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Result<()> {
         let holder = self.repository.load_or_default(entry.holder, now).await?;
         if holder.account.is_some() && unique.belongs_to(&holder)? {
             return Err(unique.conflict().into());
@@ -223,7 +219,7 @@ impl AccountIndex {
     }
 
     async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Result<usize> {
-        let holder = self.backend.records.open_scanned::<Holder>(&value)?.filter(|holder| holder.account.is_some());
+        let holder = self.backend.records.decrypt_scanned::<Holder>(&value)?.filter(|holder| holder.account.is_some());
         let (Some(holder), Ok(id)) = (holder, value.key.slot().parse::<HolderId>()) else { return Ok(0) };
         let (address, credentials) = (address_of(&holder)?, credentials(&holder)?);
         let address = address.iter().map(UniqueKey::Address);
@@ -244,7 +240,7 @@ impl AccountIndex {
         self.repository.account_expiry(now).map(|expires_at| expires_at + ENTRY_EXTRA_LIFETIME)
     }
 
-    /// Renews an entry, and protects it if `protect`. One that was released stays released.
+    /// Extends an index entry's TTL, or makes it permanent if `protect` is set. Never recreates a deleted entry.
     async fn renew(
         &self,
         unique: UniqueKey<'_>,
@@ -266,8 +262,8 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Protects the addresses of the visit's account after it got a factor or an address. A failure is only logged:
-    /// every sign-in, change of address and deletion protects them first.
+    /// Permanently reserves the account's email addresses if it has a second factor. Best effort: sign-in, email change
+    /// and deletion all repeat this step.
     pub(crate) async fn protect_addresses(&self, visit: &Visit) {
         if visit.is_signed_in() {
             metrics::best_effort("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
@@ -279,7 +275,7 @@ impl AccountIndex {
         self.renew_entries(id, &holder, self.backend.now()).await
     }
 
-    /// Ends the protection of an account's current address, after its owner removed the last second factor.
+    /// Lifts the permanent reservation of an email address after the last second factor is removed.
     pub(crate) async fn unprotect_address(&self, address: &EmailAddress, id: HolderId) -> Result<(), InternalError> {
         let key = self.entry_key(UniqueKey::Address(address));
         let mut update = self.backend.records.update(&key, self.backend.now());
@@ -290,7 +286,6 @@ impl AccountIndex {
         self.reload_and_renew_entries(id).await
     }
 
-    /// Returns whether an address is protected.
     pub(crate) async fn is_protected(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         let entry = self
             .backend
@@ -300,9 +295,8 @@ impl AccountIndex {
         Ok(entry.is_some_and(|(entry, _)| entry.is_protected))
     }
 
-    /// Frees a former address of the account `owner`, or of any account, for sign-up. Refuses with
-    /// [`Refusal::AddressNotReserved`] if it is none, and with [`Refusal::AddressReplaced`] if an owner tries while the
-    /// change can still be undone.
+    /// Releases a former email address for sign-up; `owner` is `None` for operators. Fails with
+    /// [`Refusal::AddressNotReserved`], or for owners with [`Refusal::AddressReplaced`] while the change can be undone.
     pub(crate) async fn free_address(&self, address: &EmailAddress, owner: Option<HolderId>) -> Result<()> {
         let (unique, now) = (UniqueKey::Address(address), self.backend.now());
         let key = self.entry_key(unique);
@@ -323,9 +317,8 @@ impl AccountIndex {
         }
     }
 
-    /// Releases addresses that were removed from an account's record, unless the account has them again or can restore
-    /// them. If that fails, the entries have no effect, because the record does not contain them, and become free after
-    /// a while.
+    /// Deletes the index entries for removed email addresses, unless they are back in use or restorable. Best effort:
+    /// orphaned entries are harmless and can be reclaimed later.
     pub(crate) async fn release_addresses(&self, dropped: &[FactorRecord], id: HolderId, now: Timestamp) {
         metrics::best_effort("release of addresses", self.try_release_addresses(dropped, id, now).await);
     }
@@ -350,7 +343,7 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Releases those of the given keys that the account does not have any more.
+    /// Deletes the index entries for security keys that were removed from the account.
     pub(crate) async fn release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) {
         metrics::best_effort("release of keys", self.try_release_keys(previous_ids, id, now).await);
     }
@@ -369,8 +362,7 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Returns the id by which the account of an address recognises a browser, if it does. `devices` are the ids in the
-    /// browser's device cookie.
+    /// Returns the first ID from the device cookie that is known to the account with this email address.
     pub(crate) async fn known_device(
         &self,
         address: &EmailAddress,
@@ -381,9 +373,9 @@ impl AccountIndex {
         Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
     }
 
-    /// Returns the key of an invitation. The record contains the time at which the invitation expires.
+    /// Returns the store key for an invitation. The value is its expiry time.
     pub(crate) fn invitation_key(&self, address: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("invitation", &address.lookup_form()), "invitation")
+        Key::new(self.backend.lookup.name("invitation", &address.normalized()), "invitation")
     }
 
     pub(crate) async fn invited_until(
@@ -394,7 +386,7 @@ impl AccountIndex {
         Ok(self.backend.records.load::<Timestamp>(&self.invitation_key(address), now).await?.map(|(until, _)| until))
     }
 
-    /// Deletes the invitation of an address whose account was created.
+    /// Deletes the invitation after sign-up.
     pub(crate) async fn accept_invitation(&self, address: &EmailAddress, now: Timestamp) {
         let deleted = self.backend.store.delete(&self.invitation_key(address), Expect::Anything, now).await;
         metrics::best_effort("used invitation", deleted);
@@ -405,8 +397,8 @@ impl AccountIndex {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_protected(address).await?)
     }
 
-    /// Refuses with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for
-    /// this address.
+    /// Fails with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for this
+    /// address.
     pub(crate) async fn check_sign_up(&self, address: &EmailAddress, now: Timestamp) -> Result<()> {
         if self.backend.settings.sign_up.allows(address) || self.invited_until(address, now).await?.is_some() {
             return Ok(());
@@ -415,7 +407,7 @@ impl AccountIndex {
     }
 }
 
-/// Returns the credential ids of a holder's security keys, including suspended ones.
+/// Returns the credential IDs of all the user's security keys, including suspended keys.
 pub(crate) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
     Ok(security_key::all_credentials(holder)?.into_iter().map(|key| key.credential_id).collect())
 }

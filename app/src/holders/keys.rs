@@ -1,5 +1,5 @@
-//! The store keys of everything that belongs to a holder or to a session. The slot of a key is the holder's id or the
-//! session's handle, so that everything that is written together is in one slot.
+//! Store keys for user and session data. The hash slot is the user ID or session handle, so related records can be
+//! written atomically.
 
 use std::fmt::Display;
 
@@ -9,60 +9,59 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{ActivityCategory, FactorKind, HolderId, SessionHandle};
 use postern_core::port::Key;
 
-/// The name of every holder's record.
+/// Store key name for `Holder` records.
 pub const HOLDER: &str = "holder";
 
-/// Returns the key of a holder's record.
 pub fn holder(id: HolderId) -> Key {
     Key::new(id, HOLDER)
 }
 
-/// Returns the key that counts attempts at a kind of factor.
+/// Store key for a factor kind's attempt counter.
 pub fn attempts(id: HolderId, kind: &FactorKind) -> Key {
     engine::attempts_key(&holder(id), kind)
 }
 
-/// Returns the key of the log for one part of a holder's activity.
-pub fn activity(id: HolderId, part: ActivityCategory) -> Key {
-    Key::new(id, part.name())
+/// Store key for one activity log category.
+pub fn activity(id: HolderId, category: ActivityCategory) -> Key {
+    Key::new(id, category.name())
 }
 
-/// Returns the key of the email code that a session requested last for this purpose.
+/// Store key for the session's latest email code for `purpose`.
 pub fn email_code(session: SessionHandle, purpose: Purpose) -> Key {
     Key::new(session, format_args!("mail-code/{}", purpose.name()))
 }
 
-/// Returns the key that counts attempts at this email code.
+/// Store key for the email code's attempt counter.
 pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
     Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
 }
 
-/// Returns the key of the window that counts the email codes a session requests.
+/// Store key for the per-session email code rate limit.
 pub fn email_code_sends(session: SessionHandle) -> Key {
     Key::new(session, "sends")
 }
 
-/// Returns the key of the window that counts the protected forms a session submits.
+/// Store key for the per-session form submission rate limit.
 pub fn submissions(session: SessionHandle) -> Key {
     Key::new(session, "submissions")
 }
 
-/// Returns the key of the message that waits for a page of a session.
+/// Store key for a page's pending flash message.
 pub fn note(session: SessionHandle, page: impl Display) -> Key {
     Key::new(session, format_args!("note/{page}"))
 }
 
-/// Returns the key of the window that counts how often a holder renews its recovery codes.
+/// Store key for the recovery code regeneration rate limit.
 pub fn recovery_renewals(id: HolderId) -> Key {
     Key::new(id, "recovery-renewals")
 }
 
-/// Returns the key of the entries in the demo's authenticator app.
+/// Store key for the demo authenticator app's entries.
 pub fn phone(session: SessionHandle) -> Key {
     Key::new(session, "phone")
 }
 
-/// Returns the key of the log with the emails that a session of the demo requested.
+/// Store key for a demo session's outbox.
 pub fn outbox(session: SessionHandle) -> Key {
     Key::new(session, "outbox")
 }

@@ -1,5 +1,4 @@
-//! Report ("This wasn't me") and recovery links. Each contains a sealed ticket; the account record shows whether
-//! it is still valid.
+//! "This wasn't me" and recovery links. Each carries an encrypted token that is validated against the account record.
 
 use std::sync::Arc;
 
@@ -20,13 +19,13 @@ use postern_core::model::{
 use postern_core::port::Key;
 use postern_core::rules::limits;
 
-/// The maximum length of a ticket, in characters. Real tickets have about 350.
+/// Maximum link token length in characters. Typical tokens have about 350.
 const MAX_TICKET_LEN: usize = 800;
 
-/// The path of recovery links, and the name of the note that keeps a ticket until the email code is entered.
+/// URL path of recovery links. Also names the session note that holds the token until the email code is verified.
 pub(crate) const RECOVER: &str = "/recover";
 
-/// The content of a report link.
+/// Token payload of a "This wasn't me" link.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct ReportTicket {
     pub holder: HolderId,
@@ -51,11 +50,11 @@ impl ReportTicket {
         holder.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }
 
-    /// Returns what a report would do, or refuses a link that was used or voided.
+    /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
     pub fn effects(&self, holder: &Holder, now: Timestamp) -> Result<ReportEffects, Refusal> {
         let account = holder.account.as_ref().ok_or(Refusal::LinkExpired)?;
-        let is_displaced = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
-        if is_displaced || account.changes.is_void(self.scope) {
+        let is_address_gone = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
+        if is_address_gone || account.changes.is_void(self.scope) {
             return Err(Refusal::LinkExpired);
         }
         if account.changes.is_reported(self.scope) {
@@ -65,19 +64,19 @@ impl ReportTicket {
             .factors
             .iter()
             .partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(holder)));
-        let has_older =
+        let has_older_factor =
             older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
         let sessions = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| is_live(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
-            needs_recovery: assurance::requires_second_factor(holder) && !has_older,
+            needs_recovery: assurance::requires_second_factor(holder) && !has_older_factor,
         })
     }
 }
 
-/// The content of a recovery link.
+/// Token payload of a recovery link.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RecoveryTicket {
     pub holder: HolderId,
@@ -93,7 +92,7 @@ impl RecoveryTicket {
     }
 }
 
-/// Seals and opens the tickets in report and recovery links.
+/// Encrypts and decrypts the tokens in "This wasn't me" and recovery links.
 #[derive(Clone)]
 pub struct Links {
     backend: Arc<Backend>,
@@ -104,7 +103,7 @@ impl Links {
         Self { backend }
     }
 
-    /// Returns the report link for an email to the account's current address. `holder` is the state after the change.
+    /// Builds a "This wasn't me" link for the current email address. `holder` is the state after the change.
     pub(super) fn report_link(
         &self,
         holder: &Holder,
@@ -126,7 +125,7 @@ impl Links {
         self.seal_link("/not-me", &report_ticket_key(), &ticket).map(Some)
     }
 
-    /// Merges two report links into one that covers both, for a digest.
+    /// Merges two "This wasn't me" links into one that covers both, for a digest.
     pub(super) fn merge_report_links(&self, first: &str, second: &str) -> Result<String, InternalError> {
         let open = |link: &str| self.open_ticket::<ReportTicket>(&report_ticket_key(), link.rsplit_once('=')?.1);
         match (open(first), open(second)) {
@@ -142,13 +141,13 @@ impl Links {
         }
     }
 
-    /// Returns the URL of a page with a ticket that is sealed for `key`.
+    /// Builds a URL with an encrypted token bound to the store key `key`.
     fn seal_link(&self, path: &str, key: &Key, ticket: &impl Serialize) -> Result<String, InternalError> {
         let ticket = BASE64URL_NOPAD.encode(&self.backend.records.seal(key, ticket)?);
         Ok(format!("{}{path}?ticket={ticket}", self.backend.settings.origin))
     }
 
-    /// Opens the ticket of a link from [`Self::seal_link`].
+    /// Decrypts a link token created by [`Self::seal_link`].
     pub(crate) fn open_ticket<T: DeserializeOwned>(&self, key: &Key, text: &str) -> Option<T> {
         if text.len() > MAX_TICKET_LEN {
             return None;
@@ -156,7 +155,6 @@ impl Links {
         self.backend.records.open(key, &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
     }
 
-    /// Returns the URL of a recovery link.
     pub(crate) fn recovery_url(&self, holder: HolderId, link: RecoveryLink) -> Result<String, InternalError> {
         self.seal_link(RECOVER, &recovery_ticket_key(), &RecoveryTicket { holder, link })
     }

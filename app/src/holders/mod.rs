@@ -1,6 +1,6 @@
-//! Shared logic for holders, the owners of factors: visitors and accounts.
+//! Logic shared by anonymous visitors and accounts. Both own factors and are stored as a `Holder`.
 //!
-//! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the holder; the other
+//! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
 //! is a compare-and-set that consumes the code, records the proof, resets the count and appends the event.
 
 mod activity;
@@ -28,8 +28,8 @@ pub(crate) use links::{RECOVER, RecoveryTicket, ReportTicket, recovery_ticket_ke
 pub use notifier::Notifier;
 pub(crate) use notifier::{deletion_notifications, language_of};
 pub use repository::HolderRepository;
-pub(crate) use service::DELETIONS;
-pub use service::{Holders, NAME_MEMBER, checked_name};
+pub(crate) use service::TOMBSTONE_LOG_LIMITS;
+pub use service::{FACTOR_NAME_FIELD, Holders, checked_name};
 pub use sessions::SignedIn;
 pub(crate) use sessions::{NewAccountSession, account_visit, restored_address, session_origin};
 pub use state::VisitState;

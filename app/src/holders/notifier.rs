@@ -11,7 +11,7 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::{Email, EventSource, Holder, HolderId, Language, Timestamp, Visit};
 
-/// Emails to queue after the change that they report was written.
+/// Emails to queue once the account change is committed.
 pub type Notifications = Vec<Notification>;
 
 /// Renders and queues notification emails.
@@ -27,7 +27,7 @@ impl Notifier {
         Self { backend, emails, links }
     }
 
-    /// Returns the notification for the owner of an account; none for a visitor.
+    /// Renders the notification for the account owner. Anonymous users get none.
     pub(crate) fn prepare(
         &self,
         holder: &Holder,
@@ -76,7 +76,7 @@ impl Notifier {
         Ok(vec![i18n::with_language(language_of(holder), render)])
     }
 
-    /// Queues notifications. Failures are logged and not returned, because the change that they report is done.
+    /// Queues notifications. Failures are only logged, because the account change is already committed.
     pub(crate) async fn send(&self, notifications: Notifications, now: Timestamp) {
         for notification in &notifications {
             let merge_links = |first: &str, second: &str| self.links.merge_report_links(first, second);
@@ -87,14 +87,13 @@ impl Notifier {
     }
 }
 
-/// Returns the language of emails to an account: its own, else that of the request.
+/// Returns the account's language, falling back to the request's.
 pub fn language_of(holder: &Holder) -> Language {
     holder.account.as_ref().map_or_else(i18n::current, |account| account.language)
 }
 
-/// Returns the notifications of a deletion: for the account's address, and for replaced addresses that could still be
-/// restored. Somebody else may have changed the address, and the link in the email about that change does not work once
-/// the account is deleted.
+/// Copies the account deletion notice to former email addresses that are still restorable. An attacker may have changed
+/// the address, and deletion invalidates the link that would undo that.
 pub(crate) fn deletion_notifications(
     holder: &Holder,
     mut notifications: Notifications,

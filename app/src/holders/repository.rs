@@ -1,4 +1,4 @@
-//! Read access to holder records.
+//! Read access to [`Holder`] records.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{Holder, HolderId, Timestamp};
 use postern_core::port::{LoadedRecord, Revision};
 
-/// Loads holder records, with a cache of decrypted accounts.
+/// Loads [`Holder`] records, with a cache of decrypted accounts.
 #[derive(Clone)]
 pub struct HolderRepository {
     pub(super) backend: Arc<Backend>,
@@ -21,12 +21,12 @@ impl HolderRepository {
         Self { account_cache: Arc::default(), backend }
     }
 
-    /// Returns when an account expires if nobody uses it from now on; `None`: never.
+    /// Returns the inactivity expiry for an account last used at `now`, or `None` if accounts never expire.
     pub(crate) fn account_expiry(&self, now: Timestamp) -> Option<Timestamp> {
         self.backend.settings.unused_account_ttl.map(|ttl| now + ttl)
     }
 
-    /// Returns a holder, or an empty one if it has no record.
+    /// Loads a [`Holder`], defaulting to an empty record.
     pub(super) async fn load_or_default(&self, id: HolderId, now: Timestamp) -> Result<Holder, InternalError> {
         Ok(self.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default())
     }

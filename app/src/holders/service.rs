@@ -1,4 +1,4 @@
-//! Authorises and applies changes to a holder. Each is one compare-and-set, retried on conflict.
+//! Authorises and applies updates to [`Holder`] records by compare-and-set, retrying on conflict.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,16 +25,16 @@ use postern_core::model::{
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 
-/// The name of the request member with a factor's name, as refusals give it.
-pub const NAME_MEMBER: &str = "name";
+/// The request field reported when a factor name is invalid.
+pub const FACTOR_NAME_FIELD: &str = "name";
 
 /// The maximum length of a factor's name, in characters.
 const MAX_NAME_CHARS: usize = 40;
 
-/// Retention and capacity of the log of deleted accounts, which stops a restore from bringing them back.
-pub(crate) const DELETIONS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
+/// Retention and capacity of the account tombstone log, which stops a restore from reviving deleted accounts.
+pub(crate) const TOMBSTONE_LOG_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
 
-/// Loads, authorises, updates and verifies holders. Every feature that deals with accounts builds on it.
+/// Loads, authorises and updates user records ([`Holder`]) and verifies their factors.
 #[derive(Clone)]
 pub struct Holders {
     pub(crate) backend: Arc<Backend>,
@@ -56,8 +56,7 @@ impl Holders {
         Self { backend, factors, repository, index, activity, links, notifier }
     }
 
-    /// Changes the holder of a visit. Calls `change` again if another request wrote the record in the meantime.
-    /// `change` may refuse, and does not see enrolments that have expired.
+    /// Applies `change` to the current user's record, retrying on write conflict. Expired enrolments are pruned first.
     pub(crate) async fn update<T>(
         &self,
         visit: &Visit,
@@ -65,7 +64,7 @@ impl Holders {
     ) -> Result<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
-        let admit = |stored: Option<Holder>| {
+        let check_access = |stored: Option<Holder>| {
             check_session(visit, stored.as_ref(), now)?;
             Ok(stored.unwrap_or_default())
         };
@@ -76,29 +75,28 @@ impl Holders {
             elevated = Privileges::for_session(holder, session.handle, tx.now).exceed(before);
             result
         };
-        let outcome = self.update_record(session.holder, admit, Some(session.expires_at), change).await?;
+        let outcome = self.update_record(session.holder, check_access, Some(session.expires_at), change).await?;
         visit.elevation.record(elevated);
         Ok(outcome)
     }
 
-    /// Changes an account for somebody who need not have a session of it, such as an operator. Refuses with
-    /// [`Refusal::NotEnrolled`] if there is no account.
+    /// Updates an account without requiring a session, e.g. for an operator. Fails with [`Refusal::NotEnrolled`] if the
+    /// account does not exist.
     pub(crate) async fn update_account<T>(
         &self,
         id: HolderId,
         change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
-        let admit =
+        let check_access =
             |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
-        self.update_record(id, admit, None, change).await
+        self.update_record(id, check_access, None, change).await
     }
 
-    /// Loads a holder, changes and writes it, and notifies its owner. Starts again if another request wrote the record
-    /// in the meantime. A holder without an account expires at `visitor_expiry`.
+    /// Runs the read-modify-write loop, then sends notifications. Anonymous users' records expire at `visitor_expiry`.
     async fn update_record<T>(
         &self,
         id: HolderId,
-        admit: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
+        check_access: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
         visitor_expiry: Option<Timestamp>,
         mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
@@ -106,7 +104,7 @@ impl Holders {
         let key = keys::holder(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let mut holder = admit(update.load().await?)?;
+            let mut holder = check_access(update.load().await?)?;
             holder.factors.retain(|factor| !factor.has_expired(now));
             let mut tx = self.transaction(now);
             let outcome = change(&mut holder, &mut tx)?;
@@ -123,7 +121,7 @@ impl Holders {
         Transaction::new(&self.activity, &self.notifier, now)
     }
 
-    /// Logs an event that does not change the holder's record, and notifies the owner of it.
+    /// Logs an event and notifies the owner, without modifying the account record.
     pub(crate) async fn record(
         &self,
         holder: &Holder,
@@ -137,7 +135,7 @@ impl Holders {
         Ok(logged?)
     }
 
-    /// Writes the holder of a visit if the record meets `expect`; `None` if it does not.
+    /// Conditionally writes the current user's record. Returns `None` on conflict.
     pub(crate) async fn write(
         &self,
         visit: &Visit,
@@ -150,16 +148,16 @@ impl Holders {
         self.backend.records.write(&key, expect, holder, self.expiry(visit, holder, now), effects, now).await
     }
 
-    /// Returns when a holder expires: a visitor's with the visit, an account when nobody has used it for long enough.
+    /// Returns the record's expiry: session end for anonymous users, the inactivity deadline for accounts.
     pub(super) fn expiry(&self, visit: &Visit, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
         if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.expires_at) }
     }
 
-    /// Begins an enrolment, which the first valid code confirms. `state` returns the data to store. Replaces an
-    /// unconfirmed enrolment, and returns [`Refusal::AlreadyEnrolled`] if `limit` factors of this kind are confirmed.
+    /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
+    /// [`Refusal::AlreadyEnrolled`] if `limit` factors of this kind are already enrolled.
     ///
     /// # Errors
-    /// Also refuses a session that needs a step-up, and a kind whose limit is reached with suspended factors.
+    /// Also fails if step-up is required, or if suspended factors use up the limit.
     pub async fn begin_enrolment(
         &self,
         visit: &Visit,
@@ -186,31 +184,29 @@ impl Holders {
         .await
     }
 
-    /// Deletes this session's unconfirmed enrolment.
+    /// Cancels this session's pending enrolment.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Result<()> {
         self.update(visit, |holder, _| {
-            let is_own =
+            let is_pending_here =
                 |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
-            holder.factors.retain(|factor| factor.kind != *kind || !is_own(factor));
+            holder.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
             Ok(())
         })
         .await
     }
 
-    /// Returns whether owners choose the names of factors of this kind.
+    /// Returns whether users can rename factors of this kind.
     pub(crate) fn is_renamable(&self, kind: &FactorKind) -> bool {
         self.factors.get(kind).is_some_and(Factor::is_renamable)
     }
 
-    /// Renames a factor and returns its name as it is stored. Refuses with [`Refusal::FixedName`] if owners do not
-    /// choose the names of this kind: the email factor is named by its address, which API clients read, and recovery
-    /// codes have no name.
+    /// Renames a factor and returns the normalised name.
     ///
     /// # Errors
-    /// Also refuses an unknown factor, an invalid name and a session that needs a step-up.
+    /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
     pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
         let name = checked_name(name)?;
         self.update(visit, |holder, tx| {
@@ -227,19 +223,19 @@ impl Holders {
         .await
     }
 
-    /// Removes a factor (unconfirmed, usable or suspended) and its proofs. Ends all other sessions that verified it.
+    /// Removes a pending, active or suspended factor and revokes all other sessions that verified it.
     ///
     /// # Errors
-    /// Refuses an unknown factor, an account's address, the last required second factor and a session that needs a
-    /// step-up.
+    /// Fails if the factor is unknown, is the account's email address or last required second factor, or if step-up is
+    /// required.
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Result<()> {
-        let (handle, mut keys, mut unprotected) = (visit.session.handle, Vec::new(), None);
+        let (handle, mut keys, mut address_to_unprotect) = (visit.session.handle, Vec::new(), None);
         let removed = self.update(visit, |holder, tx| {
             keys = credentials(holder)?;
             let factor = holder.any_factor(id).filter(|factor| factor.is_visible_to(handle));
             let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
             if kind == email_code::KIND && holder.account.is_some() {
-                // The address is needed to find the account.
+                // Accounts are looked up by email address, so it cannot be removed.
                 return Err(Refusal::AddressOfAccount.into());
             }
             if confirmed_at.is_some() && holder.account.is_some() {
@@ -248,13 +244,13 @@ impl Holders {
                 if self.lacks_second_factor(holder) {
                     return Err(Refusal::SecondFactorNeeded.into());
                 }
-                unprotected = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
+                address_to_unprotect = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
                 tx.notify(holder, visit, &AccountChange::FactorRemoved(name))?;
             } else {
                 holder.remove(id, Some(handle));
             }
             tx.log(visit, &kind, EventKind::Removed)?;
-            // Failed attempts are counted by kind, so they are reset with the last factor of the kind.
+            // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
             tx.effects.reset =
                 holder.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
             Ok(kind)
@@ -263,7 +259,7 @@ impl Holders {
         if visit.is_signed_in() {
             self.index.release_keys(&keys, visit.session.holder, self.backend.now()).await;
         }
-        if let Some(address) = unprotected {
+        if let Some(address) = address_to_unprotect {
             metrics::best_effort(
                 "address reservation",
                 self.index.unprotect_address(&address, visit.session.holder).await,
@@ -273,8 +269,8 @@ impl Holders {
         Ok(())
     }
 
-    /// Refuses an action that a session may not take now, or returns the grade that authorises it. Visitors may change
-    /// everything, because their data is deleted within the hour.
+    /// Authorises an action and returns the assurance level that permits it. Anonymous users are always authorised,
+    /// because their data expires within an hour.
     pub(crate) fn authorize(
         &self,
         action: AccountAction,
@@ -296,17 +292,17 @@ impl Holders {
         self.backend.settings.require_second_factor && !assurance::requires_second_factor(holder)
     }
 
-    /// Refuses unless this session may add a factor now.
+    /// Checks that the session is authorised to add a factor.
     pub(crate) fn check_may_add(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         Ok(self.authorize(AccountAction::AddFactor, visit, state.holder(), state.now).map(drop)?)
     }
 
-    /// Refuses unless this session may take actions of the kind [`AccountAction::Manage`].
+    /// Checks that the session is authorised for [`AccountAction::Manage`].
     pub(crate) fn check_may_manage(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         Ok(self.authorize(AccountAction::Manage, visit, state.holder(), state.now).map(drop)?)
     }
 
-    /// Deletes a holder with its attempt counts and its activity.
+    /// Deletes a user's record, attempt counters and activity logs.
     pub(super) async fn purge(&self, holder: HolderId, now: Timestamp) -> Result<(), InternalError> {
         let key = keys::holder(holder);
         self.repository.account_cache.remove(&key);
@@ -314,27 +310,26 @@ impl Holders {
         for kind in self.factors.kinds() {
             self.backend.store.reset_attempts(&keys::attempts(holder, &kind)).await?;
         }
-        for part in ActivityCategory::ALL {
-            self.clear_log(keys::activity(holder, part), now).await?;
+        for category in ActivityCategory::ALL {
+            self.clear_log(keys::activity(holder, category), now).await?;
         }
         Ok(())
     }
 
-    /// Empties a log by appending an entry that has expired: the newest entry decides when the whole log expires.
+    /// Clears a log by appending an already expired entry, since the newest entry sets the log's TTL.
     pub(super) async fn clear_log(&self, log: Key, now: Timestamp) -> Result<(), InternalError> {
         let expired_entry = LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(now) };
         Ok(self.backend.store.append(expired_entry, now).await?)
     }
 
-    /// Returns the record of a visit's holder. Refuses with [`Refusal::NoSession`] if the session has ended or does not
-    /// belong to the holder.
+    /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
     pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(Holder, Revision)>> {
         let stored = self.repository.load(visit.session.holder, now).await?;
         check_session(visit, stored.as_ref().map(|(holder, _)| holder), now)?;
         Ok(stored)
     }
 
-    /// Deletes the other data of an account, after its record: without the record, that data has no effect.
+    /// Writes a tombstone and cleans up dependent data. Call after deleting the account record.
     pub(crate) async fn purge_account(
         &self,
         id: HolderId,
@@ -342,7 +337,7 @@ impl Holders {
         address: &EmailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let ((ttl, max_entries), value) = (DELETIONS, id.to_string().into_bytes());
+        let ((ttl, max_entries), value) = (TOMBSTONE_LOG_LIMITS, id.to_string().into_bytes());
         self.backend
             .store
             .append(LogEntry { log: deletions_key(), value, capacity: max_entries, expires_at: Some(now + ttl) }, now)
@@ -359,10 +354,10 @@ impl Holders {
     }
 }
 
-/// Returns a factor's name as it is stored: 1 to 40 visible characters on one line.
+/// Validates and normalises a factor name: 1 to 40 visible characters on one line.
 ///
 /// # Errors
 /// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
-    display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(NAME_MEMBER.to_owned()))
+    display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
 }

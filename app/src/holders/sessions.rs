@@ -1,4 +1,4 @@
-//! The sessions in a holder's record: opening, validating and ending them.
+//! Creation, validation and revocation of the sessions listed in a [`Holder`] record.
 
 use std::time::Duration;
 
@@ -21,21 +21,21 @@ use postern_core::port::{Count, Expect, SideEffects, Window};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
-/// The maximum number of sessions that one network may begin.
-const NEW_SESSIONS: Window = Window { limit: 120, span: Duration::from_mins(1) };
+/// Per-network rate limit on new sessions.
+const SESSION_RATE_LIMIT: Window = Window { limit: 120, span: Duration::from_mins(1) };
 
-/// A session of an account that is about to be opened.
+/// Parameters for creating a signed-in session.
 pub struct NewAccountSession {
     pub entry: SessionEntry,
     /// The account's `sign_in_epoch` when the email code was verified. If it has changed, the session is not opened.
     pub epoch: u64,
-    /// The id by which the account will recognise the browser.
+    /// The ID to store in the browser's device cookie.
     pub device: DeviceId,
-    /// Whether the user signs in with only a passkey.
+    /// Whether this is a passkey-only sign-in.
     pub by_passkey: bool,
-    /// Whether an email code is enough in this browser from now on.
+    /// Whether to trust this browser, so that later sign-ins skip the second factor.
     pub trusts_browser: bool,
-    /// The former address that the sign-in restores.
+    /// The former email address to restore on sign-in.
     pub restored_address: Option<FormerAddress>,
 }
 
@@ -45,8 +45,7 @@ impl NewAccountSession {
         Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restored_address: None }
     }
 
-    /// Returns whether the session may still be opened: the account has all factors that were verified, and pending
-    /// sign-ins were not ended.
+    /// Returns `false` if the pending sign-in was revoked or a factor it verified has since been removed.
     pub fn is_valid(&self, holder: &Holder) -> bool {
         let epoch = holder.sign_in_epoch();
         let restored = self.restored_address.as_ref().map(|former| former.record.id);
@@ -60,20 +59,22 @@ impl NewAccountSession {
 pub struct SignedIn {
     /// The browser's new session, to be stored under a new id.
     pub session: Session,
-    /// The ids for the browser's device cookie: that of this account first, then those of other accounts.
+    /// IDs for the device cookie, with this account's ID first.
     pub devices: Vec<DeviceId>,
     /// Whether the sign-in created the account.
     pub is_new: bool,
 }
 
 impl Holders {
-    /// Returns a new visitor's session.
+    /// Creates an anonymous session.
     ///
     /// # Errors
-    /// Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
+    /// [`Refusal::TooManySessions`] if the per-network rate limit is exceeded.
     pub async fn begin_visit(&self, network: Network) -> Result<Session> {
         let now = self.backend.now();
-        if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &NEW_SESSIONS, now).await? {
+        if let Count::Over(until) =
+            self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?
+        {
             return Err(Refusal::TooManySessions { until }.into());
         }
         let entropy = &*self.backend.entropy;
@@ -83,7 +84,7 @@ impl Holders {
         Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None })
     }
 
-    /// Loads the holder of a visit and returns the state of both.
+    /// Loads the current session and user state.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -93,14 +94,14 @@ impl Holders {
         Ok(self.visit_state(visit, holder, now))
     }
 
-    /// As [`Self::load_visit_state`], for a holder that was loaded already.
+    /// Like [`Self::load_visit_state`], but uses an already loaded record.
     fn visit_state(&self, visit: &Visit, holder: Holder, now: Timestamp) -> VisitState {
         let level = level(&holder, visit.session.handle);
         let must_enrol = holder.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&holder));
         VisitState { session: visit.session.clone(), now, level, must_enrol, holder }
     }
 
-    /// Ends a session because its user asks for it. A visitor's holder is deleted with it; an account stays.
+    /// Ends the session at the user's request. An anonymous user's data is deleted too.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -116,15 +117,14 @@ impl Holders {
         Ok(())
     }
 
-    /// Deletes the data that ended sessions left under their handles. Failures are logged and not returned.
+    /// Deletes leftover per-session data. Failures are only logged.
     pub(crate) async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
         for handle in handles {
             metrics::best_effort("session cleanup", self.purge_session(*handle, now).await);
         }
     }
 
-    /// Deletes the session's email codes, the demo's data, and the counts of attempts. The window that limits its email
-    /// codes stays until it expires.
+    /// Deletes the session's email codes, attempt counters and demo data. Its email rate limit is left to expire.
     async fn purge_session(&self, handle: SessionHandle, now: Timestamp) -> Result<(), InternalError> {
         for purpose in email_code::Purpose::ALL {
             self.backend.store.delete(&keys::email_code(handle, purpose), Expect::Anything, now).await?;
@@ -134,8 +134,8 @@ impl Holders {
         self.clear_log(keys::outbox(handle), now).await
     }
 
-    /// Checks that a session of an account is live, and returns its state; `None` for a visitor. Records at most once a
-    /// minute that the session is used.
+    /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for
+    /// anonymous sessions.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
@@ -151,20 +151,20 @@ impl Holders {
         {
             origin.seen_at = now;
             origin.network = visit.network.to_string();
-            // On a conflict, the next request records it.
+            // Ignore write conflicts: the next request updates the last-seen time.
             self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await?;
         }
         Ok(Some(self.visit_state(visit, holder, now)))
     }
 
-    /// Returns the account whose second factor the pending sign-in requires, and the time of the request.
+    /// Returns the account targeted by the pending sign-in, and the current time.
     pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(Holder, Timestamp)> {
         let now = self.backend.now();
         let (_, holder) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
         Ok((holder, now))
     }
 
-    /// Prepares the session for a passkey sign-in. Also returns the visit as it will be once signed in.
+    /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`Visit`].
     pub(crate) async fn prepare_passkey_session(
         &self,
         visit: &Visit,
@@ -183,8 +183,7 @@ impl Holders {
         Ok((signed_in_visit, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
-    /// Returns the pending sign-in of this session with its account. `None` if the account does not have the address
-    /// any more or has ended its pending sign-ins.
+    /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
     pub(crate) async fn pending_sign_in<'v>(
         &self,
         visit: &'v Visit,
@@ -202,9 +201,8 @@ impl Holders {
         Ok(is_valid.then_some((pending, holder)))
     }
 
-    /// Returns a new id by which an account recognises a browser. Its first four bytes are a keyed hash of the
-    /// account's id. Only the portal can tell from them which account it is, so that the new id replaces the account's
-    /// earlier one in the browser's cookie.
+    /// Generates a device ID. The first four bytes are a keyed hash of the account ID, so the server can replace the
+    /// account's previous ID in the cookie without revealing the account.
     pub(crate) fn new_device(&self, account: HolderId) -> DeviceId {
         let mut bytes: [u8; 16] = self.backend.entropy.id();
         bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[account.as_bytes()])[..4]);
@@ -242,8 +240,7 @@ impl Holders {
         if is_new { tx.notify(holder, signed_in_visit, &AccountChange::SignedIn) } else { Ok(()) }
     }
 
-    /// Deletes the holder that the visitor had before the sign-in. Returns the new session, and the ids for the device
-    /// cookie.
+    /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
     pub(crate) async fn complete_sign_in(
         &self,
         visit: &Visit,
@@ -252,7 +249,7 @@ impl Holders {
         now: Timestamp,
     ) -> SignedIn {
         if visit.session.holder != signed_in_visit.session.holder && !visit.is_signed_in() {
-            // Most visitors have enrolled nothing; only if there was a record is there more to delete.
+            // Most anonymous users have no record, in which case there is nothing else to purge.
             let visitor = visit.session.holder;
             let purged = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
                 Ok(true) => self.purge(visitor, now).await,
@@ -290,12 +287,12 @@ impl Holders {
     }
 }
 
-/// Returns the former address that a pending sign-in restores.
+/// Returns the former email address that a pending sign-in restores.
 pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Timestamp) -> Option<FormerAddress> {
     holder.account.as_ref()?.former_address(pending.restores?, now).cloned()
 }
 
-/// Returns the visit as it is after the sign-in.
+/// Returns a copy of `visit` that is signed in to the given account.
 pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
     let (kind, ends_at) = (SessionKind::Account, now + limits::ACCOUNT_SESSION_LIFETIME);
     let session =

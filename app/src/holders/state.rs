@@ -1,4 +1,4 @@
-//! The loaded state of a session and its holder, and the rules on it that need no I/O.
+//! In-memory session and user state, with pure helper functions.
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
@@ -11,22 +11,20 @@ use postern_core::model::{
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
-/// A visit and its holder as they were loaded.
+/// Snapshot of the current session and its user record.
 #[derive(Debug)]
 pub struct VisitState {
     pub session: Session,
-    /// When the holder was loaded.
+    /// When the snapshot was taken.
     pub now: Timestamp,
     pub level: Level,
-    /// Whether the account can do nothing but add a second factor, because the portal requires one or the session
-    /// was opened by a recovery link.
+    /// Whether the user must enrol a second factor first, due to portal policy or account recovery.
     pub must_enrol: bool,
     pub(crate) holder: Holder,
 }
 
 impl VisitState {
-    /// Factors that are confirmed or that this session is enrolling, oldest first, without enrolments that have
-    /// expired.
+    /// Returns enrolled factors and this session's unexpired pending enrolments, oldest first.
     pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
         self.holder
             .factors
@@ -39,7 +37,7 @@ impl VisitState {
         self.factors().filter(|factor| factor.confirmed_at.is_some())
     }
 
-    /// The factor of a kind of which a holder has at most one, confirmed or being enrolled.
+    /// Returns the first enrolled or pending factor of this kind.
     pub fn factor_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
         self.factors().find(|factor| factor.kind == *kind)
     }
@@ -52,7 +50,7 @@ impl VisitState {
         Ok(address_of(&self.holder)?)
     }
 
-    /// Returns the address of the account, or refuses a visitor with [`Refusal::NoSession`].
+    /// Returns the account's email address, or [`Refusal::NoSession`] if not signed in.
     pub(crate) fn account_address(&self) -> Result<EmailAddress> {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
@@ -66,17 +64,17 @@ impl VisitState {
         self.holder.account.as_ref()
     }
 
-    /// The factors that a report has suspended.
+    /// Returns the factors suspended through a "This wasn't me" link.
     pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
         self.holder.suspended()
     }
 
-    /// Whether an email code alone is not enough, even if no second factor is usable.
+    /// Returns whether sign-in requires a second factor. Stays `true` if all are suspended.
     pub fn has_second_factor(&self) -> bool {
         assurance::requires_second_factor(&self.holder)
     }
 
-    /// How many recovery codes are left, and how many the set had; `None` without a set.
+    /// Returns the `(remaining, total)` recovery code counts, or `None` if none were generated.
     ///
     /// # Errors
     /// Fails if the stored state of the factor is unreadable.
@@ -92,14 +90,14 @@ impl VisitState {
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
     }
 
-    /// Returns whether the session has verified this factor and no other, except the email code.
+    /// Returns whether this is the only second factor that the session has verified.
     pub fn relies_only_on(&self, factor: FactorId) -> bool {
         let mut second_factors =
             self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
-    /// The live sessions of the account, the most recently used first.
+    /// Returns the account's active sessions, most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
         let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
         let mut live: Vec<_> = entries.filter(|(_, origin)| is_live(origin, self.now)).collect();
@@ -108,8 +106,8 @@ impl VisitState {
     }
 }
 
-/// Returns whether a session of an account is live: it was used within the idle limit and is not too old. A session
-/// whose times are in the future was written by a clock that was ahead, and is not live.
+/// Returns whether a session is within its idle and absolute timeouts. Future timestamps beyond the allowed clock skew
+/// invalidate it.
 pub fn is_live(origin: &SessionOrigin, now: Timestamp) -> bool {
     let is_ahead = origin.at.max(origin.seen_at) > now + limits::CLOCK_SKEW;
     !is_ahead
@@ -117,7 +115,7 @@ pub fn is_live(origin: &SessionOrigin, now: Timestamp) -> bool {
         && now < origin.at + limits::ACCOUNT_SESSION_LIFETIME
 }
 
-/// Refuses with [`Refusal::NoSession`] if the session has ended or does not belong to the holder.
+/// Fails with [`Refusal::NoSession`] if the session has ended or belongs to another user.
 pub fn check_session(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
     visit.session.check_live(now)?;
     let has_ended = |holder: &Holder| {
@@ -151,18 +149,18 @@ impl Privileges {
     }
 }
 
-/// Returns the confirmed address of a holder.
+/// Returns the user's verified email address.
 pub fn address_of(holder: &Holder) -> Result<Option<EmailAddress>, Unreadable> {
     let state = holder.find_by_kind(&KIND).map(|record| State::read(&record.state));
     Ok(state.transpose()?.map(|state| state.address))
 }
 
-/// Returns whether a holder has this address. Two spellings of one mailbox count as the same address.
+/// Returns whether this is the user's email address, after normalisation.
 pub fn has_address(holder: &Holder, address: &EmailAddress) -> Result<bool, Unreadable> {
-    Ok(address_of(holder)?.is_some_and(|current| current.lookup_form() == address.lookup_form()))
+    Ok(address_of(holder)?.is_some_and(|current| current.normalized() == address.normalized()))
 }
 
-/// Returns the email factor for a confirmed address.
+/// Builds the email factor for a verified address.
 pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> FactorRecord {
     FactorRecord {
         last_used_at: Some(now),
@@ -170,9 +168,8 @@ pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> F
     }
 }
 
-/// Makes this the only address of a holder and returns the id of its email factor. An address that the holder already
-/// has keeps its id. Another one gets the id `new_id` and replaces the earlier factor: proofs made by that are removed,
-/// and all sessions that verified it end, except `current_session`.
+/// Sets the user's email address and returns the email factor's ID. If the address differs, the factor is replaced
+/// under `new_id`, and sessions that verified the old address are revoked, except `current_session`.
 pub fn set_address(
     holder: &mut Holder,
     address: &EmailAddress,
@@ -193,7 +190,7 @@ pub fn set_address(
     Ok(new_id)
 }
 
-/// Returns the replaced addresses that an account can still restore.
+/// Returns the former email addresses that an account can still restore.
 pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<EmailAddress>, Unreadable> {
     let entries = holder.account.iter().flat_map(|account| account.former_addresses(now));
     entries.map(|former| Ok(State::read(&former.record.state)?.address)).collect()

@@ -1,4 +1,4 @@
-//! The side effects of one attempt to change a holder.
+//! Side effects of a [`Holder`] update.
 
 use super::activity::ActivityLog;
 use super::notifier::{Notifications, Notifier};
@@ -9,7 +9,7 @@ use postern_core::factor::email_code;
 use postern_core::model::{EventKind, FactorId, FactorKind, Holder, Refusal, Timestamp, Visit};
 use postern_core::port::SideEffects;
 
-/// Collects what is written atomically with a holder, and the emails to send once that write has succeeded.
+/// Collects side effects to commit atomically with a [`Holder`], and emails to send after the commit.
 pub(crate) struct Transaction<'a> {
     pub now: Timestamp,
     pub effects: SideEffects,
@@ -23,13 +23,13 @@ impl<'a> Transaction<'a> {
         Self { now, effects: SideEffects::default(), notifications: Notifications::new(), activity, notifier }
     }
 
-    /// Sets the activity log entry of the write, which has at most one.
+    /// Sets the transaction's single activity log entry.
     pub fn log(&mut self, visit: &Visit, factor: &FactorKind, event: EventKind) -> Result<()> {
         self.effects.event = Some(self.activity.event(visit, event, factor, self.now)?);
         Ok(())
     }
 
-    /// Notifies the address that `holder` has at this point, if it is an account.
+    /// Prepares a notification to the account's current email address. No-op for anonymous users.
     pub fn notify(&mut self, holder: &Holder, visit: &Visit, change: &AccountChange) -> Result<()> {
         self.notifications.extend(self.notifier.prepare(holder, visit, change, self.now)?);
         Ok(())
@@ -48,8 +48,8 @@ impl<'a> Transaction<'a> {
     }
 }
 
-/// Reports the change that replaced an address, restores the address and notifies the displaced one. The account
-/// forgets the later addresses, which voids their links.
+/// Reverts an email change as unauthorised and notifies the address being removed. Links sent to later addresses become
+/// invalid.
 pub(crate) fn restore_address(
     holder: &mut Holder,
     id: FactorId,

@@ -1,4 +1,4 @@
-//! Verification of factors: for visitors, for sessions of accounts, and for sign-ins that open such a session.
+//! Factor verification for anonymous sessions, signed-in sessions and pending sign-ins.
 
 use std::time::Duration;
 
@@ -32,14 +32,14 @@ use postern_core::rules::throttle::{Policy, ThrottleState};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Passed {
     pub factor: FactorId,
-    /// Whether this answer confirmed an enrolment.
+    /// Whether this verification completed a pending enrolment.
     pub confirmed_now: bool,
     pub level: Level,
-    /// Whether the level or the grade of the fresh proofs rose. If so, the session needs a new id.
+    /// Whether the session gained privileges, which requires rotating its ID.
     pub elevated: bool,
 }
 
-/// An answer to a challenge, typed by a person or filled in by a script.
+/// A challenge response, such as a one-time code or WebAuthn assertion.
 #[derive(Debug)]
 pub struct FactorAnswer {
     pub kind: FactorKind,
@@ -52,28 +52,28 @@ impl FactorAnswer {
     }
 }
 
-/// A kind of factor that can parse and verify submitted answers.
+/// A factor kind that can parse and verify challenge responses.
 #[async_trait]
 pub trait FactorMethod: Factor {
-    /// Returns the hook that sends a code, if the user needs one before they can answer.
+    /// Returns the code sender for out-of-band factors such as email.
     fn sender(&self) -> Option<&dyn ChallengeSender> {
         None
     }
 
-    /// Parses an answer and verifies it. Refuses a malformed answer before an attempt is counted.
+    /// Parses and verifies a challenge response. Malformed input does not count as an attempt.
     ///
     /// # Errors
-    /// Refuses a malformed, wrong or replayed answer, and a throttled or locked factor.
+    /// Fails if the response is malformed, wrong or replayed, or the factor is throttled or locked.
     async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
         holders.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
 }
 
-/// The visit that submits an answer and, for a sign-in, the account session to create on success.
+/// The requesting session and, for a sign-in, the account session to create on success.
 #[derive(Clone, Copy)]
 pub struct VerificationRequest<'a> {
-    /// The current visit or, if a session is to be opened, the visit as it will be.
+    /// The current session or, during sign-in, the prospective signed-in session.
     pub(crate) visit: &'a Visit,
     pub(crate) new_session: Option<&'a NewAccountSession>,
 }
@@ -95,7 +95,7 @@ impl<'a> VerificationRequest<'a> {
         self.new_session.is_some_and(|new_session| new_session.by_passkey)
     }
 
-    /// Checks that the session or pending sign-in is still valid for this holder.
+    /// Checks that the session or pending sign-in is still valid for this user.
     fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
         match self.new_session {
             None => check_session(self.visit, Some(holder), now),
@@ -109,9 +109,9 @@ impl<'a> VerificationRequest<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub kind: FactorKind,
-    /// The name that its owner gave it, if it is the only one of its kind.
+    /// The user-assigned name, if the account has exactly one factor of this kind.
     pub name: Option<String>,
-    /// The code length, if all factors of this kind have the same one.
+    /// The code length, if it is the same for all the user's factors of this kind.
     pub digits: Option<u8>,
     /// Present if the kind has a [`ChallengeSender`].
     pub delivery: Option<Delivery>,
@@ -119,8 +119,8 @@ pub struct Choice {
 }
 
 impl Holders {
-    /// Returns the context in which the verification engine handles a request. Kinds of factor that do something
-    /// between counting an attempt and verifying it pass the context to the engine themselves.
+    /// Builds the verification engine's context. Used directly by factors that do extra work between counting and
+    /// verifying an attempt.
     pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> HolderVerification<'a> {
         HolderVerification { holders: self, request, key: keys::holder(request.visit.session.holder) }
     }
@@ -134,14 +134,14 @@ impl Holders {
     ) -> Result<Passed> {
         let now = self.backend.now();
         let outcome = match engine::count_attempt(&self.verification(request), kind, now).await {
-            Ok(counted) => self.verify_counted(request, kind, submission, counted, now).await,
+            Ok(counted) => self.verify_attempt(request, kind, submission, counted, now).await,
             Err(error) => Err(error),
         };
         log_result(request.visit, kind, AuthEvent::Verified, outcome)
     }
 
-    /// Verifies an answer whose attempt was counted. Then notifies the owner if necessary.
-    pub(crate) async fn verify_counted(
+    /// Verifies an attempt that was already counted, then sends any notifications.
+    pub(crate) async fn verify_attempt(
         &self,
         request: VerificationRequest<'_>,
         kind: &FactorKind,
@@ -171,8 +171,7 @@ impl Holders {
         }
     }
 
-    /// Notifies the owner when failed attempts start to be throttled, and when they lock the factor. Whoever made them
-    /// had already verified the email code.
+    /// Alerts the owner when backoff begins and on lockout, since the attacker has already passed email verification.
     async fn notify_of_failures(
         &self,
         visit: &Visit,
@@ -198,16 +197,16 @@ impl Holders {
         self.record(&holder, visit, kind, &change(name)).await
     }
 
-    /// Returns when the next attempt at a factor of the session's holder is allowed, without counting one.
+    /// Returns when the current user may next try this factor kind. Does not count as an attempt.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Result<NextAttempt> {
-        Ok(self.next_try(visit.session.holder, kind, self.backend.now()).await?)
+        Ok(self.next_attempt_for_user(visit.session.holder, kind, self.backend.now()).await?)
     }
 
-    /// Returns when the next attempt at a holder's factor is allowed, without counting one.
-    pub(crate) async fn next_try(
+    /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
+    pub(crate) async fn next_attempt_for_user(
         &self,
         id: HolderId,
         kind: &FactorKind,
@@ -227,7 +226,7 @@ impl Holders {
     }
 }
 
-/// The verification context of the portal's own requests.
+/// Verification context for portal users, as opposed to API clients' users.
 pub(crate) struct HolderVerification<'a> {
     holders: &'a Holders,
     request: VerificationRequest<'a>,
@@ -236,9 +235,9 @@ pub(crate) struct HolderVerification<'a> {
 
 #[async_trait]
 impl VerificationContext for HolderVerification<'_> {
-    /// The session's privileges before verification, and the grade with which it could authorise a new factor.
+    /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
     type PriorState = (Privileges, Result<Grade, Refusal>);
-    /// Includes the notifications for the owner.
+    /// The verification result and the notifications to send.
     type Output = (Passed, Notifications);
     type Refusal = Refusal;
 
@@ -262,9 +261,8 @@ impl VerificationContext for HolderVerification<'_> {
         self.holders.expiry(self.request.visit, holder, now)
     }
 
-    /// Unlocks a factor if its owner has verified another one since it was locked. The write that resets the count is
-    /// conditional on the record whose proofs were read *before* the count. So one proof unlocks the factor once, even
-    /// if several requests find it locked at the same time.
+    /// Lifts a lockout if another factor has been verified since. The reset is a compare-and-set on the record loaded
+    /// *before* the counter, so concurrent requests cannot unlock twice with one verification.
     async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
         let Some((holder, revision)) = self.records().load::<Holder>(&self.key, now).await? else {
             return Ok(false);
@@ -289,7 +287,7 @@ impl VerificationContext for HolderVerification<'_> {
         Ok((Privileges::for_session(holder, visit.session.handle, now), may_add))
     }
 
-    /// A sign-in cannot confirm an enrolment; only the session that began it can.
+    /// Pending enrolments are eligible only in the session that started them, never at sign-in.
     fn is_eligible(&self, record: &FactorRecord) -> bool {
         match self.request.new_session {
             None => record.is_visible_to(self.request.visit.session.handle),
@@ -302,8 +300,8 @@ impl VerificationContext for HolderVerification<'_> {
         Ok(self.holders.record(holder, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
-    /// Records the notice in the activity log, and notifies the owner if the key may be synced from now on. The answer
-    /// stays accepted if this fails.
+    /// Logs a security key anomaly, and notifies the owner if the key became syncable. A failure here does not undo the
+    /// verification.
     async fn on_notice(
         &self,
         holder: &Holder,
@@ -357,7 +355,7 @@ impl VerificationContext for HolderVerification<'_> {
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut holder.account
         {
-            // Whoever needs a recovery code may have lost a device, or somebody else has the codes.
+            // Recovery code use suggests a lost device or stolen codes.
             account.trusted_browsers.clear();
         }
         let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
@@ -376,8 +374,8 @@ impl VerificationContext for HolderVerification<'_> {
     }
 }
 
-/// Returns whether the holder has verified a factor of another kind since the last wrong answer to this one. An
-/// account's email code does not count, because whoever guesses has verified it already.
+/// Returns whether another factor kind was verified after the last failure. For accounts, email codes do not count,
+/// because an attacker guessing the second factor has already passed that step.
 fn other_factor_verified_since_failure(holder: &Holder, kind: &FactorKind, throttle: ThrottleState) -> bool {
     let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
     let is_other_kind = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
@@ -387,11 +385,11 @@ fn other_factor_verified_since_failure(holder: &Holder, kind: &FactorKind, throt
     })
 }
 
-/// Returns the throttle policy of a visit. A visitor's counts expire with the session.
+/// Returns the throttling policy. Anonymous users' attempt counters expire with the session.
 fn policy(visit: &Visit, now: Timestamp) -> Policy {
     if visit.is_signed_in() {
         return limits::FACTOR;
     }
-    let memory = now.until(visit.session.expires_at).max(Duration::from_secs(1));
-    Policy { ttl: memory.min(limits::FACTOR.ttl), ..limits::FACTOR }
+    let session_ttl = now.until(visit.session.expires_at).max(Duration::from_secs(1));
+    Policy { ttl: session_ttl.min(limits::FACTOR.ttl), ..limits::FACTOR }
 }

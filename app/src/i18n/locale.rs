@@ -1,4 +1,4 @@
-//! The current language of texts: that of the request, or that of the recipient of an email.
+//! The current locale, scoped to a request or to rendering an email.
 
 use std::cell::RefCell;
 use std::future::{Future, poll_fn};
@@ -11,7 +11,7 @@ thread_local! {
     static CURRENT: RefCell<Locale> = RefCell::default();
 }
 
-/// The language of a request, and the page that it concerns.
+/// A request's language and page URL.
 #[derive(Clone, Debug, Default)]
 pub struct Locale {
     pub language: Language,
@@ -29,7 +29,7 @@ pub fn page() -> Option<String> {
     CURRENT.with_borrow(|locale| locale.page.clone())
 }
 
-/// Runs a future with this locale, which is current whenever the future is polled, on any thread.
+/// Runs a future with `locale` set for the duration of each poll.
 pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
     let mut future = pin!(future);
     poll_fn(|context| {
@@ -39,14 +39,14 @@ pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
     .await
 }
 
-/// Runs `write` with another current language, for example for an email to a person who did not send the request.
-pub fn with_language<T>(language: Language, write: impl FnOnce() -> T) -> T {
+/// Runs `run` with the language overridden, e.g. to render an email in the recipient's language.
+pub fn with_language<T>(language: Language, run: impl FnOnce() -> T) -> T {
     let mut locale = Locale { language, page: None };
     let _current = LocaleGuard::new(&mut locale);
-    write()
+    run()
 }
 
-/// Exchanges the current locale for another one until this value is dropped.
+/// Overrides the current locale until dropped.
 struct LocaleGuard<'l>(&'l mut Locale);
 
 impl<'l> LocaleGuard<'l> {

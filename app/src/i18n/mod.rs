@@ -15,7 +15,7 @@ macro_rules! t {
     };
 }
 
-/// Returns the [`Message`] that consists of the value and the `.text` attribute of a message without arguments.
+/// Builds a [`Message`] from a Fluent message's value and `.text` attribute.
 macro_rules! message {
     ($id:literal) => {
         $crate::i18n::Message::new(t!($id), t!($id, "text"))
@@ -43,9 +43,9 @@ pub use locale::{Locale, current, page, scope, with_language};
 
 #[derive(rust_embed::Embed)]
 #[folder = "i18n"]
-struct Files;
+struct TranslationFiles;
 
-/// Returns the messages of the current language.
+/// Returns the Fluent loader for the current language.
 pub(crate) fn loader() -> &'static FluentLanguageLoader {
     static LOADERS: LazyLock<[FluentLanguageLoader; Language::ALL.len()]> = LazyLock::new(|| Language::ALL.map(load));
     &LOADERS[current() as usize]
@@ -54,15 +54,15 @@ pub(crate) fn loader() -> &'static FluentLanguageLoader {
 /// Loads one language. There is no fallback: a test ensures that every language has every message.
 fn load(language: Language) -> FluentLanguageLoader {
     let loader = FluentLanguageLoader::new(env!("CARGO_PKG_NAME"), language.tag().parse().unwrap_or_default());
-    if let Err(error) = loader.load_fallback_language(&Files) {
+    if let Err(error) = loader.load_fallback_language(&TranslationFiles) {
         tracing::error!(%error, language = language.tag(), "failed to load translations");
     }
-    // People would copy the invisible isolation marks along with codes and addresses.
+    // Disable Unicode bidi isolation marks, which users would copy along with codes and email addresses.
     loader.set_use_isolating(false);
     loader
 }
 
-/// An argument that marks where markup, such as a link or a countdown, goes in a sentence.
+/// Placeholder for markup, such as a link or countdown, in a translated sentence.
 pub(crate) const SLOT: &str = "\0";
 
 /// Returns the text before and after [`SLOT`].
@@ -76,7 +76,7 @@ pub(crate) fn support_contact(configured: Option<&str>) -> String {
     configured.map_or_else(|| t!("default-contact"), str::to_owned)
 }
 
-/// Names a browser, as in `Firefox on Linux`; empty if it was not recognised.
+/// Formats a browser name, e.g. `Firefox on Linux`. Empty if unknown.
 pub(crate) fn browser_name(name: &BrowserName) -> String {
     match name.browser.as_deref().zip(name.system.as_deref()) {
         Some((browser, system)) => t!("session-browser", browser = browser, system = system),
@@ -84,7 +84,7 @@ pub(crate) fn browser_name(name: &BrowserName) -> String {
     }
 }
 
-/// Names the network of an event, or says that an operator caused it.
+/// Formats an event's source for display: a network address or the operator.
 pub(crate) fn event_source(source: &EventSource) -> String {
     match source {
         EventSource::Network(network) => network.clone(),
@@ -92,7 +92,7 @@ pub(crate) fn event_source(source: &EventSource) -> String {
     }
 }
 
-/// The text of a note: what happened, then what to do.
+/// Title and body of a user-facing message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     pub title: String,
@@ -105,7 +105,7 @@ impl Message {
     }
 }
 
-/// The text of a note with a countdown: what happened, then how long to wait.
+/// A user-facing message with a live countdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountdownMessage {
     pub title: String,
@@ -113,7 +113,7 @@ pub struct CountdownMessage {
     pub secs: u64,
 }
 
-/// A sentence split at its countdown, and the sentence that replaces it at zero.
+/// The text before and after a countdown timer, and its replacement once the timer expires.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountdownText {
     pub before: String,

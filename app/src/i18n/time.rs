@@ -11,7 +11,7 @@ pub enum Units {
 }
 
 impl Units {
-    /// Formats up to 90 seconds in seconds, and more in minutes, rounded up. `public/countdown.js` has the same rule.
+    /// Formats as seconds up to 90 s, otherwise as minutes rounded up. Keep in sync with `public/countdown.js`.
     pub fn format(self, secs: u64) -> String {
         match self {
             Self::Long if secs > 90 => t!("duration-minutes", count = secs.div_ceil(60)),

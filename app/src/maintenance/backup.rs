@@ -1,4 +1,4 @@
-//! What a backup contains, and the records that a later restore needs from the running portal.
+//! Backup creation, and the checkpoints that restores rely on.
 
 use std::sync::Arc;
 
@@ -14,20 +14,20 @@ use postern_core::model::{Holder, Timestamp};
 use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
 use postern_core::seal::Sealer;
 
-/// Enough for a year of hourly backups.
+/// Checkpoint log capacity: enough for a year of hourly backups.
 pub(super) const MAX_CHECKPOINTS: usize = 10_000;
 
 /// The length of a checkpoint's random id in bytes.
 const CHECKPOINT_ID_BYTES: usize = 16;
 
-/// Seals hashes of backups and journals, which proves that they are complete and of this portal.
+/// Authenticates backups and journals by encrypting their hashes with the master key.
 pub struct BackupSealer {
     sealer: Arc<Sealer>,
     entropy: Arc<dyn Entropy>,
 }
 
 impl BackupSealer {
-    /// Seals a hash, which [`Restorer::verifies`](super::Restorer::verifies).
+    /// Encrypts a backup hash for verification by [`Restorer`](super::Restorer).
     pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
         self.sealer.seal(&backup_seal_key(), hash, &*self.entropy)
     }
@@ -37,8 +37,8 @@ impl BackupSealer {
         self.sealer.ids()
     }
 
-    /// Returns the index of the master key that a value is sealed with. `None` for other values, among them those that
-    /// are sealed with the API secret of a client.
+    /// Returns the index of the master key that encrypted `value`, or `None` if no master key did, as for API client
+    /// data.
     pub fn master_key_of(&self, value: &StoredValue) -> Option<usize> {
         match &value.content {
             Content::Record(record, _) => self.sealer.position(&record.value),
@@ -49,15 +49,15 @@ impl BackupSealer {
 }
 
 impl Maintenance {
-    /// Returns all values that a backup contains, in pages and still encrypted, and their
-    /// [position](postern_core::port::Scan::position).
+    /// Returns the [commit position](postern_core::port::Scan::position) and a batched stream of the still-encrypted
+    /// values to back up.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable, or was emptied or replaced.
     pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
-        // Backups of an emptied store would push the good ones out.
+        // Backing up a wiped store would rotate good backups out of retention.
         self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
         if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
             return Err(StoreError("it was emptied, so it is not backed up: restore it first".to_owned()).into());
@@ -75,8 +75,8 @@ impl Maintenance {
         Ok((position, pages))
     }
 
-    /// Distinguishes the store from all earlier copies of it. A failure is only logged, so that a full store can still
-    /// be opened and backed up.
+    /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full
+    /// store can still be opened and backed up.
     pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
         let value = new_checkpoint(&*self.backend.entropy, last_commit);
         let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
@@ -88,7 +88,7 @@ impl Maintenance {
         BackupSealer { sealer: Arc::clone(&records.sealer), entropy: Arc::clone(&records.entropy) }
     }
 
-    /// Marks the store as moved, after a backup that is used elsewhere. No portal opens it any more.
+    /// Marks the store as migrated elsewhere, which prevents it from being opened again.
     ///
     /// # Errors
     ///
@@ -98,7 +98,7 @@ impl Maintenance {
     }
 }
 
-/// Returns a random id, followed by the number of the last commit before it if the store numbers them.
+/// Builds a checkpoint: a random ID followed by the latest commit number, if available.
 pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
     let mut checkpoint = vec![0; CHECKPOINT_ID_BYTES];
     entropy.fill(&mut checkpoint);
@@ -110,23 +110,23 @@ pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
     checkpoint.get(CHECKPOINT_ID_BYTES..)?.try_into().ok().map(u64::from_be_bytes)
 }
 
-/// The log of the states that this store descends from: a checkpoint for each backup, each restore, and each start of a
-/// portal on the embedded store.
+/// Store key for the checkpoint log, which records the store's lineage: one entry per backup, restore and embedded
+/// store startup.
 pub(super) fn checkpoints() -> Key {
     identity_key("checkpoints")
 }
 
-/// The associated data of sealed backup hashes.
+/// The associated data of encrypted backup hashes.
 pub(super) fn backup_seal_key() -> Key {
     identity_key("backup")
 }
 
-/// Returns whether a key is that of a holder or of an entry in an index of accounts.
+/// Returns whether a store key refers to a user record or an account index entry.
 pub fn is_account_key(key: &Key) -> bool {
     key.name() == HOLDER || key.name().starts_with("account-of-")
 }
 
-/// Returns whether a value is an account or an index entry. A backup contains them however soon they expire.
+/// Returns whether a value is an account or an index entry. These are backed up regardless of TTL.
 fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) -> bool {
     match content {
         Content::Record(record, _) if key.name() == HOLDER => {

@@ -15,25 +15,24 @@ use postern_core::rules::limits::CLOCK_SKEW;
 /// How long the response to an HTTP-01 challenge is stored.
 const CHALLENGE_TTL: Duration = Duration::from_mins(15);
 
-/// The maximum length of the token in a challenge. Authorities use 43 characters.
+/// Maximum ACME challenge token length. CAs use 43 characters.
 const MAX_TOKEN_LEN: usize = 128;
 
-/// A certificate as it was issued.
+/// A TLS certificate issued through ACME.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OrderedCertificate {
-    /// The host that it is for.
+pub struct IssuedCertificate {
     pub host: String,
     /// The ACME directory URL.
     pub directory: String,
     /// The certificate and its chain, as PEM.
     pub chain: String,
-    /// Its private key, as PEM.
+    /// The PEM-encoded private key.
     pub key: Secret<String>,
 }
 
 /// The portal's account at a certificate authority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AuthorityAccount {
+pub struct AcmeAccount {
     /// The ACME directory URL.
     pub directory: String,
     /// The credentials, as serialised by the ACME client.
@@ -51,11 +50,11 @@ impl Certificates {
         Self { backend }
     }
 
-    /// Returns the certificate that was ordered last.
+    /// Returns the most recently issued certificate.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn load(&self) -> Result<Option<OrderedCertificate>, InternalError> {
+    pub async fn load(&self) -> Result<Option<IssuedCertificate>, InternalError> {
         self.load_record("certificate").await
     }
 
@@ -63,7 +62,7 @@ impl Certificates {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn save(&self, certificate: &OrderedCertificate, cooldown: Duration) -> Result<(), InternalError> {
+    pub async fn save(&self, certificate: &IssuedCertificate, cooldown: Duration) -> Result<(), InternalError> {
         self.save_record("certificate", certificate, None).await?;
         self.save_record("certificate-order", &self.backend.now(), Some(cooldown)).await
     }
@@ -72,7 +71,7 @@ impl Certificates {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn authority_account(&self) -> Result<Option<AuthorityAccount>, InternalError> {
+    pub async fn authority_account(&self) -> Result<Option<AcmeAccount>, InternalError> {
         self.load_record("certificate-authority").await
     }
 
@@ -80,7 +79,7 @@ impl Certificates {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn save_authority_account(&self, account: &AuthorityAccount) -> Result<(), InternalError> {
+    pub async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
         self.save_record("certificate-authority", account, None).await
     }
 

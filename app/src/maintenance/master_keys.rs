@@ -1,4 +1,4 @@
-//! The list of master keys that have sealed records. A portal that lacks one of them does not start.
+//! Tracks which master keys are in use, so that startup fails if one is missing.
 
 use std::time::Duration;
 
@@ -11,30 +11,30 @@ use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
 use postern_core::rules::record_sizes;
 use postern_core::seal::Sealer;
 
-/// The usual grace period of older keys, for sessions, emails and their links, which are not re-encrypted. It is
-/// a day longer than the link that restores a replaced address.
+/// How long retired master keys remain required for data that is not re-encrypted: sessions, emails and links. One day
+/// longer than the email address restore period.
 pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
 
 const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
-/// The kinds of records that are sealed with the API secret of a client, by the first part of their names.
+/// Name prefixes of records encrypted with a client's API secret.
 const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
 
 pub(super) fn is_sealed_by_client(name: &str) -> bool {
     CLIENT_RECORD_KINDS.contains(&name.split('/').next().unwrap_or(name))
 }
 
-/// Returns whether records and log entries with this name are sealed with a master key.
+/// Returns whether records and log entries with this name are encrypted with a master key.
 pub(super) fn is_sealed_by_portal(name: &str) -> bool {
     record_sizes::max_bytes(name).is_some() && !is_sealed_by_client(name)
 }
 
-/// A master key that sealed records.
+/// A master key that stored records depend on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct KeyInUse {
-    /// The id that every sealed record carries, in hexadecimal digits.
+    /// The hex-encoded key ID embedded in each encrypted record.
     pub id: String,
-    /// When the last record that it sealed expires; `None` while it is in use.
+    /// End of a retired key's grace period. `None` if not retired.
     pub until: Option<Timestamp>,
 }
 
@@ -49,7 +49,7 @@ async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expec
     })
 }
 
-/// Fails if a master key that is still in use is not among those of `sealer`.
+/// Fails if `sealer` lacks a master key that is still in use.
 pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {
     let (in_use, _) = load(store, now).await?;
     let is_missing = |key: &KeyInUse| key.until.is_none_or(|until| now < until) && !sealer.ids().contains(&key.id);
@@ -57,7 +57,7 @@ pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestam
     if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }
 }
 
-/// Updates the list of keys by compare-and-set, retrying on conflict.
+/// Updates the master key list by compare-and-set, retrying on conflict.
 pub(super) async fn update(
     store: &dyn Store,
     now: Timestamp,
@@ -77,7 +77,7 @@ pub(super) async fn update(
     }
 }
 
-/// Records that the newest key is in use. In a store that has no list yet, all given keys may have sealed records.
+/// Marks the newest master key as in use. If there is no list yet, all configured keys are assumed to be in use.
 pub(super) async fn register_newest(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), StoreError> {
     let ids = sealer.ids();
     update(store, now, |keys| {

@@ -10,7 +10,7 @@ mod service;
 mod version;
 
 pub use backup::{BackupSealer, is_account_key, undo_move};
-pub use certificates::{AuthorityAccount, Certificates, OrderedCertificate};
+pub use certificates::{AcmeAccount, Certificates, IssuedCertificate};
 pub use master_keys::OLD_KEY_GRACE_PERIOD;
 pub(crate) use open::open_store;
 pub use open::{StoreState, check, seal_canary};

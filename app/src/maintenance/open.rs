@@ -1,5 +1,4 @@
-//! Opens the store at start. Checks that it belongs to this portal, that its version is known, and that the master keys
-//! can decrypt it.
+//! Opens the store at startup, validating its identity, version and master keys.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
@@ -18,7 +17,7 @@ use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 /// A known plaintext, which shows whether the master key is the right one.
 const CANARY: &[u8] = b"postern canary";
 
-/// Opens a store, and initialises it if it is empty. A store that is refused is not modified.
+/// Opens a store, and initialises it if it is empty. A store that is rejected is not modified.
 pub(crate) async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],
@@ -49,8 +48,8 @@ pub(crate) async fn open_store(
 /// The key and the value of a record.
 type StoredRecord = (Key, Vec<u8>);
 
-/// Returns a sealed identity record and its plaintext, which is `initial` at the first start. Re-encrypts the record if
-/// an older master key was used.
+/// Returns a encrypted identity record and its plaintext, which is `initial` at the first start. Re-encrypts the record
+/// if an older master key was used.
 async fn open_secret(
     adapters: &Adapters,
     sealer: &Sealer,
@@ -63,7 +62,7 @@ async fn open_secret(
     let plaintext = sealer.open(&key, &value).map_err(|_| OpenError::WrongMasterKey)?;
     if !sealer.is_newest(&value) {
         value = seal(&plaintext);
-        // After a conflict, another instance has done the same.
+        // A conflict means that another instance has already re-encrypted the record.
         store.write(Write::new(key.clone(), Expect::Revision(revision), value.clone(), None), now).await?;
     }
     Ok(((key, value), plaintext))
@@ -73,8 +72,7 @@ fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
     Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
 }
 
-/// Returns the record at `key`, or writes what `create` returns. If several instances start at once, one of them
-/// writes.
+/// Loads a record, creating it if absent. If instances race, the first write wins.
 async fn load_or_create(
     store: &dyn Store,
     key: &Key,
@@ -92,19 +90,17 @@ async fn load_or_create(
 /// The state of a store that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StoreState {
-    /// No portal has used it yet, or the first start was interrupted.
+    /// The store is new, or its initialisation was interrupted.
     Empty,
-    /// The master keys open it.
+    /// The store is initialised and can be decrypted with the master keys.
     Initialized { identity: String },
 }
 
-/// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is
-/// known.
+/// Validates a store without modifying it. `expected` is the previously seen store ID, if any.
 ///
 /// # Errors
 ///
-/// Fails if the store has another version, has lost a record that identifies it, is not the expected one, or was sealed
-/// with another master key.
+/// Fails on a version, identity or master key mismatch, or if an identity record is missing.
 pub async fn check(
     store: &dyn Store,
     masters: &[MasterBytes],
@@ -123,8 +119,8 @@ pub async fn check(
         if store.is_empty_except(&initial_keys.collect::<Vec<_>>(), now).await? {
             return Ok(StoreState::Empty);
         }
-        // Another instance may have created them in the meantime. Creating them again beside other data would give
-        // every address a second account.
+        // Another instance may have just created the identity records. Never regenerate them in a non-empty store: a
+        // new lookup key would orphan every account.
         found = load_identity(store, now).await?;
     }
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
@@ -153,8 +149,8 @@ async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<
     Ok(Ok(records))
 }
 
-/// Returns a sealed text that proves possession of the master key to `Maintenance::verify_canary`; `None` without a
-/// master key.
+/// Returns an encrypted canary that proves possession of the master key to `Maintenance::verify_canary`; `None` without
+/// a master key.
 pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
     Sealer::new(masters).map(|sealer| sealer.seal(&identity_key("canary"), CANARY, entropy))
 }
@@ -166,7 +162,7 @@ pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
 /// The records that identify the store of a portal.
 const IDENTITY_RECORDS: [&str; 3] = ["version", "canary", "lookup-key"];
 
-/// Returns a text that identifies a store. It is not secret.
+/// Derives the public store ID from the lookup key.
 fn identity_text(lookup: &LookupKey) -> String {
     HEXLOWER.encode(&lookup.hash("store identity", &[])[..8])
 }
@@ -175,16 +171,16 @@ fn identity_text(lookup: &LookupKey) -> String {
 pub(crate) struct StoreIdentity {
     pub(super) records: [StoredRecord; 3],
     pub(super) text: String,
-    /// When a loss was last noticed, in milliseconds since 1970; 0: never.
+    /// When identity records were last found missing, in Unix milliseconds, or 0 if never.
     pub(super) lost_at: AtomicI64,
 }
 
-/// The record that exists while codes from before a restore could be accepted again.
+/// Store key for the marker that exists during the post-restore replay window.
 pub(super) fn restored_key() -> Key {
     identity_key("restored")
 }
 
-/// Returns when the store was restored, if that was within the last minutes.
+/// Returns the restore time if the post-restore replay window is still open.
 async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Option<Timestamp>, StoreError> {
     let found = store.load(&restored_key(), now).await?;
     let millis = found.and_then(|found| String::from_utf8_lossy(&found.value).parse().ok());

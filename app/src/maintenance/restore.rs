@@ -1,8 +1,8 @@
 //! Restores a backup without undoing revocations.
 //!
-//! If the store that is replaced contains the backup's checkpoint, it is newer than the backup, and each of its
-//! readable values wins. The backup supplies whatever that store has lost. A store without the checkpoint, such as a
-//! standby copy or a Redis that was emptied, must not be replaced if it is in use.
+//! If the target store contains the backup's checkpoint, it is newer: its readable values take precedence and the
+//! backup fills the gaps. A target without the checkpoint, such as a standby copy or a wiped Redis, must not be
+//! overwritten if it holds user data.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
 use crate::holders::keys::{HOLDER, deletions_key};
-use crate::holders::{DELETIONS, FactorMethod, address_of, language_of};
+use crate::holders::{FactorMethod, TOMBSTONE_LOG_LIMITS, address_of, language_of};
 use crate::{email, i18n};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
@@ -27,34 +27,34 @@ use postern_core::port::{
 };
 use postern_core::seal::{MasterBytes, Sealer};
 
-/// The commit numbers of two different stores are further apart than this, because each starts at a random number.
+/// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
 pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
 
-/// After this time the file of a move counts as an ordinary backup, because it has probably been restored before.
-const MOVE_PERIOD: Duration = Duration::from_hours(24);
+/// Age after which a migration backup is treated as a regular backup, since it has probably been restored already.
+const MAX_MIGRATION_AGE: Duration = Duration::from_hours(24);
 
-/// How many values are written at once.
+/// Number of values per import batch.
 const IMPORT_BATCH: usize = 1_000;
 
-/// The name of a vault's main record, and the slot of the values that all vaults share.
+/// Name of a vault's root record, and the store slot for data shared by all vaults.
 const VAULT: &str = "vault";
 
 const SHARED_VAULT_SLOT: &str = "vaults";
 
-/// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+/// Returns the store keys of a vault's storage pages, or `None` if its root record is unreadable.
 type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
 
 /// The contents of a backup, with its journal applied.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
     pub values: Vec<StoredValue>,
-    /// The time up to which it contains all changes.
+    /// The point in time that the snapshot represents.
     pub as_of: Timestamp,
-    /// The number of its last commit, if the store numbers them.
+    /// The last included commit number, if the store has commit numbers.
     pub position: Option<u64>,
-    /// Whether the store was closed for a move, so that nothing changed afterwards.
+    /// Whether the source store was frozen for migration, so that no later changes exist.
     pub is_move: bool,
-    /// Whether its vaults replace those of a newer store.
+    /// Whether the snapshot's vaults override newer versions in the target store.
     pub rolls_back_vaults: bool,
 }
 
@@ -70,11 +70,11 @@ impl Snapshot {
 /// Describes where the restored data comes from.
 #[derive(Clone, Debug, Default)]
 pub struct RestoreReport {
-    /// The restore completes a move, so nothing is lost or voided.
+    /// Whether the restore completes a migration, in which case nothing is lost or invalidated.
     pub is_move: bool,
-    /// The replaced store is newer than the snapshot, and its values were kept.
+    /// Whether the target store was newer than the snapshot, so its values were kept.
     pub used_newer_store: bool,
-    /// The replaced store has accounts, vaults or API keys, but does not continue the snapshot. Writing destroys them.
+    /// Whether the target store has diverged from the snapshot and holds user data that the restore would destroy.
     pub has_diverged: bool,
     pub accounts_from_newer_store: usize,
     /// The accounts whose changes after the snapshot are lost.
@@ -85,11 +85,11 @@ pub struct RestoreReport {
     pub records_from_backup: BTreeMap<String, usize>,
     /// The number of records that are left out because they were deleted or expired after the snapshot.
     pub deleted_records: usize,
-    /// What could not be read. The operator has to accept these losses.
+    /// Descriptions of unreadable data, whose loss the operator must accept.
     pub problems: BTreeSet<String>,
 }
 
-/// Values of different kinds can have the same key.
+/// Disambiguates store values, since different value types can share a key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ValueKind {
     Record,
@@ -100,7 +100,7 @@ enum ValueKind {
 
 type Values = BTreeMap<(Key, ValueKind), Content>;
 
-/// The state of merging a snapshot with the store that it replaces.
+/// Working state for merging a snapshot with the target store.
 struct Merge {
     /// The values of the snapshot that the newer store has neither replaced nor deleted.
     backup: Values,
@@ -108,14 +108,14 @@ struct Merge {
     merged: Values,
     deleted_accounts: Vec<Vec<u8>>,
     checkpoints: Vec<Vec<u8>>,
-    /// The last commit of the snapshot, or of the newer store once that is used.
+    /// The snapshot's last commit number, or the target store's if that is newer.
     position: Option<u64>,
     report: RestoreReport,
 }
 
 impl Merge {
     /// Returns whether a store with these checkpoints and this last commit contains all changes of the snapshot.
-    fn is_continued_by(&self, history: &[Vec<u8>], last_commit: Option<u64>) -> bool {
+    fn is_ancestor_of(&self, history: &[Vec<u8>], last_commit: Option<u64>) -> bool {
         let Some(index) = history.iter().position(|entry| Some(entry) == self.checkpoints.first()) else {
             return false;
         };
@@ -135,7 +135,7 @@ impl Merge {
     }
 }
 
-/// Decides what a restored store contains.
+/// Plans a restore by merging a backup with the target store.
 pub struct Restorer {
     sealer: Sealer,
     entropy: Arc<dyn Entropy>,
@@ -160,8 +160,8 @@ impl Restorer {
         Some(Self { sealer: Sealer::new(masters)?, entropy, factors, vault_pages, now })
     }
 
-    /// Returns whether a portal with one of the master keys sealed this hash of a backup.
-    pub fn verifies(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
+    /// Returns whether `sealed` authenticates this backup hash under one of the master keys.
+    pub fn is_authentic(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
         self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
     }
 
@@ -169,7 +169,7 @@ impl Restorer {
     pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> RestorePlan {
         let age = snapshot.as_of.until(self.now);
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
-        // These are written again. Unused vaults are counted from the restore.
+        // These records are regenerated. The vault inactivity period restarts at the restore.
         let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key));
         let mut merge = Merge {
@@ -178,7 +178,7 @@ impl Restorer {
             backup,
             merged: Values::new(),
             position: snapshot.position,
-            report: RestoreReport { is_move: snapshot.is_move && age < MOVE_PERIOD, ..RestoreReport::default() },
+            report: RestoreReport { is_move: snapshot.is_move && age < MAX_MIGRATION_AGE, ..RestoreReport::default() },
         };
         if let Some(replaced) = replaced
             && let Err(error) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
@@ -201,19 +201,22 @@ impl Restorer {
                     continue;
                 }
             }
-            // Use after the backup would have extended the lifetime, and is unknown.
+            // Extend the TTL by the backup's age, since later activity may have renewed the record.
             if let Content::Record(_, Some(expires_at)) = &mut content {
                 *expires_at = *expires_at + age;
             }
             merged.insert((key, kind), content);
         }
-        merged.insert((deletions_key(), ValueKind::Log), Content::Log(deleted_accounts, Some(self.now + DELETIONS.0)));
+        merged.insert(
+            (deletions_key(), ValueKind::Log),
+            Content::Log(deleted_accounts, Some(self.now + TOMBSTONE_LOG_LIMITS.0)),
+        );
         merged.insert((checkpoints(), ValueKind::Log), Content::Log(history, None));
         RestorePlan { values: merged, report, now: self.now }
     }
 
     async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreError> {
-        let mut deleted = store.recent(&deletions_key(), DELETIONS.1, self.now).await?;
+        let mut deleted = store.recent(&deletions_key(), TOMBSTONE_LOG_LIMITS.1, self.now).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
         merge.deleted_accounts = deleted;
         merge.drop_deleted_accounts();
@@ -225,8 +228,8 @@ impl Restorer {
         let mut scan = store.scan(Scope::Everything, self.now).await?;
         // Restores append without trimming the log.
         let history = store.recent(&checkpoints(), 2 * MAX_CHECKPOINTS, self.now).await?;
-        if !merge.is_continued_by(&history, scan.position()) {
-            // Nothing has changed in a closed store since its last checkpoint.
+        if !merge.is_ancestor_of(&history, scan.position()) {
+            // A store marked as moved or restoring has no changes after its last checkpoint.
             let is_superseded = is_closed && history.first().is_none_or(|last| merge.checkpoints.contains(last));
             while !is_superseded && let Some(values) = scan.next().await? {
                 merge.report.has_diverged |= values.iter().any(|value| self.is_user_data(value));
@@ -255,13 +258,13 @@ impl Restorer {
         Ok(())
     }
 
-    /// Keeps each vault whose record and pages are all readable. `vaults` has the newer store's values by slot.
+    /// Keeps the newer store's version of each fully readable vault. `vaults` is keyed by store slot.
     fn keep_newer_vaults(&self, merge: &mut Merge, vaults: BTreeMap<String, Values>) {
         let mut kept_slots = BTreeSet::new();
         for (slot, mut values) in vaults {
             let id = (Key::new(&slot, VAULT), ValueKind::Record);
             if slot == SHARED_VAULT_SLOT {
-                // Only the total size. Without the time of the last count, the portal counts it again.
+                // Keep only the total size. Dropping the last-counted timestamp triggers a recount.
                 values.retain(|(_, kind), _| *kind == ValueKind::Sum);
             } else if self.is_intact_vault(&id.0, &values) {
                 merge.report.vaults_from_newer_store += 1;
@@ -286,7 +289,8 @@ impl Restorer {
         pages.is_some_and(|pages| pages.iter().all(|page| readable(page).is_some()))
     }
 
-    /// Returns whether a value is a vault, an API key or an account, even one that is sealed with another master key.
+    /// Returns whether a value is a vault, an API key or an account, even one that is encrypted with another master
+    /// key.
     fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
         match content {
             Content::Record(record, _) if key.name() == HOLDER => {
@@ -316,15 +320,15 @@ impl Restorer {
 
     /// Drops the backup's values that were deleted in the newer store, or expired there.
     ///
-    /// Only accounts leave a trace when they are deleted. If one is missing without that trace, the store has lost
-    /// data, and the absence of other values does not prove that they were deleted.
+    /// Only accounts leave tombstones. An account missing without a tombstone indicates data loss, in which case no
+    /// missing value is treated as deleted.
     async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) {
         let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
         let mut absent = Vec::new();
         for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
             match content {
                 Content::Record(_, expires_at) => {
-                    // Pages are dropped only together with their vault.
+                    // Storage pages are dropped only together with their vault.
                     let owner = if is_vault_data(key) { Key::new(key.slot(), VAULT) } else { key.clone() };
                     // The scan skips damaged records, whereas loading one fails.
                     if !matches!(store.load(&owner, self.now).await, Ok(None)) {
@@ -355,7 +359,7 @@ impl Restorer {
                     account.end_sign_ins();
                 }
                 if is_stale {
-                    self.void_stale_credentials(&mut holder)?;
+                    self.invalidate_stale_credentials(&mut holder)?;
                 }
                 record.value = records::seal(&self.sealer, key, &holder, &*self.entropy)?;
                 return Ok(holder.account.as_ref().and(address_of(&holder)?));
@@ -372,8 +376,8 @@ impl Restorer {
         Ok(None)
     }
 
-    /// Prepares an account that is taken from the backup: voids what may have been used or revoked since.
-    fn void_stale_credentials(&self, holder: &mut Holder) -> Result<(), InternalError> {
+    /// Invalidates credentials that may have been used or revoked since the backup.
+    fn invalidate_stale_credentials(&self, holder: &mut Holder) -> Result<(), InternalError> {
         if let Some(account) = &mut holder.account {
             account.forget_devices();
             account.app_passwords.clear();
@@ -399,8 +403,8 @@ pub struct RestorePlan {
 impl RestorePlan {
     /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.
     ///
-    /// The store is empty or is the one that is replaced. Records that are carried over are never deleted from it, so
-    /// an interrupted restore can be repeated. No portal opens the store until the last write.
+    /// `store` must be empty or the store that was merged. Carried-over records are never deleted, so an interrupted
+    /// restore can be retried. The store cannot be opened until the final write.
     ///
     /// # Errors
     ///
@@ -422,8 +426,8 @@ impl RestorePlan {
             }
         }
         drop(scan);
-        // A repeated restore relies on this order: accounts that are still missing show that other values are too, and
-        // the checkpoints are there only when everything else is.
+        // Order matters for retries: missing accounts signal an incomplete import, and checkpoints signal a complete
+        // one.
         let history: Values = values.extract_if(.., |(key, _), _| *key == checkpoints()).collect();
         let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == HOLDER).collect();
         for stage in [values, accounts, history] {
@@ -442,7 +446,7 @@ impl RestorePlan {
 }
 
 impl Maintenance {
-    /// Adds missing index entries to a restored store and, except after a move, queues an email to every account.
+    /// Adds missing index entries to a restored store and, except after a migration, queues an email to every account.
     /// `as_of` is the time of the snapshot.
     ///
     /// # Errors
@@ -463,7 +467,7 @@ impl Maintenance {
     }
 
     async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
-        let Some(holder) = self.backend.records.open_scanned::<Holder>(&value)? else { return Ok(()) };
+        let Some(holder) = self.backend.records.decrypt_scanned::<Holder>(&value)? else { return Ok(()) };
         let Some(to) = holder.account.as_ref().and(address_of(&holder)?) else { return Ok(()) };
         let email = i18n::with_language(language_of(&holder), || email::restored(self.emails.sender(), to, as_of, now));
         Ok(self.emails.enqueue(Lane::Bulk, &email).await?)
@@ -489,7 +493,7 @@ fn is_vault_data(key: &Key) -> bool {
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
-/// Vaults are not carried over value by value, but each as a whole.
+/// Vaults are merged separately, each as a unit.
 fn is_carried_over(key: &Key) -> bool {
     key.slot() != PORTAL_SLOT && !is_vault_data(key)
 }
@@ -501,7 +505,7 @@ fn take_log(values: &mut Values, key: Key) -> Vec<Vec<u8>> {
     }
 }
 
-/// Puts the entries that `log` lacks in front of it.
+/// Prepends the entries that are not already in `log`.
 fn prepend_missing(log: &mut Vec<Vec<u8>>, entries: impl IntoIterator<Item = Vec<u8>>) {
     let mut known: BTreeSet<_> = log.iter().cloned().collect();
     log.splice(..0, entries.into_iter().filter(|entry| known.insert(entry.clone())));

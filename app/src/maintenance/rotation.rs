@@ -1,4 +1,4 @@
-//! Master key rotation: seals all records with the newest key.
+//! Master key rotation: re-encrypts all records with the newest key.
 
 use std::time::Duration;
 
@@ -18,9 +18,9 @@ use postern_core::seal::KeyAge;
 pub struct RotationCounts {
     /// Records and logs that were re-encrypted.
     pub changed: u64,
-    /// Values already sealed with the newest key.
+    /// Values already encrypted with the newest key.
     pub newest: u64,
-    /// Values sealed with a client's API secret, which only an API key rotation re-encrypts.
+    /// Values encrypted with a client's API secret, which only an API key rotation re-encrypts.
     pub of_clients: u64,
     /// Values modified concurrently. The next pass retries them.
     pub contended: u64,
@@ -38,7 +38,7 @@ impl std::ops::AddAssign for RotationCounts {
     }
 }
 
-/// Records that change during one pass over the store are left to the next.
+/// Maximum number of rotation passes. Concurrently modified records are retried in the next pass.
 const MAX_PASSES: usize = 5;
 
 impl Maintenance {
@@ -59,7 +59,7 @@ impl Maintenance {
             }
             changed += pass.changed;
             if pass.changed + pass.contended == 0 {
-                // A corrupt record is no reason to keep a leaked key.
+                // With `drop_old`, the old master key may be compromised, so retire it despite corrupt records.
                 if drop_old || pass.unreadable == 0 {
                     self.retire_older_keys(grace).await?;
                 }
@@ -69,8 +69,8 @@ impl Maintenance {
         Ok(None)
     }
 
-    /// Seals all records with the newest master key, page by page. Requests are served meanwhile. An interrupted
-    /// rotation continues where it ended, because records that are sealed already are left as they are.
+    /// Re-encrypts all records with the newest master key, online and in batches. Safe to rerun after an interruption:
+    /// up-to-date records are skipped.
     ///
     /// Skips records that expire within `grace`, the time for which the older keys are kept.
     ///
@@ -81,17 +81,18 @@ impl Maintenance {
         let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
-            let mut resealed =
-                stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(MAX_CONCURRENT_WRITES);
+            let mut results = stream::iter(values)
+                .map(|value| self.reencrypt_value(value, grace))
+                .buffer_unordered(MAX_CONCURRENT_WRITES);
             let mut counts = RotationCounts::default();
-            while let Some(value_counts) = resealed.try_next().await? {
+            while let Some(value_counts) = results.try_next().await? {
                 counts += value_counts;
             }
             Ok(Some((counts, scan)))
         }))
     }
 
-    /// Records that the older keys are not needed after `grace`.
+    /// Schedules all but the newest master key for retirement after `grace`.
     ///
     /// # Errors
     ///
@@ -108,10 +109,10 @@ impl Maintenance {
         Ok(update(store, now, retire).await?)
     }
 
-    async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<RotationCounts, InternalError> {
+    async fn reencrypt_value(&self, value: StoredValue, grace: Duration) -> Result<RotationCounts, InternalError> {
         let mut counts = RotationCounts::default();
         let StoredValue { key, content } = value;
-        let (sealed, expires_at) = match &content {
+        let (ciphertext, expires_at) = match &content {
             Content::Record(record, expires_at) => (&record.value, *expires_at),
             // A log is re-encrypted if any of its entries uses an older key.
             Content::Log(entries, expires_at) => {
@@ -124,13 +125,13 @@ impl Maintenance {
             Content::Attempts(..) | Content::Sum(_) => return Ok(counts),
         };
         let now = self.backend.now();
-        let is_sealed = is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name());
-        if !is_sealed || expires_at.is_some_and(|expires_at| expires_at <= now + grace) {
+        let is_encrypted = is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name());
+        if !is_encrypted || expires_at.is_some_and(|expires_at| expires_at <= now + grace) {
             return Ok(counts);
         }
-        match self.backend.records.sealer.age(sealed) {
+        match self.backend.records.sealer.age(ciphertext) {
             KeyAge::Newest => counts.newest += 1,
-            KeyAge::Older => match self.reseal_content(&key, content, now).await {
+            KeyAge::Older => match self.reencrypt_content(&key, content, now).await {
                 Ok(true) => counts.changed += 1,
                 Ok(false) => counts.contended += 1,
                 Err(error) if error.is_corruption() => counts.unreadable += 1,
@@ -143,18 +144,18 @@ impl Maintenance {
     }
 
     /// Returns `false` if the value has changed since it was read.
-    async fn reseal_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
+    async fn reencrypt_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
         let (records, store) = (&self.backend.records, &self.backend.store);
         match content {
             Content::Record(LoadedRecord { value, revision }, expires_at) => {
-                let sealed = records.reseal(key, &value)?;
-                let write = Write::new(key.clone(), Expect::Revision(revision), sealed, expires_at);
+                let ciphertext = records.reseal(key, &value)?;
+                let write = Write::new(key.clone(), Expect::Revision(revision), ciphertext, expires_at);
                 Ok(matches!(store.write(write, now).await?, WriteOutcome::Done(_)))
             }
             Content::Log(entries, _) => {
-                let sealed = entries.iter().map(|entry| records.reseal(key, entry));
-                let sealed = sealed.collect::<Result<Vec<_>, _>>()?;
-                Ok(store.replace_entries(key, &entries, &sealed).await?)
+                let ciphertext = entries.iter().map(|entry| records.reseal(key, entry));
+                let ciphertext = ciphertext.collect::<Result<Vec<_>, _>>()?;
+                Ok(store.replace_entries(key, &entries, &ciphertext).await?)
             }
             Content::Attempts(..) | Content::Sum(_) => Ok(true),
         }

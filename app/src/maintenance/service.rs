@@ -1,8 +1,7 @@
-//! Checks, while the portal runs, whether the store works and is still the one that was opened.
+//! Runtime health and identity checks for the store.
 //!
-//! Three records identify the store of a portal: the version stamp, the canary and the lookup key. If they are missing,
-//! the store was emptied while the portal was running. They are then written again from memory, so that no other
-//! instance creates new ones, and the portal reports that it is not ready for a minute, so that monitoring notices.
+//! The version stamp, canary and lookup key identify the store. If they vanish, the store was wiped. They are rewritten
+//! from memory so that no other instance regenerates them, and readiness fails for a minute to alert monitoring.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -20,16 +19,16 @@ use postern_core::engine::Result;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, StoreError, Write};
 
-/// How long a loss is reported after the records were written again.
+/// How long readiness checks fail after a wiped store is detected.
 const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
 
-/// How long the record of a readiness check is kept if it cannot be deleted.
+/// TTL of a readiness probe record, in case deleting it fails.
 const PROBE_TTL: Duration = Duration::from_mins(1);
 
 /// How long backups are suspended after the store was emptied, unless it is restored.
 const BACKUP_PAUSE: Duration = Duration::from_hours(24);
 
-/// Why the portal cannot serve requests. The texts name no host and no person.
+/// A readiness check failure. Messages contain no hostnames or personal data.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotReady {
     #[error("{0}")]
@@ -66,53 +65,52 @@ impl Maintenance {
         Self { backend: Arc::clone(&holders.backend), holders, emails, identity }
     }
 
-    /// Returns whether this was sealed with one of the portal's master keys.
-    pub fn verify_canary(&self, sealed: &[u8]) -> bool {
-        is_canary(&self.backend.records.sealer, sealed)
+    /// Returns whether the canary was encrypted with one of the portal's master keys.
+    pub fn verify_canary(&self, ciphertext: &[u8]) -> bool {
+        is_canary(&self.backend.records.sealer, ciphertext)
     }
 
     /// Checks whether the store responds.
     ///
     /// # Errors
     ///
-    /// Fails if it is unreachable, read-only or full.
+    /// Fails if the store is unreachable, read-only or full.
     pub async fn ping_store(&self) -> Result<()> {
         Ok(self.backend.store.ping().await?)
     }
 
-    /// Returns a text that identifies the store. It is not secret.
+    /// Returns the public store ID.
     pub fn store_identity(&self) -> &str {
         &self.identity.text
     }
 
-    /// Returns when it was last noticed that the store had been emptied, if ever since the start.
+    /// Returns when this process last detected a wiped store, if ever.
     pub fn store_emptied_at(&self) -> Option<Timestamp> {
         let lost_at = self.identity.lost_at.load(Ordering::SeqCst);
         (lost_at > 0).then(|| Timestamp::from_millis(lost_at))
     }
 
-    /// Checks whether requests can be served: the store responds, is the one that was opened, and returns what is
-    /// written to it.
+    /// Checks store connectivity and identity, then runs a write-read probe.
     ///
     /// # Errors
     ///
-    /// Names the first check that failed.
+    /// Returns the first failure.
     pub async fn check_readiness(&self) -> Result<(), NotReady> {
         self.check_store().await?;
         self.probe().await
     }
 
-    /// Checks whether the store responds and is the one that was opened. Writes only if such records are missing.
+    /// Checks store connectivity and identity, without the write-read probe.
     ///
     /// # Errors
     ///
-    /// Names the first check that failed.
+    /// Returns the first failure.
     pub async fn check_store(&self) -> Result<(), NotReady> {
         self.backend.store.ping().await?;
         self.check_identity().await
     }
 
-    /// Checks the identity records, and writes those again that are missing. Does the same for the master key in use.
+    /// Verifies the identity records, rewrites any that are missing and re-registers the current master key.
     ///
     /// # Errors
     ///
@@ -129,22 +127,22 @@ impl Maintenance {
                         .write(Write::new(emptied_key(), Expect::Anything, vec![1], Some(now + BACKUP_PAUSE)), now)
                         .await?;
                 }
-                // The values differ if another instance has sealed the record again or has another version.
+                // A mismatch can mean that another instance re-encrypted the record or upgraded the store.
                 Some(stored) if stored.value == *expected => {}
                 Some(stored) => self.check_changed(key, expected, &stored.value)?,
             }
         }
-        // Another instance may have retired the key while this one still uses it.
+        // Another instance may have retired the master key that this instance still uses.
         register_newest(store, &self.backend.records.sealer, now).await?;
-        let is_reported = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);
-        if is_reported { Err(NotReady::StoreEmptied) } else { Ok(()) }
+        let was_recently_wiped = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);
+        if was_recently_wiped { Err(NotReady::StoreEmptied) } else { Ok(()) }
     }
 
     fn check_changed(&self, key: &Key, expected: &[u8], found: &[u8]) -> Result<(), NotReady> {
         if key.name() == "version" {
             return Err(if found == MOVED.as_bytes() { NotReady::Moved } else { NotReady::NewerStore });
         }
-        let open = |sealed: &[u8]| self.backend.records.sealer.open(key, sealed).ok();
+        let open = |ciphertext: &[u8]| self.backend.records.sealer.open(key, ciphertext).ok();
         match (open(expected), open(found)) {
             (Some(expected), Some(found)) if expected == found => Ok(()),
             _ => Err(NotReady::OtherStore),
@@ -155,7 +153,7 @@ impl Maintenance {
         let (store, now) = (&*self.backend.store, self.backend.now());
         let mut value = [0; 16];
         self.backend.entropy.fill(&mut value);
-        // Each check has a key of its own, because several instances check at once.
+        // Use a random store key, because instances may probe concurrently.
         let key = identity_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
         store.write(Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL)), now).await?;
         let found = store.load(&key, now).await?;
@@ -164,7 +162,7 @@ impl Maintenance {
     }
 }
 
-/// The record that tells other processes, such as `postern backup`, that the store was emptied.
+/// Store key for the marker that tells other processes, such as `postern backup`, that the store was emptied.
 pub(super) fn emptied_key() -> Key {
     identity_key("emptied")
 }

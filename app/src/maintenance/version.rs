@@ -1,10 +1,10 @@
-//! The version stamp of the store, and the reasons why a store is refused.
+//! The store's version stamp, and errors from opening a store.
 
 use crate::backend::identity_key;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Store, StoreError, Write};
 
-/// The version of the stored data that this binary writes. Stores of other versions are refused.
+/// The version of the stored data that this binary writes. Stores of other versions are rejected.
 pub(super) const STORE_VERSION: u32 = 4;
 
 /// Error returned when the portal cannot be opened.
@@ -40,10 +40,10 @@ pub enum OpenError {
     OtherStore { expected: String, found: String },
 }
 
-/// The version of a store that was moved.
+/// Sentinel version stamp for a store that was migrated elsewhere.
 pub(super) const MOVED: &str = "moved";
 
-/// The version of a store while a restore writes it.
+/// Sentinel version stamp for a restore in progress.
 pub(super) const RESTORING: &str = "restoring";
 
 /// Accepts only the version stamp that this binary writes.

@@ -14,7 +14,7 @@ use super::shared_secret::SharedSecret;
 /// The maximum length of a custodian's name, in characters.
 pub(super) const MAX_NAME_CHARS: usize = 60;
 
-/// The secret to be split, and its custodians.
+/// Parameters for splitting a TOTP secret into shares.
 #[derive(Clone, Debug)]
 pub struct Deal {
     /// A key in base32, or an `otpauth://totp/` URI.
@@ -23,26 +23,26 @@ pub struct Deal {
     pub size: u64,
     /// The number of custodians who have to approve, 2 to `size`.
     pub threshold: u64,
-    /// A public key of age or SSH for each custodian, or none at all.
+    /// One age or SSH public key per custodian, or empty for unencrypted shares.
     pub recipients: Vec<String>,
 }
 
-/// The shares of a deal.
+/// The result of splitting a secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShareSet {
     pub prefix: String,
-    /// In the order of their numbers: a line each, or an armored age file for its recipient.
+    /// The encoded shares, ordered by index. Encrypted shares are armored age files.
     pub shares: Vec<Secret<String>>,
-    /// For each share the public key of its custodian in drills.
+    /// One Ed25519 public key per share, for proof-of-possession drills.
     pub public_keys: Vec<String>,
 }
 
 impl Deal {
-    /// Splits the secret offline, so the number of shares is limited only by their format.
+    /// Splits the secret into shares. Does not apply the server's `quorum.max_shares` limit.
     ///
     /// # Errors
     ///
-    /// Fails if the secret, the numbers or a recipient is invalid.
+    /// Fails if the secret, threshold, share count or a recipient is invalid.
     pub fn split(&self, entropy: &dyn Entropy) -> Result<ShareSet, QuorumRefusal> {
         let secret = self.secret.expose().parse()?;
         create_shares(&secret, validate_threshold(self.threshold, self.size)?, &self.recipients, entropy)
@@ -83,7 +83,6 @@ pub(super) fn parse_label(text: &str, max_chars: usize) -> Option<String> {
     }
 }
 
-/// Returns the name of the file in which a custodian keeps a share.
 pub fn share_file_name(prefix: &str, index: impl std::fmt::Display, encrypted: bool) -> String {
     format!("share-{index}-{prefix}.{}", if encrypted { "age" } else { "txt" })
 }

@@ -1,5 +1,5 @@
-//! Drills: custodians prove that they still have their shares by signing a challenge with a key derived from the share.
-//! No share leaves its custodian, and the record of a drill has no secrets. `public/quorum/drill-key.js` signs too.
+//! Drills: custodians prove possession of their shares by signing a challenge with a key derived from the share. Shares
+//! are never transmitted. The browser implementation is `public/quorum/drill-key.js`.
 
 use data_encoding::BASE64URL_NOPAD;
 use hkdf::Hkdf;
@@ -14,7 +14,7 @@ use postern_core::model::{DrillId, Timestamp};
 /// Domain separator for drill keys and signatures.
 const CONTEXT: &str = "postern quorum drill v1";
 
-/// The last drill of a group.
+/// A share group's most recent proof-of-possession check.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Drill {
     pub prefix: String,
@@ -27,16 +27,16 @@ pub struct Drill {
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct DrillCustodian {
-    /// Can be empty.
+    /// Display name; may be empty.
     pub name: String,
     pub public_key: String,
-    /// Whether they have answered in this drill.
+    /// Whether the custodian has signed the current challenge.
     pub has_answered: bool,
-    /// When they last answered, in this drill or an earlier one.
+    /// When the custodian last signed a drill challenge.
     pub answered_at: Option<Timestamp>,
 }
 
-/// The key of one custodian (Ed25519, RFC 8032).
+/// An Ed25519 signing key (RFC 8032) derived from a custodian's share.
 pub struct DrillKey(Ed25519KeyPair);
 
 impl DrillKey {
@@ -58,12 +58,12 @@ impl DrillKey {
     }
 }
 
-/// Returns whether a text has the form of a public key.
+/// Returns whether `text` is a base64url-encoded 32-byte key.
 pub(super) fn is_public_key(text: &str) -> bool {
     BASE64URL_NOPAD.decode(text.as_bytes()).is_ok_and(|key| key.len() == 32)
 }
 
-/// Returns whether the owner of a public key signed the challenge.
+/// Verifies an Ed25519 signature over the drill challenge.
 pub(super) fn verify(public_key: &str, id: &DrillId, challenge: &str, signature: &str) -> bool {
     let decode = |text: &str| BASE64URL_NOPAD.decode(text.as_bytes()).unwrap_or_default();
     let key = UnparsedPublicKey::new(&ED25519, decode(public_key));
@@ -78,7 +78,7 @@ fn message(id: &DrillId, challenge: &str) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    /// `public/tests/quorum-drill.test.js` has the same example.
+    /// The test vector is shared with `public/tests/quorum-drill.test.js`.
     #[test]
     fn key_and_signature_match_javascript_test_vector() {
         let example: serde_json::Value =

@@ -1,4 +1,4 @@
-//! The errors of quorums.
+//! Quorum error types.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use super::shared_secret::SecretError;
 use postern_core::engine;
 use postern_core::model::Timestamp;
 
-/// Why a quorum operation was rejected. Sessions store it for dropped shares.
+/// Why a quorum operation was rejected. Also persisted to record why a share was discarded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum QuorumRefusal {
     #[error(transparent)]

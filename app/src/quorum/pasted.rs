@@ -1,11 +1,10 @@
-//! Cleans up shares pasted from emails and chats: wrapped, quoted, in quotation marks, with invisible
-//! characters.
+//! Removes the line wrapping, quoting and invisible characters that email and chat clients add to pasted shares.
 
 use zeroize::Zeroizing;
 
 use postern_core::model::typed_text::{ascii_digit, is_dash, is_invisible};
 
-/// The maximum length of a pasted text in bytes, including the characters that are removed.
+/// Maximum input length in bytes, before cleanup.
 const MAX_PASTED_BYTES: usize = 16 * 1024;
 
 /// The number of characters in a line of an armored age file (RFC 7468 §2).
@@ -13,8 +12,7 @@ const COLUMNS: usize = 64;
 
 const ARMOR_LABEL: &str = "AGE ENCRYPTED FILE";
 
-/// Characters around quoted text, which are in none of the alphabets of a share: quotation marks, the `>` of a quoted
-/// email, the grave accents and backslashes of a chat.
+/// Returns whether `c` is a quotation mark or email or Markdown quoting. These never occur in a share.
 fn is_quote(c: char) -> bool {
     matches!(
         c,
@@ -40,13 +38,13 @@ pub(super) fn clean_pasted(text: &str) -> Option<Zeroizing<String>> {
     (text.len() <= MAX_PASTED_BYTES).then(|| clean(text))
 }
 
-/// Returns whether a text is meant as an armored age file rather than as the line of a share.
+/// Returns whether `text` contains an age armor header.
 pub fn is_armored(text: &str) -> bool {
     text.len() <= MAX_PASTED_BYTES && text.contains(&format!("BEGIN {ARMOR_LABEL}"))
 }
 
-/// Returns an armored age file in its strict form, with only base64 between its two markers, 64 characters per line. A
-/// text without the markers, or with one of them twice, is returned unchanged.
+/// Rewraps an armored age file to the canonical 64 columns. Returns `text` unchanged unless it has exactly one BEGIN
+/// and one END marker.
 pub(super) fn normalize_armor(text: &str) -> String {
     let (begin, end) = (format!("BEGIN {ARMOR_LABEL}"), format!("END {ARMOR_LABEL}"));
     let [has_one_begin, has_one_end] = [&begin, &end].map(|marker| text.matches(marker.as_str()).count() == 1);

@@ -22,7 +22,7 @@ pub(super) enum Recipient {
     Ssh(ssh::Recipient),
 }
 
-/// The reason why a text is not the public key of a recipient.
+/// An error from parsing a recipient's public key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RecipientError {
     Malformed,
@@ -71,8 +71,8 @@ pub(super) fn normalize_key(text: &str) -> String {
     }
 }
 
-/// Returns the fingerprint of a normalised key: for SSH what `ssh-keygen -l` prints, for age the beginning of what
-/// `age-keygen -y key.txt | sha256sum` prints.
+/// Returns a public key's fingerprint. It matches `ssh-keygen -l` for SSH keys, and is a prefix of `age-keygen -y
+/// key.txt | sha256sum` for age keys.
 pub(super) fn fingerprint(key: &str) -> String {
     if let Some((_, data)) = key.split_once(' ') {
         let data = BASE64.decode(data.as_bytes()).unwrap_or_default();
@@ -81,7 +81,7 @@ pub(super) fn fingerprint(key: &str) -> String {
     HEXLOWER.encode(&Sha256::digest(format!("{key}\n"))[..16])
 }
 
-/// Reads a public key for each of `size` shares, or none at all.
+/// Parses the recipients' public keys. The list must be empty or have exactly `size` entries.
 pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipient>, QuorumRefusal> {
     // Checked first, because an armored PGP key has many lines, which would be counted as keys.
     if texts.iter().any(|text| is_pgp(text)) {
@@ -99,7 +99,7 @@ pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipie
     texts.iter().enumerate().map(parse).collect()
 }
 
-/// Whether a text is a PGP key, or the fingerprint of one: 40 hex digits, in groups or not.
+/// Returns whether `text` looks like a PGP key or a 40-digit PGP fingerprint.
 fn is_pgp(text: &str) -> bool {
     let digits: String = token_chars(text).collect();
     let digits = digits.trim_start_matches("0x");
@@ -117,7 +117,7 @@ mod tests {
     const ECDSA: &str = "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAyNTYAAABBBBOY6NA6/iOy+IesWmq1ddvaK16C88XGuLhDe7ofOHGctwOuGPJ74fvgA81Ful49xwEt4nCkfrLYP6LiBy+F+UU=";
     const HARDWARE: &str = "age1tag1qd43050juykyy3lchnnw2caygre8wqmasyk7kvaq7jsnj3wcnrpfvt5hxye";
 
-    /// A key whose ML-KEM part is all zeros, which are `q`.
+    /// Returns a post-quantum age recipient with an all-zero ML-KEM key (`q` is zero in Bech32).
     fn post_quantum() -> String {
         let end = "ydvtaruhp93py079uumjk8fzq7fmsxlvp9h4n8g855yu5tkycc2tylc6zutlp5lum3mn7kjnup70pv27wxdtkkv27em9mvsrgx7l4rag8q3agq";
         format!("age1tagpq1{}{end}", "q".repeat(1895))

@@ -1,9 +1,7 @@
-//! The record of a session, and the rules that decide which shares count. It contains the validated shares, each
-//! encrypted to the session's own key, and encrypted shares that wait to be read.
+//! The stored quorum session and its share validation rules. Shares are encrypted to the session's public key.
 //!
-//! A valid share may still be forged by a custodian, because each custodian knows the data that all shares of the group
-//! have in common. Therefore several shares with the same index are kept as candidates until the commitment proves
-//! which of them is genuine.
+//! Any custodian knows the group metadata and can forge a well-formed share. Several candidates are therefore kept per
+//! share index until the hash commitment identifies the genuine one.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;
@@ -24,24 +22,24 @@ use postern_core::engine::InternalError;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{Secret, Timestamp};
 
-/// The maximum number of waiting shares from one network.
+/// Per-network limit on shares awaiting decryption.
 const MAX_WAITING_PER_NETWORK: usize = 3;
-/// The maximum number of candidates for one index.
+/// Maximum number of competing submissions kept for one share index.
 const MAX_CANDIDATES_PER_INDEX: usize = 4;
-/// The maximum number of stored reasons why shares were dropped.
+/// Maximum length of `Session::dropped`.
 const MAX_DROPPED: usize = 20;
 /// The maximum number of stored fingerprints of forged shares.
 const MAX_FORGED: usize = 64;
 
-/// The record of a session. With 32 custodians it stays below 256 KiB: 32 waiting shares of 4 KiB, and 4 candidates of
-/// some 0.6 KiB for each index.
+/// A stored quorum session. Stays below 256 KiB with 32 custodians: each accounts for at most one pending share (4 KiB)
+/// and 4 candidate shares (about 0.6 KiB each).
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Session {
     pub group: Group,
     /// The session's age public key, to which shares are encrypted.
     pub public_key: String,
     pub reason: String,
-    /// The new custodians, if the session replaces the shares of its group instead of giving codes.
+    /// Set if the session reshares the secret instead of generating TOTP codes.
     pub redeal: Option<Redeal>,
     pub expires_at: Timestamp,
     /// The requester's own share first, then the others in the order of submission.
@@ -51,28 +49,28 @@ pub(super) struct Session {
     pub dropped: Vec<QuorumRefusal>,
     /// The fingerprints of forged shares, newest last.
     forged: Vec<Fingerprint>,
-    /// Whether the search found no set of these candidates that yields the secret.
+    /// Whether reconstruction has already failed with the current shares.
     search_failed: bool,
 }
 
-/// The new custodians of a group. Everybody sees them before they agree, and they do not change.
+/// A proposal to reshare the secret among new custodians, who are fixed before anyone approves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Redeal {
     pub threshold: u8,
     pub custodians: Vec<NewCustodian>,
-    /// The new shares, once they were created.
+    /// The replacement shares, once created.
     pub new_shares: Option<ShareSet>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewCustodian {
-    /// Can be empty.
+    /// Display name; may be empty.
     pub name: String,
     /// The public key to which their share is encrypted.
     pub recipient: String,
 }
 
-/// Identifies a share without revealing it, because the bytes of a share are random and cannot be guessed.
+/// A truncated SHA-256 hash of a share. Safe to store, since shares have high entropy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Fingerprint(ByteArray<16>);
 
@@ -90,16 +88,16 @@ struct StoredShare {
     index: u8,
     encrypted: ByteBuf,
     fingerprint: Fingerprint,
-    /// A keyed hash of the network that it came from.
+    /// Keyed hash of the submitter's IP network.
     network: String,
-    /// Whether the commitment has proved that the share is genuine.
+    /// Whether the share has been verified against the group's hash commitment.
     verified: bool,
 }
 
-/// An encrypted share that waits for the session's private key.
+/// A submitted share that cannot be validated until the requester supplies the private key.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct WaitingShare {
-    /// A keyed hash of the network that it came from.
+    /// Keyed hash of the submitter's IP network.
     network: String,
     encrypted: ByteBuf,
 }
@@ -109,17 +107,17 @@ impl Session {
     pub(super) fn begin(
         share: &Share,
         network: &str,
-        tek: &Recipient,
+        recipient: &Recipient,
         reason: String,
-        ends_at: Timestamp,
+        expires_at: Timestamp,
     ) -> Result<Self> {
         Ok(Self {
             group: share.group.clone(),
-            public_key: tek.to_string(),
+            public_key: recipient.to_string(),
             reason,
             redeal: None,
-            expires_at: ends_at,
-            shares: vec![encrypt_share(tek, share, network)?],
+            expires_at,
+            shares: vec![encrypt_share(recipient, share, network)?],
             waiting: Vec::new(),
             dropped: Vec::new(),
             forged: Vec::new(),
@@ -127,13 +125,13 @@ impl Session {
         })
     }
 
-    /// Keeps the new shares until `ends_at`, and deletes the old ones. Does nothing if new shares exist.
-    pub(super) fn store_new_shares(&mut self, dealt: &ShareSet, ends_at: Timestamp) {
+    /// Stores the replacement shares, discards the submitted ones and extends the session. Idempotent.
+    pub(super) fn store_new_shares(&mut self, new_shares: &ShareSet, expires_at: Timestamp) {
         if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.new_shares.is_none()) {
-            redeal.new_shares = Some(dealt.clone());
+            redeal.new_shares = Some(new_shares.clone());
             self.shares.clear();
             self.waiting.clear();
-            self.expires_at = ends_at;
+            self.expires_at = expires_at;
         }
     }
 
@@ -142,12 +140,12 @@ impl Session {
         self.shares.iter().map(|stored| stored.index).collect::<BTreeSet<_>>().len()
     }
 
-    /// Fails if the session replaces the shares and the custodian has not seen who gets the new ones.
+    /// Fails if this is a resharing session and the approver has not been shown the new custodians.
     pub(super) fn require_review(&mut self, reviewed: bool) -> Result<&mut Self> {
         if self.redeal.is_some() && !reviewed { Err(QuorumRefusal::ReplacesShares.into()) } else { Ok(self) }
     }
 
-    /// Adds a share. A forged share with the same index does not exclude the genuine one.
+    /// Adds a candidate share. Several may have the same index, so that a forgery cannot block the genuine share.
     pub(super) fn add_share(&mut self, share: &Share, network: &str) -> Result<()> {
         if share.group != self.group {
             return Err(QuorumRefusal::OtherGroup.into());
@@ -162,30 +160,29 @@ impl Session {
         if self.shares.iter().enumerate().any(is_duplicate) {
             return Err(QuorumRefusal::DuplicateShare(share.index).into());
         }
-        let tek = self.public_key.parse().map_err(|_| unreadable("its key"))?;
-        let candidate = encrypt_share(&tek, share, network)?;
+        let recipient = self.public_key.parse().map_err(|_| unreadable("its key"))?;
+        let candidate = encrypt_share(&recipient, share, network)?;
         self.evict_candidate(share.index);
         self.shares.push(candidate);
         self.search_failed = false;
         Ok(())
     }
 
-    /// Removes a candidate for an index that has the maximum number of them: the oldest from the network that sent the
-    /// most shares to this session. Forging the shares of others takes more submissions than submitting one's own
-    /// share.
+    /// Makes room if `index` is at its candidate limit. Evicts the oldest candidate from the network with the most
+    /// submissions, which is the likeliest forger.
     fn evict_candidate(&mut self, index: u8) {
         let candidates: Vec<usize> = (0..self.shares.len()).filter(|i| self.shares[*i].index == index).collect();
         if candidates.len() < MAX_CANDIDATES_PER_INDEX {
             return;
         }
         let submissions = |i: usize| self.shares.iter().filter(|other| other.network == self.shares[i].network).count();
-        // `max_by_key` returns the last of equal elements. The order is reversed, so that this is the oldest.
+        // Reverse so that ties go to the oldest share: `max_by_key` returns the last maximum.
         if let Some(i) = candidates.into_iter().rev().max_by_key(|i| submissions(*i)) {
             self.shares.remove(i);
         }
     }
 
-    /// Adds an encrypted share, which waits for the session's private key.
+    /// Queues an encrypted share until the requester supplies the private key.
     pub(super) fn add_encrypted_share(&mut self, network: &str, file: &str) -> Result<()> {
         if self.waiting.iter().filter(|waiting| waiting.network == network).count() >= MAX_WAITING_PER_NETWORK {
             return Err(QuorumRefusal::TooManyWaitingFromNetwork.into());
@@ -199,14 +196,14 @@ impl Session {
     }
 
     /// Parses the session's private key. Returns `None` if it is malformed or does not match.
-    pub(super) fn parse_private_key(&self, private: &str) -> Option<Identity> {
-        let private: Zeroizing<String> = Zeroizing::new(token_chars(private).collect());
-        let identity = Identity::from_str(&private).ok()?;
-        // The duration of this comparison reveals nothing about the private key, because it compares public keys.
+    pub(super) fn parse_private_key(&self, private_key: &str) -> Option<Identity> {
+        let private_key: Zeroizing<String> = Zeroizing::new(token_chars(private_key).collect());
+        let identity = Identity::from_str(&private_key).ok()?;
+        // Only public keys are compared, so this need not be constant-time.
         (identity.to_public().to_string() == self.public_key).then_some(identity)
     }
 
-    /// Returns why there is no code, if that is known without decrypting a share.
+    /// Returns the error that reconstruction would fail with, if it is known without decrypting any shares.
     pub(super) fn known_refusal(&self) -> Option<QuorumRefusal> {
         let (provided, threshold) = (self.provided(), self.group.threshold);
         if !self.waiting.is_empty() {
@@ -218,13 +215,13 @@ impl Session {
         }
     }
 
-    /// Returns a summary of what is known about the shares. If it has changed, the record has to be written.
+    /// Returns a snapshot of the share verification state, used to detect whether the session needs saving.
     pub(super) fn search_state(&self) -> (usize, usize, usize, bool) {
         let verified = self.shares.iter().filter(|stored| stored.verified).count();
         (self.waiting.len(), self.shares.len(), verified, self.search_failed)
     }
 
-    /// Decrypts the waiting shares. Each is added, or dropped with a reason.
+    /// Decrypts the pending shares. Each is added, or dropped with a reason.
     pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Result<()> {
         for WaitingShare { encrypted, network } in std::mem::take(&mut self.waiting) {
             let decrypted = decrypt(identity, &encrypted).ok_or(QuorumRefusal::NotEncrypted);
@@ -243,8 +240,7 @@ impl Session {
         keep_newest(&mut self.dropped, MAX_DROPPED);
     }
 
-    /// Returns the secret if enough custodians have approved. Forged shares are found, dropped and not decrypted again.
-    /// If no secret is found, the next search takes place only after another share was added.
+    /// Reconstructs the secret and discards any forged shares. A failure is cached until another share is added.
     pub(super) fn recover_secret(&mut self, identity: &Identity) -> Result<SharedSecret> {
         if let Some(refusal) = self.known_refusal() {
             return Err(refusal.into());
@@ -267,7 +263,7 @@ impl Session {
         Ok(found.secret)
     }
 
-    /// Stores the verdict on each share: genuine, forged, or `None` if it is not known.
+    /// Marks genuine shares (`Some(true)`) as verified and discards forged ones (`Some(false)`).
     fn apply_verdicts(&mut self, verdicts: &[Option<bool>]) {
         for (mut stored, verdict) in std::mem::take(&mut self.shares).into_iter().zip(verdicts) {
             if *verdict == Some(false) {
@@ -289,9 +285,8 @@ impl StoredShare {
     }
 }
 
-/// Encrypts a share for the record.
-fn encrypt_share(tek: &Recipient, share: &Share, network: &str) -> Result<StoredShare, InternalError> {
-    let encrypted = age::encrypt(tek, share.encode().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
+fn encrypt_share(recipient: &Recipient, share: &Share, network: &str) -> Result<StoredShare, InternalError> {
+    let encrypted = age::encrypt(recipient, share.encode().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
     Ok(StoredShare {
         index: share.index,
         encrypted: ByteBuf::from(encrypted),
@@ -306,7 +301,7 @@ fn keep_newest<T>(list: &mut Vec<T>, max_len: usize) {
     list.drain(..surplus);
 }
 
-/// Returns the text of an age file, armored or not.
+/// Decrypts an armored or binary age file to UTF-8 text.
 fn decrypt(identity: &Identity, file: &[u8]) -> Option<Secret<String>> {
     let plain = age::decrypt(identity, file).ok()?;
     String::from_utf8(plain).ok().map(Secret::new)

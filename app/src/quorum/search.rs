@@ -1,34 +1,31 @@
-//! Finds a set of shares that yields the secret, if some of the available shares may be forged. The commitment proves
-//! only a whole set, not a single share. The first share is the requester's own and part of every set.
+//! Reconstructs the secret when some shares may be forged. The hash commitment cannot verify individual shares, so
+//! subsets are tried in turn. Every subset includes the first share, which is the requester's.
 
 use super::shamir::{self, CombineError};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 
-/// The maximum work of one search. Combining `n` shares costs `n²`.
+/// Cost budget for one search. Combining `n` shares costs `n²`.
 const MAX_WORK: usize = 50_000;
 
-/// The number of sets to try without the shares of one source. If no other source forged shares, the first set yields
-/// the secret.
+/// Number of share subsets to try with each submitter's network excluded. A few suffice if there is only one forger.
 const SETS_PER_SOURCE: usize = 4;
 
-/// A share that may be genuine, and its source.
+/// An unverified share and the network that submitted it.
 pub(super) struct Candidate<'s> {
     pub share: Share,
-    /// The network, as a keyed hash.
+    /// Keyed hash of the submitter's IP network.
     pub source: &'s str,
 }
 
-/// The result of a search.
 pub(super) struct SearchResult {
     pub secret: SharedSecret,
-    /// Whether each candidate is genuine, in the order of the candidates; `None` if the search reached its maximum work
-    /// before.
+    /// Whether each candidate share is genuine, in input order. `None` if the search budget ran out first.
     pub verdicts: Vec<Option<bool>>,
 }
 
-/// Finds a set of `threshold` candidates that yields the secret, then classifies the others with it. The candidates are
-/// in the order of submission, and no two are equal.
+/// Finds `threshold` shares that reconstruct the secret, then classifies the rest as genuine or forged. `candidates`
+/// must be distinct and in submission order.
 pub(super) fn find(group: &Group, candidates: &[Candidate<'_>]) -> Option<SearchResult> {
     let mut search = Search { group, candidates, remaining_sets: budget(group) };
     let set = search.find_set()?;
@@ -36,13 +33,13 @@ pub(super) fn find(group: &Group, candidates: &[Candidate<'_>]) -> Option<Search
     Some(SearchResult { verdicts: search.classify(&set), secret })
 }
 
-/// Returns how many sets may be combined.
+/// Returns the maximum number of share subsets to try.
 fn budget(group: &Group) -> usize {
     let needed = usize::from(group.threshold);
     (MAX_WORK / (needed * needed)).max(2)
 }
 
-/// The search has reached its maximum work.
+/// The search budget ([`MAX_WORK`]) ran out.
 struct WorkExhausted;
 
 struct Search<'c> {
@@ -57,14 +54,14 @@ impl Search<'_> {
         shamir::combine(self.group, &shares)
     }
 
-    /// Returns whether a set yields the secret; `None` if the search has reached its maximum work.
+    /// Returns whether these shares reconstruct the secret, or `None` if the search budget is exhausted.
     fn yields_secret(&mut self, set: &[usize]) -> Option<bool> {
         self.remaining_sets = self.remaining_sets.checked_sub(1)?;
         Some(self.combine(set).is_ok())
     }
 
-    /// Returns a set that yields the secret. A custodian who forges the shares of others most likely uses one network,
-    /// so a few sets are tried without each source in turn before all sets are tried.
+    /// Finds a share subset that reconstructs the secret. Forgeries usually come from one network, so this tries
+    /// excluding each network in turn before falling back to exhaustive search.
     fn find_set(&mut self) -> Option<Vec<usize>> {
         let candidates = self.candidates;
         let mut sources: Vec<&str> = candidates.iter().skip(1).map(|candidate| candidate.source).collect();
@@ -87,12 +84,12 @@ impl Search<'_> {
         self.first_valid_set(candidate_sets(&groups, self.needed())).ok()?
     }
 
-    /// Returns how many shares a set needs besides the first one.
+    /// Returns the number of shares required in addition to the requester's.
     fn needed(&self) -> usize {
         usize::from(self.group.threshold) - 1
     }
 
-    /// Returns the first of these sets that yields the secret, if any.
+    /// Returns the first share subset that reconstructs the secret, if any.
     fn first_valid_set(&mut self, sets: impl Iterator<Item = Vec<usize>>) -> Result<Option<Vec<usize>>, WorkExhausted> {
         for mut set in sets {
             set.insert(0, 0);
@@ -103,7 +100,7 @@ impl Search<'_> {
         Ok(None)
     }
 
-    /// Returns the candidates for each index except the first share's, oldest first.
+    /// Groups candidate positions by share index, oldest first. Skips the requester's share.
     fn by_index(&self, include: impl Fn(usize) -> bool) -> Vec<Vec<usize>> {
         let mut by_index: Vec<Vec<usize>> = Vec::new();
         for i in (1..self.candidates.len()).filter(|i| include(*i)) {
@@ -116,8 +113,7 @@ impl Search<'_> {
         by_index
     }
 
-    /// Classifies every candidate with a set that yields the secret: a genuine share can replace another one of the
-    /// set, a forged share cannot.
+    /// Tests each candidate by swapping it into the known-good `set`: only a genuine share preserves the secret.
     fn classify(&mut self, set: &[usize]) -> Vec<Option<bool>> {
         let index = |i: usize| self.candidates[i].share.index;
         let verified_indexes: Vec<u8> = set.iter().map(|i| index(*i)).collect();
@@ -138,7 +134,7 @@ impl Search<'_> {
     }
 }
 
-/// Returns every choice of one candidate each from `count` of the groups.
+/// Yields every way to choose `count` groups and one element from each.
 fn candidate_sets(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
     combinations(groups.len(), count).flat_map(move |chosen| {
         let sizes: Vec<usize> = chosen.iter().map(|i| groups[*i].len()).collect();
@@ -155,7 +151,7 @@ fn candidate_sets(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = V
     })
 }
 
-/// Returns every choice of `count` among `total`, in order.
+/// Yields all `count`-element combinations of `0..total`, in lexicographic order.
 fn combinations(total: usize, count: usize) -> impl Iterator<Item = Vec<usize>> {
     let first = (count <= total).then(|| (0..count).collect::<Vec<_>>());
     std::iter::successors(first, move |set| {
@@ -175,19 +171,19 @@ mod tests {
     use super::*;
     use postern_core::model::Secret;
 
-    fn deal(threshold: u8, size: u8) -> Vec<Share> {
+    fn make_shares(threshold: u8, size: u8) -> Vec<Share> {
         let secret: SharedSecret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".parse().expect("valid secret");
         split(&secret, (threshold, size), [5; 16], &[6; 16])
     }
 
-    /// Returns a forged share with the same index. The change of its bytes is not linear over GF(256); otherwise
-    /// several forged shares could yield the secret together.
+    /// Returns a forged share with the same index. The corruption is non-linear over GF(256), so that several forgeries
+    /// cannot cancel out.
     fn forge(share: &Share, offset: u8) -> Share {
         let bytes = share.bytes.expose().iter().map(|byte| byte.wrapping_mul(167).wrapping_add(offset)).collect();
         Share { bytes: Secret::new(bytes), ..share.clone() }
     }
 
-    fn find_among(candidates: Vec<(Share, &str)>) -> Option<Vec<Option<bool>>> {
+    fn classify_shares(candidates: Vec<(Share, &str)>) -> Option<Vec<Option<bool>>> {
         let group = candidates[0].0.group.clone();
         let candidates: Vec<Candidate<'_>> =
             candidates.into_iter().map(|(share, source)| Candidate { share, source }).collect();
@@ -208,8 +204,8 @@ mod tests {
     }
 
     #[test]
-    fn secret_is_found_when_one_source_forges_every_index() {
-        let shares = deal(16, 32);
+    fn secret_is_recovered_when_one_network_forges_every_share() {
+        let shares = make_shares(16, 32);
         let sources: Vec<String> = (0..32).map(|i| format!("network {i}")).collect();
         let mut candidates = vec![(shares[0].clone(), sources[0].as_str())];
         // The second custodian forges three shares for each index, before and after the genuine one is submitted.
@@ -220,7 +216,7 @@ mod tests {
             candidates.push((forge(&shares[i], 3), &sources[1]));
         }
         let is_genuine = |i: usize| i == 0 || i % 4 == 3;
-        let verdicts = find_among(candidates).expect("secret is recovered");
+        let verdicts = classify_shares(candidates).expect("secret is recovered");
         // The forger's own genuine share came from the same network and is classified like any other.
         let wrong = (0..verdicts.len()).filter(|i| verdicts[*i].is_some_and(|verdict| verdict != is_genuine(*i)));
         assert_eq!(wrong.count(), 0);
@@ -228,8 +224,8 @@ mod tests {
     }
 
     #[test]
-    fn candidates_from_single_network_are_all_classified() {
-        let shares = deal(3, 5);
+    fn forged_shares_are_detected_when_all_come_from_one_network() {
+        let shares = make_shares(3, 5);
         for order in 0..8 {
             let mut candidates = vec![(shares[0].clone(), "office")];
             for (i, share) in shares.iter().enumerate().skip(1).take(3) {
@@ -237,7 +233,7 @@ mod tests {
                 let first = usize::from(order & (1 << (i - 1)) != 0);
                 candidates.extend([(pair[first].clone(), "office"), (pair[1 - first].clone(), "office")]);
             }
-            let verdicts = find_among(candidates.clone()).expect("secret is recovered");
+            let verdicts = classify_shares(candidates.clone()).expect("secret is recovered");
             for (i, (share, _)) in candidates.iter().enumerate() {
                 assert_eq!(verdicts[i], Some(shares.contains(share)), "order {order}, candidate {i}");
             }
@@ -245,12 +241,12 @@ mod tests {
     }
 
     #[test]
-    fn search_among_only_forged_shares_ends_without_secret() {
-        let shares = deal(8, 16);
+    fn search_fails_when_all_other_shares_are_forged() {
+        let shares = make_shares(8, 16);
         let mut candidates = vec![(shares[0].clone(), "a")];
         for share in &shares[1..] {
             candidates.extend((1..=4).map(|offset| (forge(share, offset), "b")));
         }
-        assert!(find_among(candidates).is_none());
+        assert!(classify_shares(candidates).is_none());
     }
 }

@@ -1,5 +1,5 @@
-//! The use cases of quorums. In a session, a custodian requests codes or new shares, and the others approve by
-//! submitting their shares. Every share is encrypted to the session's own key before it is stored.
+//! The quorum service. One custodian starts a session to request TOTP codes or resharing, and the others approve by
+//! submitting their shares. Shares are stored encrypted to the session's public key.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,21 +20,19 @@ use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 use crate::backend::Backend;
 
-/// The default for the maximum number of shares in a group. The format allows 255, but finding forged shares among that
-/// many takes long.
+/// Default limit on shares per group. The format allows 255, but forgery detection is slow at that size.
 pub const MAX_SHARES: u8 = 32;
 /// The maximum length of an encrypted share, in bytes.
 const MAX_ENCRYPTED_SHARE_BYTES: usize = 4096;
-/// TTL of the tombstone of an ended session.
+/// How long an ended session is reported as ended rather than unknown.
 const ENDED_SESSION_RETENTION: Duration = Duration::from_hours(24);
-/// How long the new shares can be fetched.
+/// How long replacement shares remain available for download.
 const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
-/// TTL of a drill record, from its last start or answer.
+/// How long a drill record is kept after its last update.
 const DRILL_RETENTION: Duration = Duration::from_hours(400 * 24);
 
-/// A rate limit.
 struct Limit {
-    /// The name of its counter in the store.
+    /// The counter's record name in the store.
     name: &'static str,
     window: Window,
 }
@@ -47,41 +45,41 @@ impl Limit {
 
 const TEN_MINUTES: Duration = Duration::from_mins(10);
 
-const DEALS: Limit = Limit::new("quorum-deals", 60, TEN_MINUTES);
-const SESSIONS: Limit = Limit::new("quorum-sessions", 60, Duration::from_hours(1));
-const SHARES: Limit = Limit::new("quorum-joins", 120, TEN_MINUTES);
-/// Shares from one network in one session.
-const SHARES_PER_SESSION: Limit = Limit::new("quorum-session-joins", 60, TEN_MINUTES);
-/// Requests for codes with the correct private key.
-const CODES: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
-/// Requests for codes of one session: one every five seconds, while a code is valid for at least 15 seconds.
-const CODES_PER_SESSION: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
-/// Requests to replace the shares of a group, which leave a permanent record.
-const REDEALS: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
-/// Groups that one network registers for drills. Their records are long-lived.
-const NEW_DRILLS: Limit = Limit::new("quorum-new-drills", 10, Duration::from_hours(24));
-/// Answers in drills, and new drills of the same groups.
-const DRILLS: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
+const SPLIT_LIMIT: Limit = Limit::new("quorum-deals", 60, TEN_MINUTES);
+const NEW_SESSION_LIMIT: Limit = Limit::new("quorum-sessions", 60, Duration::from_hours(1));
+const SHARE_SUBMISSION_LIMIT: Limit = Limit::new("quorum-joins", 120, TEN_MINUTES);
+/// Rate limit on share submissions, per network and session.
+const SESSION_SHARE_LIMIT: Limit = Limit::new("quorum-session-joins", 60, TEN_MINUTES);
+/// Per-network rate limit on authenticated TOTP code requests.
+const CODE_REQUEST_LIMIT: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
+/// Per-session rate limit on TOTP code requests. Averages one per 5 seconds; the shortest TOTP period is 15.
+const SESSION_CODE_LIMIT: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
+/// Per-network rate limit on resharing. Low, because each resharing leaves a permanent record.
+const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
+/// Per-network rate limit on creating drills. Low, because drill records are long-lived.
+const NEW_DRILL_LIMIT: Limit = Limit::new("quorum-new-drills", 10, Duration::from_hours(24));
+/// Per-network rate limit on drill responses and restarts.
+const DRILL_UPDATE_LIMIT: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
 
-/// Wrong private keys from one network.
-const WRONG_KEYS: Window = Window { limit: 120, span: TEN_MINUTES };
-/// Wrong private keys from one network for one session.
-const WRONG_KEYS_PER_SESSION: Window = Window { limit: 20, span: TEN_MINUTES };
+/// Per-network rate limit on requests with a wrong private key.
+const WRONG_KEY_LIMIT: Window = Window { limit: 120, span: TEN_MINUTES };
+/// Rate limit on requests with a wrong private key, per network and session.
+const SESSION_WRONG_KEY_LIMIT: Window = Window { limit: 20, span: TEN_MINUTES };
 
-/// The request that begins a session.
+/// Parameters for starting a quorum session.
 #[derive(Clone, Copy, Debug)]
 pub struct SessionRequest<'a> {
     /// The custodian's own share.
     pub share: &'a str,
     /// The duration of the session in seconds, 60 to 86,400.
     pub ttl_secs: u64,
-    /// The reason, which the other custodians see. At most 200 characters.
+    /// The reason for the request, shown to the other custodians. At most 200 characters.
     pub reason: &'a str,
-    /// The expected threshold and size, if they are to be compared with those of the share.
+    /// Expected threshold and share count. If given, they must match the share's metadata.
     pub threshold_and_size: (Option<u64>, Option<u64>),
 }
 
-/// A session that has begun. The private key is not stored.
+/// A newly created quorum session, including its private key, which is never stored.
 #[derive(Debug)]
 pub struct NewSession {
     pub id: QuorumId,
@@ -92,7 +90,7 @@ pub struct NewSession {
     pub expires_at: Timestamp,
 }
 
-/// A share as a custodian submits it.
+/// An unparsed share submission.
 #[derive(Clone, Copy)]
 pub enum SubmittedShare<'a> {
     Plain(&'a str),
@@ -104,11 +102,11 @@ pub enum SubmittedShare<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareStatus {
     Counted,
-    /// The share is read at the next request with the private key.
+    /// The share stays encrypted until the requester next supplies the private key.
     Waiting,
 }
 
-/// The state of a session.
+/// The approval progress of a quorum session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub prefix: String,
@@ -120,9 +118,9 @@ pub struct Progress {
     /// The session's public key, for custodians who encrypt their share.
     pub public_key: String,
     pub expires_at: Timestamp,
-    /// The reasons why waiting shares were dropped, newest last.
+    /// Why submitted shares were discarded, newest last.
     pub dropped: Vec<QuorumRefusal>,
-    /// The new custodians, if the session replaces the shares. It has the new shares once the old ones are retired.
+    /// The resharing proposal, if any. Includes the new shares only after the old ones are revoked.
     pub redeal: Option<Redeal>,
 }
 
@@ -131,20 +129,20 @@ impl Progress {
         self.provided >= usize::from(self.threshold)
     }
 
-    /// Returns the JSON of an event for the session's page.
+    /// Serializes the progress as a server-sent event payload.
     pub fn to_json(&self) -> String {
         let complete = self.is_complete();
         format!("{{\"provided\":{},\"waiting\":{},\"complete\":{complete}}}", self.provided, self.waiting)
     }
 }
 
-/// A code of the secret.
+/// A TOTP code generated from the reconstructed secret.
 #[derive(Debug)]
 pub struct Code {
     pub digits: Secret<String>,
     /// Seconds until the code expires.
     pub expires_in: u64,
-    /// Seconds for which each code of this secret is valid.
+    /// The TOTP period in seconds.
     pub period: u64,
 }
 
@@ -152,15 +150,15 @@ pub struct Code {
 #[derive(Clone, Debug)]
 pub struct RedealRequest<'a> {
     pub session: SessionRequest<'a>,
-    /// How many of the new shares are needed for a code.
+    /// The number of new shares required to reconstruct the secret.
     pub threshold: u64,
-    /// The names of the new custodians, which may be fewer than the keys.
+    /// The new custodians' names. May be shorter than `recipients`.
     pub names: Vec<String>,
-    /// A public key of age or SSH for each new custodian.
+    /// One age or SSH public key per new custodian.
     pub recipients: Vec<String>,
 }
 
-/// The use cases of quorums.
+/// Service for splitting secrets and running quorum sessions and drills.
 #[derive(Clone)]
 pub struct Quorum {
     backend: Arc<Backend>,
@@ -195,10 +193,10 @@ impl Quorum {
     ///
     /// # Errors
     ///
-    /// Fails if the deal is invalid or too large, or the network is rate limited.
+    /// Fails if the parameters are invalid or the network is rate limited.
     pub async fn deal(&self, network: Network, deal: Deal) -> Result<ShareSet> {
-        self.count_request(&DEALS, network).await?;
-        // Sizes above 255 are refused as invalid numbers instead.
+        self.check_network_limit(&SPLIT_LIMIT, network).await?;
+        // Sizes above 255 pass this check and fail later with `InvalidNumbers`.
         self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;
         let entropy = Arc::clone(&self.backend.entropy);
         let order = WorkOrder::new(WorkPriority::Creation, network);
@@ -215,45 +213,39 @@ impl Quorum {
     }
 
     async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Result<NewSession> {
-        self.count_request(&SESSIONS, network).await?;
-        let SessionRequest { share, ttl_secs: secs, reason, threshold_and_size: numbers } = request;
+        self.check_network_limit(&NEW_SESSION_LIMIT, network).await?;
+        let SessionRequest { share, ttl_secs, reason, threshold_and_size } = request;
         let share: Share = share.parse().map_err(QuorumRefusal::from)?;
         let Group { threshold, size, .. } = share.group;
         self.check_size(size.into())?;
         let differs =
             |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
-        if differs(numbers.0, threshold) || differs(numbers.1, size) {
+        if differs(threshold_and_size.0, threshold) || differs(threshold_and_size.1, size) {
             return Err(QuorumRefusal::ParameterMismatch { threshold, size }.into());
         }
-        if !(60..=86_400).contains(&secs) {
+        if !(60..=86_400).contains(&ttl_secs) {
             return Err(QuorumRefusal::InvalidDuration.into());
         }
         let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
         self.check_not_retired(&share.group).await?;
         let (now, identity) = (self.now(), Identity::generate());
-        let (id, tek): (QuorumId, _) = (self.backend.entropy.id(), identity.to_public());
-        let ends_at = now + Duration::from_secs(secs);
-        let mut session = Session::begin(&share, &self.hash_network(&id, network), &tek, reason, ends_at)?;
+        let (id, public_key): (QuorumId, _) = (self.backend.entropy.id(), identity.to_public());
+        let expires_at = now + Duration::from_secs(ttl_secs);
+        let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
         let records = &self.backend.records;
         let effects = SideEffects::default();
-        records.write(&session_key(&id), Expect::Absent, &session, Some(ends_at), effects, now).await?;
-        self.write_tombstone(&id, ends_at).await?;
-        let private = Secret::new(identity.to_string().expose_secret().to_owned());
-        Ok(NewSession {
-            id,
-            private_key: private,
-            group: share.group,
-            public_key: session.public_key,
-            expires_at: ends_at,
-        })
+        records.write(&session_key(&id), Expect::Absent, &session, Some(expires_at), effects, now).await?;
+        self.write_tombstone(&id, expires_at).await?;
+        let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
+        Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
     }
 
-    /// Submits a share to a session that gives codes.
+    /// Approves a TOTP code request by submitting a share.
     ///
     /// # Errors
     ///
-    /// Fails if the session has ended, replaces shares or rejects this one, or the network is rate limited.
+    /// Fails if the session has ended or is for resharing, the share is rejected, or the network is rate limited.
     pub async fn submit_share(
         &self,
         id: &QuorumId,
@@ -263,8 +255,7 @@ impl Quorum {
         self.submit(id, network, share, false).await
     }
 
-    /// Submits a share to any session. The custodian has seen whether it replaces the shares, and who gets the new
-    /// ones.
+    /// Like [`Self::submit_share`], but also approves resharing. The caller must have displayed the new custodians.
     ///
     /// # Errors
     ///
@@ -285,9 +276,9 @@ impl Quorum {
         share: SubmittedShare<'_>,
         reviewed: bool,
     ) -> Result<ShareStatus> {
-        self.count_request(&SHARES, network).await?;
+        self.check_network_limit(&SHARE_SUBMISSION_LIMIT, network).await?;
         let source = self.hash_network(id, network);
-        self.count_in_session(&SHARES_PER_SESSION, &source).await?;
+        self.check_session_limit(&SESSION_SHARE_LIMIT, &source).await?;
         match share {
             SubmittedShare::Plain(line) => {
                 let share: Share = line.parse().map_err(QuorumRefusal::from)?;
@@ -317,12 +308,12 @@ impl Quorum {
     pub async fn progress(&self, id: &QuorumId) -> Result<Progress> {
         let session = self.find(id, self.now()).await?;
         let provided = session.provided();
-        let Session { group, public_key: tek, reason, expires_at: ends_at, waiting, dropped, mut redeal, .. } = session;
+        let Session { group, public_key, reason, expires_at, waiting, dropped, mut redeal, .. } = session;
         // Another session may have replaced the shares first.
-        if let Some(Redeal { new_shares: dealt @ Some(_), .. }) = &mut redeal
+        if let Some(Redeal { new_shares: new_shares @ Some(_), .. }) = &mut redeal
             && self.retired_by(&group).await? != Some(*id)
         {
-            *dealt = None;
+            *new_shares = None;
         }
         Ok(Progress {
             prefix: group.prefix(),
@@ -331,15 +322,14 @@ impl Quorum {
             waiting: waiting.len(),
             threshold: group.threshold,
             size: group.size,
-            public_key: tek,
-            expires_at: ends_at,
+            public_key,
+            expires_at,
             dropped,
             redeal,
         })
     }
 
-    /// Returns the current code if enough custodians have approved. Waiting shares are read first, and what is learned
-    /// about the shares is stored.
+    /// Returns the current TOTP code if enough custodians have approved. Decrypts and verifies pending shares first.
     ///
     /// # Errors
     ///
@@ -351,7 +341,7 @@ impl Quorum {
         Ok(Code { digits, expires_in, period: secret.period() })
     }
 
-    /// Returns the secret, for a code or to replace the shares.
+    /// Authenticates the requester and reconstructs the secret from the submitted shares.
     async fn recover_secret(
         &self,
         id: &QuorumId,
@@ -365,10 +355,10 @@ impl Quorum {
         loop {
             let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
             let identity = self.authenticate(id, &session, network, private_key).await?;
-            // Counted once, and only with the correct key, so that nobody else can use up the requester's limit.
+            // Rate limit after authentication, so that others cannot exhaust the quota. Retries are not counted.
             if !std::mem::replace(&mut is_counted, true) {
-                self.count_request(&CODES, network).await?;
-                self.count_in_session(&CODES_PER_SESSION, &id.to_string()).await?;
+                self.check_network_limit(&CODE_REQUEST_LIMIT, network).await?;
+                self.check_session_limit(&SESSION_CODE_LIMIT, &id.to_string()).await?;
             }
             if session.redeal.is_some() != is_redeal {
                 return Err(QuorumRefusal::ReplacesShares.into());
@@ -404,7 +394,7 @@ impl Quorum {
         Ok(())
     }
 
-    /// Returns the private key of a session. A wrong key is counted and refused.
+    /// Verifies and parses the session's private key. Failures are rate limited.
     async fn authenticate(
         &self,
         id: &QuorumId,
@@ -414,7 +404,7 @@ impl Quorum {
     ) -> Result<Identity> {
         match session.parse_private_key(private_key) {
             Some(identity) => Ok(identity),
-            None => self.refuse_key(id, network).await,
+            None => self.reject_private_key(id, network).await,
         }
     }
 
@@ -423,7 +413,7 @@ impl Quorum {
         self.require_session(id, found.map(|(session, _)| session), now).await
     }
 
-    /// Returns the session, or fails depending on whether it has ended or never existed.
+    /// Unwraps `found`, or fails with `SessionEnded` if there is a tombstone and `NoSession` otherwise.
     async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Result<Session> {
         if let Some(session) = found {
             return Ok(session);
@@ -445,16 +435,15 @@ impl Quorum {
     }
 }
 
-/// Replacing the shares of a group. The new shares are encrypted to the new custodians, and written before the old ones
-/// are retired: a failure in between loses nothing, and the request can be repeated.
+/// Resharing. New shares are stored before the old ones are revoked, so an interrupted request is safe to retry.
 impl Quorum {
-    /// Begins a session in which custodians agree to new shares for others.
+    /// Starts a session to approve resharing the secret among new custodians.
     ///
     /// # Errors
     ///
     /// Fails like [`Self::begin_session`], or if the threshold or a recipient is invalid.
     pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewSession> {
-        self.count_request(&REDEALS, network).await?;
+        self.check_network_limit(&RESHARE_LIMIT, network).await?;
         let RedealRequest { session, threshold, names, recipients } = request;
         self.check_size(recipients.len())?;
         let (threshold, size) = validate_threshold(threshold, recipients.len())?;
@@ -469,8 +458,7 @@ impl Quorum {
         self.begin(network, session, Some(Redeal { threshold, custodians, new_shares: None })).await
     }
 
-    /// Checks that the shares can be replaced: enough custodians have approved, or new shares exist and the old ones
-    /// are not retired yet.
+    /// Checks that resharing can proceed: the threshold is reached, or an interrupted attempt can be resumed.
     pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id, self.now()).await?;
         self.authenticate(id, &session, network, private_key).await?;
@@ -480,7 +468,7 @@ impl Quorum {
         self.recover_secret(id, network, private_key, true).await.map(drop)
     }
 
-    /// Creates the new shares and retires the old ones. Can be repeated.
+    /// Creates the new shares and revokes the old ones. Idempotent.
     ///
     /// # Errors
     ///
@@ -494,16 +482,16 @@ impl Quorum {
             let entropy = Arc::clone(&self.backend.entropy);
             let order = WorkOrder::new(WorkPriority::Creation, network);
             let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
-            let numbers = validate_threshold(redeal.threshold.into(), keys.len())?;
-            let split = move || create_shares(&secret, numbers, &keys, &*entropy);
-            let dealt = self.backend.blocking_pool.execute(order, split).await??;
-            let ends_at = self.now() + NEW_SHARES_RETENTION;
+            let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
+            let split = move || create_shares(&secret, threshold_and_size, &keys, &*entropy);
+            let new_shares = self.backend.blocking_pool.execute(order, split).await??;
+            let expires_at = self.now() + NEW_SHARES_RETENTION;
             self.update_session(id, |session| {
-                session.store_new_shares(&dealt, ends_at);
+                session.store_new_shares(&new_shares, expires_at);
                 Ok(())
             })
             .await?;
-            self.write_tombstone(id, ends_at).await?;
+            self.write_tombstone(id, expires_at).await?;
         }
         let (key, now) = (retired_key(&session.group), self.now());
         let effects = SideEffects::default();
@@ -523,17 +511,17 @@ impl Quorum {
     }
 
     /// Writes a tombstone that outlives the session by a day.
-    async fn write_tombstone(&self, id: &QuorumId, ends_at: Timestamp) -> Result<()> {
-        let expires_at = Some(ends_at + ENDED_SESSION_RETENTION);
+    async fn write_tombstone(&self, id: &QuorumId, expires_at: Timestamp) -> Result<()> {
+        let expires_at = Some(expires_at + ENDED_SESSION_RETENTION);
         let tombstone = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), expires_at);
         self.backend.store.write(tombstone, self.now()).await?;
         Ok(())
     }
 }
 
-/// Drills.
+/// Proof-of-possession drills.
 impl Quorum {
-    /// Stores a group and begins its first drill.
+    /// Registers a group's custodians and issues the first drill challenge.
     pub(super) async fn create_drill(
         &self,
         network: Network,
@@ -541,7 +529,7 @@ impl Quorum {
         threshold: u64,
         custodians: &[String],
     ) -> Result<(DrillId, Drill)> {
-        self.count_request(&NEW_DRILLS, network).await?;
+        self.check_network_limit(&NEW_DRILL_LIMIT, network).await?;
         if BASE32.decode(prefix.as_bytes()).map_or(0, |id| id.len()) != 5 {
             return Err(QuorumRefusal::InvalidPrefix.into());
         }
@@ -555,13 +543,12 @@ impl Quorum {
         Ok((id, drill))
     }
 
-    /// Returns the last drill of a group.
     pub(super) async fn drill(&self, id: &DrillId) -> Result<Drill> {
         let found = self.backend.records.load(&drill_key(id), self.now()).await?;
         Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
     }
 
-    /// Begins another drill, in which nobody has answered yet.
+    /// Issues a new challenge and resets every custodian's response status.
     pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Result<Drill> {
         let (challenge, now) = (self.new_challenge(), self.now());
         let restart = |drill: &mut Drill| {
@@ -573,7 +560,7 @@ impl Quorum {
         self.update_drill(id, network, restart).await
     }
 
-    /// Records the answer of the custodian with this public key.
+    /// Verifies a custodian's signature over the drill challenge and records the response.
     pub(super) async fn answer_drill(
         &self,
         id: &DrillId,
@@ -601,7 +588,7 @@ impl Quorum {
         network: Network,
         change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
     ) -> Result<Drill> {
-        self.count_request(&DRILLS, network).await?;
+        self.check_network_limit(&DRILL_UPDATE_LIMIT, network).await?;
         let (now, key) = (self.now(), drill_key(id));
         let mut update = self.backend.records.update(&key, now);
         loop {
@@ -621,26 +608,24 @@ impl Quorum {
 
 /// Rate limits. Wrong private keys are counted separately, so that nobody else can lock out the requester.
 impl Quorum {
-    /// Counts a request of a network. Fails with [`QuorumRefusal::TooManyRequests`] above the limit.
-    async fn count_request(&self, limit: &Limit, network: Network) -> Result<()> {
+    /// Applies a per-network rate limit. Fails with [`QuorumRefusal::TooManyRequests`] if it is exceeded.
+    async fn check_network_limit(&self, limit: &Limit, network: Network) -> Result<()> {
         check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)
     }
 
-    /// Counts a request in the slot of a session, or of a network in a session.
-    async fn count_in_session(&self, limit: &Limit, slot: &str) -> Result<()> {
+    /// Applies a rate limit keyed by `slot`: a session ID or a per-session network hash.
+    async fn check_session_limit(&self, limit: &Limit, slot: &str) -> Result<()> {
         let key = Key::new(slot, limit.name);
         check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
     }
 
-    /// Counts a wrong private key and refuses it. A key has 256 random bits, so the limit protects against load, not
-    /// against guessing.
-    async fn refuse_key<T>(&self, id: &QuorumId, network: Network) -> Result<T> {
-        // The limit for all sessions comes first, so that a network that tries many sessions creates no more records
-        // than that limit allows.
-        let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEYS, self.now()).await?;
+    /// Rejects and rate limits a wrong private key. The limit only bounds load, as 256-bit keys cannot be guessed.
+    async fn reject_private_key<T>(&self, id: &QuorumId, network: Network) -> Result<T> {
+        // Check the per-network limit first, to bound how many per-session counters an attacker can create.
+        let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEY_LIMIT, self.now()).await?;
         if let Count::Within(_) = count {
             let key = Key::new(self.hash_network(id, network), "quorum-wrong");
-            count = self.backend.store.count(&key, &WRONG_KEYS_PER_SESSION, self.now()).await?;
+            count = self.backend.store.count(&key, &SESSION_WRONG_KEY_LIMIT, self.now()).await?;
         }
         if let Count::Over(until) = count {
             return Err(QuorumRefusal::TooManyWrongKeys { until }.into());
@@ -670,8 +655,8 @@ fn tombstone_key(id: &QuorumId) -> Key {
     Key::new(id, "quorum-over")
 }
 
-/// Keyed by a prefix of the commitment. Everybody who has seen a share knows the id of its group, and could
-/// create and replace other shares with the same id.
+/// Returns the store key of a group's revocation record. Uses the hash commitment rather than the group ID, which
+/// anyone who has seen a share could reuse to revoke the group.
 fn retired_key(group: &Group) -> Key {
     let name: [u8; 16] = std::array::from_fn(|i| group.commitment[i]);
     Key::new(QuorumId::from(name), "quorum-retired")
@@ -681,7 +666,7 @@ fn drill_key(id: &DrillId) -> Key {
     Key::new(id, "quorum-drill")
 }
 
-/// Returns whether a text looks like an armored age file, as far as that is visible without the key.
+/// Returns whether `text` has a valid armored age header. Does not decrypt it.
 fn is_age_file(text: &str) -> bool {
     let reader = age::armor::ArmoredReader::new(text.as_bytes());
     text.starts_with("-----BEGIN AGE ENCRYPTED FILE-----") && age::Decryptor::new(reader).is_ok()

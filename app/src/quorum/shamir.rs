@@ -1,6 +1,5 @@
-//! Splits a secret into shares and combines them: Shamir's secret sharing, byte by byte, over GF(256) with the reducing
-//! polynomial x^8 + x^4 + x^3 + x^2 + 1 (0x11d, as in QR codes; not AES's 0x11b). A byte of the secret is the value of
-//! a polynomial at 0, that of a share its value at the share's index.
+//! Bytewise Shamir's secret sharing over GF(256), with the reducing polynomial x^8 + x^4 + x^3 + x^2 + 1 (0x11d, as in
+//! QR codes; not AES's 0x11b). Each secret byte is `f(0)` for a random polynomial `f`; a share holds `f(index)`.
 
 use blahaj::Sharks;
 use zeroize::Zeroizing;
@@ -18,7 +17,7 @@ pub enum CombineError {
     Forged,
 }
 
-/// Splits a secret into `size` shares (2 to 255), of which any `threshold` (2 to `size`) yield it.
+/// Splits a secret into `size` shares (2 to 255), any `threshold` of which can reconstruct it.
 pub fn split(secret: &SharedSecret, (threshold, size): (u8, u8), id: [u8; 16], salt: &[u8; 16]) -> Vec<Share> {
     let payload = secret.payload(salt);
     let group = Group { id, threshold, size, commitment: commitment(&payload) };
@@ -71,13 +70,13 @@ mod tests {
             .expect("valid secret")
     }
 
-    fn deal(threshold: u8, size: u8) -> Vec<Share> {
+    fn make_shares(threshold: u8, size: u8) -> Vec<Share> {
         split(&secret(), (threshold, size), [5; 16], &[6; 16])
     }
 
     #[test]
-    fn any_three_of_five_shares_recover_secret_and_two_fail() {
-        let shares = deal(3, 5);
+    fn three_of_five_split_requires_three_shares_to_recover() {
+        let shares = make_shares(3, 5);
         let group = shares[0].group.clone();
         let expected = secret().code(NOW).0;
         for mask in 0_u8..32 {
@@ -94,7 +93,7 @@ mod tests {
     #[test]
     fn shares_combine_for_smallest_and_largest_groups() {
         for (threshold, size) in [(2, 2), (255, 255), (2, 255)] {
-            let shares = deal(threshold, size);
+            let shares = make_shares(threshold, size);
             assert_eq!(shares.len(), usize::from(size));
             assert_eq!(shares.last().map(|share| share.index), Some(size));
             combine(&shares[0].group, &shares).expect("valid secret");
@@ -103,7 +102,7 @@ mod tests {
 
     #[test]
     fn forged_share_fails_to_combine() {
-        let shares = deal(3, 5);
+        let shares = make_shares(3, 5);
         let group = shares[0].group.clone();
         for i in 0..shares[2].bytes.expose().len() {
             let mut forged = shares.clone();
@@ -117,7 +116,7 @@ mod tests {
         assert_eq!(combine(&group, &mixed).map(drop), Err(CombineError::TooFew));
     }
 
-    /// Multiplies in GF(256) by definition: bit by bit, reduced by 0x11d.
+    /// Reference GF(256) multiplication: shift and add, modulo 0x11d.
     fn product(mut a: u8, b: u8) -> u8 {
         let mut product = 0;
         for bit in 0..8 {
@@ -144,7 +143,7 @@ mod tests {
     #[test]
     fn reference_implementation_combines_our_shares() {
         assert_eq!((product(0x80, 2), product(0x53, 0xca)), (0x1d, 0x8f));
-        let shares = deal(3, 5);
+        let shares = make_shares(3, 5);
         let length = shares[0].bytes.expose().len();
         let byte = |i: usize| {
             let points: Vec<(u8, u8)> =
@@ -171,8 +170,8 @@ mod tests {
         assert_eq!(recovered.code(NOW).0, secret().code(NOW).0);
     }
 
-    /// If the leading coefficient of the polynomials were never zero, a byte of a share would never equal that of the
-    /// secret, which would reveal information.
+    /// Polynomial coefficients must include zero. Otherwise a share byte never equals the secret byte, which leaks
+    /// information.
     #[test]
     fn share_bytes_do_not_leak_secret() {
         let key = vec![0x42; 32];
@@ -187,7 +186,7 @@ mod tests {
             }
         }
         assert_eq!(seen.len(), 256, "every byte value should occur");
-        // 15 equal bytes of 3,840 are expected. A correct implementation practically never leaves the range of 2 to 40.
+        // Expect 3,840 / 256 = 15 matches. The range is wide enough to avoid flakiness.
         assert!((2..=40).contains(&equal), "{equal} of 3840");
     }
 }

@@ -1,5 +1,5 @@
-//! The format of a share: one line, `PREFIX$INDEX$DATA`. It identifies its group and has a checksum, so that a damaged
-//! share and one of another group are refused with different errors.
+//! The share text format, `PREFIX$INDEX$DATA`. A checksum and a group ID distinguish corrupted shares from shares of a
+//! different secret.
 
 use std::str::FromStr;
 
@@ -17,16 +17,16 @@ const PREFIX_CHARS: usize = 8;
 /// The length of version, group id, threshold, size, index and commitment, in bytes.
 const HEADER_BYTES: usize = 1 + 16 + 3 + 32;
 const CHECKSUM_BYTES: usize = 4;
-/// The length of the data without the key, in bytes. The key follows a salt and three settings.
+/// Share size in bytes, excluding the TOTP key. The 19 bytes are the salt, algorithm, digit count and period.
 const OVERHEAD_BYTES: usize = HEADER_BYTES + 19 + CHECKSUM_BYTES;
 
-/// The maximum length of the data, in characters. A key of 128 bytes results in 271.
+/// Maximum length of a share's `DATA` part. The largest TOTP key (128 bytes) needs 271 characters.
 const MAX_DATA_CHARS: usize = 400;
 
 /// Common TOTP key lengths, in bytes.
 const COMMON_KEY_BYTES: [usize; 5] = [10, 16, 20, 32, 64];
 
-/// Metadata common to all shares of one deal.
+/// Metadata common to all shares from one split.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Group {
     pub id: [u8; 16],
@@ -34,13 +34,13 @@ pub struct Group {
     pub threshold: u8,
     /// The number of shares.
     pub size: u8,
-    /// A salted hash that proves the combined secret. The salt prevents anybody from testing guesses.
+    /// Salted hash used to verify the reconstructed secret. The salt prevents offline guessing.
     #[serde(with = "serde_bytes")]
     pub commitment: [u8; 32],
 }
 
 impl Group {
-    /// Returns the first bytes of the id in base32, by which people recognize the group.
+    /// Returns a short, human-readable group identifier: the first bytes of the ID in base32.
     pub fn prefix(&self) -> String {
         BASE32.encode(&self.id[..PREFIX_BYTES])
     }
@@ -50,13 +50,13 @@ impl Group {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Share {
     pub group: Group,
-    /// 1 to the group's size.
+    /// The share's x-coordinate, in `1..=group.size`.
     pub index: u8,
-    /// The values of Shamir's polynomials at the index.
+    /// The Shamir polynomials evaluated at `index`, one per secret byte.
     pub bytes: Secret<Vec<u8>>,
 }
 
-/// The reason why a text is not a valid share.
+/// An error from parsing a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum ShareError {
     #[error("a share is one line like ABCDEFGH$1$…: 8 letters or digits, a number, and a long text")]
@@ -94,8 +94,7 @@ impl Share {
 impl FromStr for Share {
     type Err = ShareError;
 
-    /// Reads a share as people paste it: wrapped, quoted, with other text before and after it, the prefix in either
-    /// case. The rest of a share is case-sensitive.
+    /// Parses a pasted share, ignoring line wraps, quoting and surrounding text. Only the prefix is case-insensitive.
     fn from_str(text: &str) -> Result<Self, ShareError> {
         let text = clean_pasted(text).ok_or(ShareError::Malformed)?;
         let mut error = None;
@@ -124,7 +123,7 @@ fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareErro
     let index = number.ok_or(ShareError::Index)?;
     let is_data = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     let length = rest.bytes().take(MAX_DATA_CHARS).take_while(|byte| is_data(*byte)).count();
-    // The text after the share may consist of the same characters. The checksum shows where the share ends.
+    // Trailing text may also be valid base64url, so try each length until the checksum matches.
     let parse_length = |length: usize| {
         let data = zeroize::Zeroizing::new(BASE64URL_NOPAD.decode(&rest.as_bytes()[..length]).ok()?);
         parse_data(&prefix, index, &data)
@@ -132,12 +131,12 @@ fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareErro
     (0..=length).rev().find_map(parse_length).unwrap_or_else(|| {
         let is_common_length =
             COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
-        // With other text after it, its length is unknown.
+        // Truncation cannot be detected if other text follows the share.
         Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Truncated })
     })
 }
 
-/// Reads the data of a share. Returns `None` if it has no valid checksum.
+/// Parses a share's decoded `DATA` part. Returns `None` if the checksum does not match.
 fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareError>> {
     let (body, stored_checksum) = data.split_at_checked(data.len().checked_sub(CHECKSUM_BYTES)?)?;
     if body.len() <= HEADER_BYTES || checksum(prefix, body) != *stored_checksum {
@@ -174,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn line_round_trips_and_has_documented_layout() {
+    fn encoded_share_round_trips_and_has_documented_layout() {
         let line = share().encode();
         assert_eq!(line.expose().parse(), Ok(share()));
         assert_eq!(format!(" {}\n", line.expose()).parse(), Ok(share()));
@@ -187,7 +186,7 @@ mod tests {
         assert_eq!(data[91..], digest[..4]);
     }
 
-    fn is_same(text: &str, line: &str) -> bool {
+    fn eq_ignoring_prefix_case(text: &str, line: &str) -> bool {
         let ((prefix, rest), (expected_prefix, expected_rest)) =
             (text.split_once('$').unwrap_or_default(), line.split_once('$').expect("valid share"));
         prefix.eq_ignore_ascii_case(expected_prefix) && rest == expected_rest
@@ -237,8 +236,8 @@ mod tests {
                 let mut bytes = line.clone().into_bytes();
                 bytes[position] ^= 1 << bit;
                 let text = String::from_utf8(bytes).expect("ASCII");
-                // A prefix in lower case is the same prefix.
-                if !is_same(text.trim(), &line) {
+                // The prefix is case-insensitive, so skip flips that only change its case.
+                if !eq_ignoring_prefix_case(text.trim(), &line) {
                     assert!(text.parse::<Share>().is_err(), "bit {bit} of byte {position}: {text}");
                 }
             }
@@ -267,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn contradictory_share_with_valid_checksum_is_rejected() {
+    fn share_with_inconsistent_metadata_is_rejected() {
         let line = |change: fn(&mut Share)| {
             let mut share = share();
             change(&mut share);

@@ -1,4 +1,4 @@
-//! The secret that is shared: a TOTP key with its settings, and the commitment that proves it.
+//! The TOTP secret that is split into shares, with its serialization and hash commitment.
 
 use std::str::FromStr;
 
@@ -14,15 +14,15 @@ const SALT_BYTES: usize = 16;
 /// The length of the payload before the key, in bytes: salt, algorithm, digits, period.
 const HEADER_BYTES: usize = SALT_BYTES + 3;
 
-/// The TOTP secret of some service.
+/// A third-party service's TOTP key and parameters.
 #[derive(Clone, Debug)]
 pub struct SharedSecret {
     key: OathKey,
-    /// Seconds for which a code is valid.
+    /// The TOTP period in seconds.
     period: u8,
 }
 
-/// The reason why a text is not a TOTP secret.
+/// An error from parsing a TOTP secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum SecretError {
     #[error("the secret is neither a base32 key nor an otpauth://totp/ URI")]
@@ -53,7 +53,7 @@ impl SharedSecret {
         (state.code_at(now), now.secs_until(state.step_ends_at(now)))
     }
 
-    /// Returns the seconds for which each code is valid.
+    /// Returns the TOTP period in seconds.
     pub fn period(&self) -> u64 {
         self.period.into()
     }
@@ -64,7 +64,7 @@ impl SharedSecret {
         Zeroizing::new([salt, &settings[..], self.key.secret.expose()].concat())
     }
 
-    /// Reads a payload. Returns `None` if it is invalid.
+    /// Deserializes the output of [`Self::payload`]. Returns `None` if it is invalid.
     pub(super) fn from_payload(payload: &[u8]) -> Option<Self> {
         let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
         let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
@@ -88,7 +88,7 @@ impl SharedSecret {
 impl FromStr for SharedSecret {
     type Err = SecretError;
 
-    /// Reads a key in base32 or an `otpauth://totp/` URI, in any spelling that people paste.
+    /// Leniently parses a base32 key or an `otpauth://totp/` URI.
     fn from_str(text: &str) -> Result<Self, SecretError> {
         let SetupKey { key, moving_factor, .. } = SetupKey::parse(text)?;
         let MovingFactor::Time { period } = moving_factor else { return Err(SecretError::Counter) };
@@ -111,7 +111,7 @@ impl From<SetupError> for SecretError {
     }
 }
 
-/// Returns the number of an algorithm in a payload.
+/// Returns the byte that identifies `algorithm` in the serialized secret.
 const fn algorithm_id(algorithm: Algorithm) -> u8 {
     match algorithm {
         Algorithm::SHA1 => 1,
@@ -120,7 +120,7 @@ const fn algorithm_id(algorithm: Algorithm) -> u8 {
     }
 }
 
-/// Returns the commitment to a payload. The payload has a salt, so that a custodian cannot test guesses at the rest.
+/// Returns the SHA-256 commitment to a serialized secret. The payload's salt prevents offline guessing.
 pub(super) fn commitment(payload: &[u8]) -> [u8; 32] {
     Sha256::new().chain_update(b"postern quorum v1").chain_update(payload).finalize().into()
 }

@@ -26,7 +26,7 @@ struct Reference {
     html: OnceLock<String>,
 }
 
-/// Returns the routes of the reference, which covers them and all that were described before.
+/// Returns the API reference routes. Call after registering all other routers with `description`.
 pub fn routes(mut description: Description) -> Router<Site> {
     let router = description.register(OpenApiRouter::new().routes(routes!(openapi)));
     let serialize = move || description.finish().to_json().unwrap_or_default().into();

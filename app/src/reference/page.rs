@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::schema::{Document, Member, list, text};
 use crate::api::problem_kind::{self, Kind};
-use crate::ui::components::{Disclosure, escapable_text};
+use crate::ui::components::{Disclosure, escape_textarea};
 
 /// JSON pointers into a request body or a response.
 const JSON_SCHEMA: &str = "/content/application~1json/schema";
@@ -21,7 +21,7 @@ pub fn reference(document: &Value) -> AnyView {
         <nav aria-label="Contents">
             <ul class="reference-contents">{links}<li><a href="#errors">"Errors"</a></li></ul>
         </nav>
-        {prose(description.split("\n\n|").next().unwrap_or_default())}
+        {paragraphs_view(description.split("\n\n|").next().unwrap_or_default())}
         {list(&document["tags"]).map(|tag| section(Document(document), tag)).collect_view()}
         <section class="section" aria-labelledby="errors">
             <h2 id="errors">"Errors"</h2>
@@ -47,7 +47,7 @@ fn section(document: Document<'_>, tag: &Value) -> AnyView {
     view! {
         <section class="section" aria-labelledby=anchor(tag)>
             <h2 id=anchor(tag)>{text(&tag["name"])}</h2>
-            {prose(&text(&tag["description"]))}
+            {paragraphs_view(&text(&tag["description"]))}
             <div class="operations">{operations.collect_view()}</div>
         </section>
     }
@@ -78,7 +78,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
                 <code><b>{method.to_owned()}</b>" "{breakable_path.collect_view()}</code>
             </summary>
             <div class="disclosed">
-                {prose(&text(&operation["description"]))}
+                {paragraphs_view(&text(&operation["description"]))}
                 {definitions(parameter_views.collect()).map(|list| view! { <h4>"Parameters"</h4>{list} })}
                 {example.is_some().then(|| body(document, "Request body".to_owned(), request))}
                 {responses}
@@ -111,7 +111,7 @@ fn body(document: Document<'_>, heading: String, body: &Value) -> AnyView {
             <pre class="key example"><code>{format!("{:#}", document.example(schema))}</code></pre>
         }
     });
-    view! { <h4>{heading}</h4>{prose(&text(&body["description"]))}{content} }.into_any()
+    view! { <h4>{heading}</h4>{paragraphs_view(&text(&body["description"]))}{content} }.into_any()
 }
 
 fn definitions(items: Vec<AnyView>) -> Option<AnyView> {
@@ -122,7 +122,7 @@ fn member(Member { name, kind, is_required, description, members }: Member) -> A
     view! {
         <div>
             <dt><code>{name}</code>" "<span class="quiet small">{kind}{is_required.then_some(", required")}</span></dt>
-            <dd>{prose(&description)}{definitions(members.into_iter().map(member).collect())}</dd>
+            <dd>{paragraphs_view(&description)}{definitions(members.into_iter().map(member).collect())}</dd>
         </div>
     }
     .into_any()
@@ -136,7 +136,7 @@ fn problem_links(status: &str, types: &Value) -> AnyView {
     view! { <div><dt>{status.to_owned()}</dt><dd><ul>{links.collect_view()}</ul></dd></div> }.into_any()
 }
 
-/// Returns the id of a problem. It includes the status, because some types of problem have several.
+/// Returns a problem type's HTML anchor. Includes the status, because a type can have several statuses.
 fn problem_id(urn: &str, status: &str) -> String {
     format!("{}-{status}", urn.rsplit(':').next().unwrap_or(urn))
 }
@@ -145,13 +145,13 @@ fn problem(kind: &Kind) -> AnyView {
     view! {
         <div id=problem_id(&kind.urn(), kind.status.as_str())>
             <dt><code>{kind.urn()}</code>" "<span class="quiet small">{kind.status.as_u16()}", "{kind.title}</span></dt>
-            <dd>{prose(kind.meaning)}</dd>
+            <dd>{paragraphs_view(kind.meaning)}</dd>
         </div>
     }
     .into_any()
 }
 
-/// Renders the form that sends the request. It is hidden until `public/reference.js` shows it.
+/// Renders the "Try it" form. It is hidden until `public/reference.js` shows it.
 fn request_form(id: &str, method: String, path: String, parameters: &[Value], example: Option<Value>) -> AnyView {
     let field = |parameter: &Value| {
         let name = text(&parameter["name"]);
@@ -181,7 +181,7 @@ fn request_form(id: &str, method: String, path: String, parameters: &[Value], ex
             <div class="field">
                 <label for=field_id.clone()>"Request body (JSON)"</label>
                 <textarea class="input area mono" id=field_id name="body" rows="6" spellcheck="false" data-in="body">
-                    {escapable_text(&format!("{example:#}"))}
+                    {escape_textarea(&format!("{example:#}"))}
                 </textarea>
             </div>
         }
@@ -201,13 +201,13 @@ fn request_form(id: &str, method: String, path: String, parameters: &[Value], ex
     .into_any()
 }
 
-fn prose(text: &str) -> AnyView {
+fn paragraphs_view(text: &str) -> AnyView {
     let paragraphs = text.split("\n\n").filter(|paragraph| !paragraph.trim().is_empty());
-    paragraphs.map(|paragraph| view! { <p>{with_code(paragraph)}</p> }).collect_view().into_any()
+    paragraphs.map(|paragraph| view! { <p>{render_inline_code(paragraph)}</p> }).collect_view().into_any()
 }
 
 /// Renders the text between backticks as code.
-fn with_code(text: &str) -> AnyView {
+fn render_inline_code(text: &str) -> AnyView {
     let pieces = text.split('`').enumerate().map(|(index, piece)| {
         let piece = piece.to_owned();
         if index % 2 == 1 { view! { <code>{piece}</code> }.into_any() } else { piece.into_any() }

@@ -1,4 +1,4 @@
-//! Describes the JSON schemas of an OpenAPI document in words, and creates examples for them.
+//! Human-readable summaries and examples for OpenAPI schemas.
 
 use serde_json::{Map, Value};
 
@@ -8,7 +8,7 @@ const MAX_DEPTH: usize = 6;
 /// A member of a JSON object, or a parameter.
 pub struct Member {
     pub name: String,
-    /// Type and limits, in words.
+    /// Human-readable type and constraints.
     pub kind: String,
     pub is_required: bool,
     pub description: String,
@@ -26,8 +26,7 @@ impl<'a> Document<'a> {
         pointer.and_then(|pointer| self.0.pointer(pointer)).unwrap_or(schema)
     }
 
-    /// Returns the schemas that a schema consists of: itself, all of `allOf`, and the first of `oneOf` that is not
-    /// `null`.
+    /// Flattens a schema into itself, its `allOf` subschemas and its first non-null `oneOf` variant.
     fn parts(self, schema: &'a Value) -> Vec<&'a Value> {
         let schema = self.resolve(schema);
         let item = list(&schema["oneOf"]).find(|item| item["type"] != "null");
@@ -35,7 +34,7 @@ impl<'a> Document<'a> {
         std::iter::once(schema).chain(inner).collect()
     }
 
-    /// Returns the first value of a keyword in the parts of a schema, or `null`.
+    /// Looks up a keyword in a schema and its subschemas. Returns `null` if absent.
     fn find(self, schema: &'a Value, name: &str) -> &'a Value {
         self.parts(schema).into_iter().map(|part| &part[name]).find(|value| !value.is_null()).unwrap_or(&Value::Null)
     }
@@ -86,7 +85,7 @@ impl<'a> Document<'a> {
         std::iter::once(kind).chain(limits.into_iter().flatten()).collect::<Vec<_>>().join(", ")
     }
 
-    /// Returns an example for a schema: its own, or one made of the examples of its members.
+    /// Returns the schema's example, or builds one from its properties.
     pub fn example(self, schema: &'a Value) -> Value {
         self.example_at(schema, 0)
     }
@@ -167,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn members_have_type_limits_and_whether_they_are_required() {
+    fn schema_properties_list_type_constraints_and_required_flag() {
         let (document, body) = (document(), json!({ "$ref": "#/components/schemas/Body" }));
         let members = Document(&document).members(&body);
         let actual: Vec<_> =
@@ -184,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn example_is_made_of_the_examples_of_members() {
+    fn object_example_is_built_from_property_examples() {
         let document = document();
         let body = &document["components"]["schemas"]["Body"];
         assert_eq!(Document(&document).example(body), json!({ "algorithm": "SHA1", "digits": 6, "names": ["Ada"] }));

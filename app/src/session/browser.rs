@@ -9,7 +9,7 @@ use http::{HeaderMap, header};
 use super::cookies;
 use postern_core::model::{Browser, BrowserName, DeviceId, Language};
 
-/// The name of the cookie that holds the tag of the chosen language.
+/// Returns the name of the language preference cookie.
 const fn language_cookie_name(https: bool) -> &'static str {
     if https { "__Host-postern-language" } else { "postern-language" }
 }
@@ -19,7 +19,7 @@ pub fn language_cookie(language: Language, https: bool) -> Cookie<'static> {
     cookies::build(language_cookie_name(https), language.tag().to_owned(), COOKIE_MAX_AGE, https)
 }
 
-/// Returns the language that the browser's cookie names, else the one that it accepts, else English.
+/// Picks the language from the cookie, then `Accept-Language`, defaulting to English.
 pub fn language(headers: &HeaderMap, https: bool) -> Language {
     let chosen = cookies::values(headers, language_cookie_name(https)).find_map(|tag| tag.parse().ok());
     let accepted =
@@ -27,7 +27,7 @@ pub fn language(headers: &HeaderMap, https: bool) -> Language {
     chosen.or_else(accepted).unwrap_or_default()
 }
 
-/// The lifetime of both cookies.
+/// Lifetime of the language and device cookies.
 const COOKIE_MAX_AGE: Duration = Duration::from_hours(365 * 24);
 
 /// How many bytes of `User-Agent` are examined.
@@ -42,13 +42,13 @@ pub fn from_headers(headers: &HeaderMap, https: bool) -> Browser {
     Browser { name: name(agent), devices: devices(headers, https), language: language(headers, https) }
 }
 
-/// The maximum number of accounts that recognise one browser by its cookie.
+/// Maximum number of IDs in the device cookie, one per account.
 const MAX_DEVICES: usize = 8;
 
-/// Separates the ids of several accounts in the cookie.
+/// Separator between IDs in the device cookie.
 const SEPARATOR: &str = ".";
 
-/// Returns the device cookie, which has one id for each account, that of the last sign-in first.
+/// Builds the device cookie: one ID per account, most recent sign-in first.
 pub(super) fn device_cookie(devices: &[DeviceId], https: bool) -> Cookie<'static> {
     let ids: Vec<String> = devices.iter().take(MAX_DEVICES).map(ToString::to_string).collect();
     cookies::build(device_cookie_name(https), ids.join(SEPARATOR), COOKIE_MAX_AGE, https)
@@ -59,8 +59,7 @@ fn devices(headers: &HeaderMap, https: bool) -> Vec<DeviceId> {
     values.filter_map(|value| value.parse().ok()).take(MAX_DEVICES).collect()
 }
 
-/// Recognises the browser and its system. The order of the lists matters, because browsers also name other browsers
-/// in their `User-Agent`.
+/// Detects the browser and OS. Order matters, because `User-Agent` strings include other browsers' tokens.
 fn name(agent: &str) -> BrowserName {
     let agent = agent.get(..MAX_USER_AGENT_BYTES).unwrap_or(agent);
     let first_match = |known: &[(&str, &'static str)]| {
@@ -124,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn device_cookie_is_parsed_back_and_malformed_ids_are_ignored() {
+    fn device_cookie_round_trips_and_malformed_ids_are_ignored() {
         let (device, other) = (DeviceId::from([7; 16]), DeviceId::from([8; 16]));
         let set_cookie = device_cookie(&[device, other], true).to_string();
         assert!(

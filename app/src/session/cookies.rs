@@ -39,7 +39,7 @@ pub fn contains(headers: &HeaderMap, name: &str) -> bool {
 /// Returns a `Cookie` header with all cookies of a request except those in `names`, byte for byte.
 pub(crate) fn without(headers: &HeaderMap, names: &[&str]) -> HeaderValue {
     let others: Vec<_> = raw_pairs(headers).filter(|pair| !names.iter().any(|name| has_name(pair, name))).collect();
-    // Parts of a valid header are valid too.
+    // Cannot fail: the bytes come from valid header values.
     HeaderValue::from_bytes(&others.join(&b"; "[..])).unwrap_or_else(|_| HeaderValue::from_static(""))
 }
 
@@ -75,7 +75,7 @@ mod tests {
         assert_eq!(values(&HeaderMap::from_iter([(header::COOKIE, line)]), "__Host-postern").count(), 0);
     }
 
-    /// A cookie of another application: any bytes that a header may hold.
+    /// Generates an unrelated cookie from arbitrary valid header bytes.
     fn foreign_cookie() -> impl Strategy<Value = Vec<u8>> {
         let byte =
             prop_oneof![b' '..=b'~', 0x80..=0xff_u8, Just(b'=')].prop_filter("cookie separator", |byte| *byte != b';');

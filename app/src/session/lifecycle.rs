@@ -24,9 +24,9 @@ use super::{browser, cookies};
 use crate::backend::Backend;
 use crate::holders::{Holders, SignedIn, VisitState};
 
-// The keys of the session data.
-const SESSION: &str = "session";
-const RETURN_PAGE: &str = "return_page";
+// Keys in the tower-sessions data map.
+const SESSION_KEY: &str = "session";
+const RETURN_PAGE_KEY: &str = "return_page";
 
 /// The cookie outlives every session, so that a page can report that the session has ended.
 const COOKIE_MAX_AGE: Duration = Duration::from_hours(13);
@@ -40,7 +40,7 @@ const ROTATION_GRACE: Duration = Duration::from_secs(2);
 /// The maximum number of session ids that are looked up for one request.
 const MAX_IDS: usize = 4;
 
-/// Finds the session of a request.
+/// Loads sessions from request cookies and rotates their IDs.
 pub struct Sessions {
     pub submissions: Submissions,
     store: Arc<EncryptedSessionStore>,
@@ -67,7 +67,7 @@ impl Sessions {
         ids
     }
 
-    /// Loads the first session of a request that exists. An unknown id is never adopted.
+    /// Loads the session for the first known cookie ID. Unknown IDs are never adopted, to prevent session fixation.
     ///
     /// # Errors
     ///
@@ -115,7 +115,7 @@ impl Sessions {
     async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
         for id in ids {
             let stored = self.open(Some(*id));
-            if let Some(session) = stored.get(SESSION).await.map_err(to_internal_error)? {
+            if let Some(session) = stored.get(SESSION_KEY).await.map_err(to_internal_error)? {
                 return Ok(Some((stored, session)));
             }
         }
@@ -132,7 +132,7 @@ impl Sessions {
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
         metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
         let new = self.open(None);
-        for key in [SESSION, RETURN_PAGE] {
+        for key in [SESSION_KEY, RETURN_PAGE_KEY] {
             if let Some(value) = old.get_value(key).await? {
                 new.insert_value(key, value).await?;
             }
@@ -190,16 +190,16 @@ struct State {
 /// The result of [`CurrentSession::resume`].
 #[expect(clippy::large_enum_variant, reason = "returned once per request and never stored")]
 pub enum SessionStatus {
-    /// The session is valid. That of an account comes with the account's state.
+    /// The session is valid. Includes the account state if signed in.
     Active(Visit, Option<Arc<VisitState>>),
     /// The session belonged to an account, and has expired or was revoked.
     SignedOut,
-    /// There is no session, or a visitor's session has expired.
+    /// There is no session, or an anonymous session has expired.
     Missing,
 }
 
 impl CurrentSession {
-    /// Returns the visit without checking that its session is still valid.
+    /// Returns the [`Visit`] without checking that its session is still valid.
     pub fn visit(&self) -> Option<Visit> {
         let session = self.state().session.clone()?;
         Some(self.build_visit(session))
@@ -222,11 +222,11 @@ impl CurrentSession {
         Ok(if visit.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
     }
 
-    /// Begins a visitor's session in place of the current one.
+    /// Replaces the current session with a new anonymous session.
     ///
     /// # Errors
     ///
-    /// Fails if the network has begun too many sessions, or the store is unavailable.
+    /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
     pub async fn begin(&self) -> Result<Visit> {
         let session = self.0.sessions.holders.begin_visit(self.0.network).await?;
         self.update(&session).await?;
@@ -246,7 +246,7 @@ impl CurrentSession {
         }
     }
 
-    /// Replaces the session by that of an account, and sets the device cookie.
+    /// Switches to the signed-in session and sets the device cookie.
     ///
     /// # Errors
     ///
@@ -258,7 +258,7 @@ impl CurrentSession {
         Ok(())
     }
 
-    /// Changes the session. Every change rotates the id, except for giving up a pending sign-in.
+    /// Updates the session. Rotates the ID unless the update only cancels a pending sign-in.
     ///
     /// # Errors
     ///
@@ -267,10 +267,10 @@ impl CurrentSession {
         let previous = self.state().session.replace(session.clone());
         let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
         self.0.elevation.record(!keeps_id);
-        self.0.stored.insert(SESSION, session).await.map_err(to_internal_error)
+        self.0.stored.insert(SESSION_KEY, session).await.map_err(to_internal_error)
     }
 
-    /// Ends the session and removes its cookie. A visitor's factors are deleted with it.
+    /// Ends the session and removes its cookie. An anonymous user's factors are deleted with it.
     ///
     /// # Errors
     ///
@@ -290,15 +290,15 @@ impl CurrentSession {
 
     /// Remembers the page to return to after signing in.
     pub(crate) async fn set_return_page(&self, page: impl Serialize) -> Result<(), InternalError> {
-        self.0.stored.insert(RETURN_PAGE, page).await.map_err(to_internal_error)
+        self.0.stored.insert(RETURN_PAGE_KEY, page).await.map_err(to_internal_error)
     }
 
     pub(crate) async fn return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.get(RETURN_PAGE).await.map_err(to_internal_error)
+        self.0.stored.get(RETURN_PAGE_KEY).await.map_err(to_internal_error)
     }
 
     pub(crate) async fn take_return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.remove(RETURN_PAGE).await.map_err(to_internal_error)
+        self.0.stored.remove(RETURN_PAGE_KEY).await.map_err(to_internal_error)
     }
 
     /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
@@ -321,7 +321,7 @@ impl CurrentSession {
         Ok(())
     }
 
-    /// Writes the session if it has changed. Returns its id if that is new.
+    /// Saves the session if modified. Returns the new ID if one was created.
     async fn save(&self, session: &Session, method: &Method) -> Result<Option<Id>, InternalError> {
         let Inner { sessions, stored, presented_id, elevation, .. } = &*self.0;
         if !stored.is_modified() && !elevation.occurred() {
@@ -332,7 +332,7 @@ impl CurrentSession {
         let new_id = match stored.id() {
             Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),
-            // This page was requested during a rotation, and must not overwrite the cookie that the rotation sets.
+            // This request raced with an ID rotation and must not overwrite the new cookie.
             None if method.is_safe() && sessions.was_just_rotated(*presented_id).await? => Ok(None),
             None => stored.save().await.map(|()| stored.id()),
         };
@@ -360,9 +360,9 @@ impl<S: Send + Sync> FromRequestParts<S> for CurrentSession {
 fn to_internal_error(error: impl Into<Error>) -> InternalError {
     match error.into() {
         Error::Store(error) => StoreError(error.to_string()).into(),
-        // The message of the error could quote session data.
+        // Discard serde's message, which could leak session data.
         Error::SerdeJson(_) => {
-            InternalError::Unreadable { name: SESSION.to_owned(), reason: "invalid data".to_owned() }
+            InternalError::Unreadable { name: SESSION_KEY.to_owned(), reason: "invalid data".to_owned() }
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Notes: messages that one request leaves for a later page of the same session. A page has at most one.
+//! Session notes: short-lived values passed between requests, keyed by session and page.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::Visit;
 use postern_core::port::{Expect, Write};
 
-/// How long a note is stored, unless it is taken.
+/// Default TTL of a session note.
 const NOTE_LIFETIME: Duration = Duration::from_mins(10);
 
 /// Stores short-lived values for a session.
@@ -27,7 +27,7 @@ impl Notes {
         Self { backend }
     }
 
-    /// Stores a note for a page for 10 minutes, and replaces an earlier one.
+    /// Stores a session-scoped value for `page` for 10 minutes, overwriting any previous value.
     ///
     /// # Errors
     ///
@@ -36,7 +36,7 @@ impl Notes {
         self.put_with_ttl(visit, page, note, NOTE_LIFETIME).await
     }
 
-    /// As [`Self::put`], for another lifetime.
+    /// Like [`Self::put`], with a custom TTL.
     pub(crate) async fn put_with_ttl<T: Serialize>(
         &self,
         visit: &Visit,
@@ -46,12 +46,12 @@ impl Notes {
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
         let key = keys::note(visit.session.handle, page);
-        let sealed = self.backend.records.seal(&key, note)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + lifetime)), now).await?;
+        let ciphertext = self.backend.records.seal(&key, note)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + lifetime)), now).await?;
         Ok(())
     }
 
-    /// Returns a page's note without deleting it.
+    /// Returns the value stored for `page` without consuming it.
     pub(crate) async fn get<T: DeserializeOwned>(
         &self,
         visit: &Visit,
@@ -61,18 +61,18 @@ impl Notes {
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
     }
 
-    /// Deletes a page's note, if there is one.
+    /// Deletes the value stored for `page`, if any.
     pub(crate) async fn delete(&self, visit: &Visit, page: impl Display) -> Result<(), InternalError> {
         let key = keys::note(visit.session.handle, page);
         self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
         Ok(())
     }
 
-    /// Returns and deletes a page's note, so that at most one request gets it.
+    /// Atomically removes and returns the value stored for `page`.
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the note is not a `T`.
+    /// Fails if the store is unavailable or the value is not a `T`.
     pub async fn take<T: DeserializeOwned>(
         &self,
         visit: &Visit,

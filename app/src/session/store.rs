@@ -18,8 +18,8 @@ use tower_sessions::session_store::{Error, Result};
 
 use crate::backend::Backend;
 
-/// The only field of an encrypted record.
-const SEALED: &str = "sealed";
+/// Name of the record field that holds the ciphertext.
+const CIPHERTEXT_FIELD: &str = "sealed";
 
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
 const MAX_COLLISIONS: usize = 8;
@@ -50,19 +50,19 @@ pub trait SessionRecords: Send + Sync {
     async fn remove(&self, id: &Id) -> Result<bool>;
 }
 
-/// Encrypts sessions on their way to [`SessionRecords`].
+/// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
 pub struct EncryptedSessionStore {
     records: Box<dyn SessionRecords>,
     backend: Arc<Backend>,
 }
 
 impl EncryptedSessionStore {
-    /// Keeps sessions in the application's store.
+    /// Creates a session store backed by the application's main store.
     pub fn new(backend: Arc<Backend>) -> Self {
         Self::with_records(StoreRecords(backend.clone()), backend)
     }
 
-    /// Keeps sessions in `records`.
+    /// Creates a session store backed by `records`.
     pub fn with_records(records: impl SessionRecords + 'static, backend: Arc<Backend>) -> Self {
         Self { records: Box::new(records), backend }
     }
@@ -80,15 +80,15 @@ impl EncryptedSessionStore {
         let id = hash_id(&record.id);
         let plaintext = serde_json::to_vec(&(&record.data, expires_at(record)))
             .map_err(|error| Error::Encode(error.to_string()))?;
-        let sealed = self.backend.records.sealer.seal(&record_key(&id), &plaintext, &*self.backend.entropy);
-        let data = [(SEALED.to_owned(), BASE64_NOPAD.encode(&sealed).into())].into();
+        let ciphertext = self.backend.records.sealer.seal(&record_key(&id), &plaintext, &*self.backend.entropy);
+        let data = [(CIPHERTEXT_FIELD.to_owned(), BASE64_NOPAD.encode(&ciphertext).into())].into();
         Ok(Record { id, data, expiry_date: record.expiry_date })
     }
 
     /// Decrypts the record found under `hashed_id`. Its own id and expiry date are not authenticated, and are ignored.
     fn decrypt(&self, record: &Record, hashed_id: &Id) -> Option<(HashMap<String, Value>, Timestamp)> {
-        let sealed = BASE64_NOPAD.decode(record.data.get(SEALED)?.as_str()?.as_bytes()).ok()?;
-        serde_json::from_slice(&self.backend.records.sealer.open(&record_key(hashed_id), &sealed).ok()?).ok()
+        let ciphertext = BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok()?;
+        serde_json::from_slice(&self.backend.records.sealer.open(&record_key(hashed_id), &ciphertext).ok()?).ok()
     }
 }
 

@@ -1,9 +1,8 @@
-//! Submissions of forms that must not run twice. The first submission runs under a lease, and its outcome is stored for
-//! a short time. A repeated submission gets that outcome or, later, only the information that it was done.
+//! Idempotent form submissions. The first request runs under a lease and its response is cached briefly. Retries get
+//! the cached response or, once that expires, an "already submitted" status.
 //!
-//! A submission is identified by its sender and a keyed hash of everything that was sent, including a random token. Its
-//! outcome is sealed under a key that is derived from what was sent: the store and the master key are not enough to
-//! read it.
+//! The idempotency key is the submitter plus a keyed hash of the request, which includes a random token. Responses are
+//! encrypted with a key derived from the request, so the store and master key alone cannot reveal them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,23 +18,23 @@ use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
 use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Write};
 use postern_core::seal::Sealer;
 
-/// How long the outcome of a submission is stored and returned again.
+/// How long a response is cached for idempotent retries.
 pub const OUTCOME_TTL: Duration = Duration::from_mins(2);
 
-/// How long a submission is remembered as done, and the maximum age of a page's token.
+/// Lifetime of a submission token and of its completion marker.
 pub const TOKEN_TTL: Duration = Duration::from_hours(1);
 
-/// How long a submission may run before another request may take over, because the first one may have crashed.
+/// Lease duration, after which a retry may take over from a request that presumably crashed.
 const LEASE_TTL: Duration = Duration::from_secs(30);
 
-/// The maximum size of a stored outcome, in bytes. For a larger one, only the fact that it was done is stored.
+/// Maximum cached response size in bytes. Larger responses leave only a completion marker.
 pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
 
-/// The maximum number of submissions protected for one session, or for one network if there is no session. Further ones
-/// run without protection against repetition.
-const PROTECTED_SUBMISSIONS: Window = Window { limit: 60, span: Duration::from_mins(10) };
+/// Limit on deduplicated submissions per session, or per network without a session. Beyond it, submissions run without
+/// deduplication.
+const DEDUPLICATION_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(10) };
 
-/// The token of a page: when it was created, and random bytes that make it unique.
+/// A per-page idempotency token: creation time plus random bytes.
 #[derive(Clone, Debug)]
 pub struct SubmissionToken {
     created_at: Timestamp,
@@ -64,21 +63,21 @@ impl SubmissionToken {
         &self.text
     }
 
-    /// Returns whether the page with this token is too old: an earlier submission of it may have been forgotten.
+    /// Returns whether the token has expired, after which duplicates can no longer be detected.
     pub fn is_too_old(&self, now: Timestamp) -> bool {
         now >= self.created_at + TOKEN_TTL
     }
 }
 
-/// The sender of a submission.
+/// The client that submitted a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Submitter {
     Session(SessionHandle),
-    /// A sender without a session, known only by the network.
+    /// A sessionless client, identified by its network.
     Network(Network),
 }
 
-/// Identifies a submission in the store.
+/// Store keys and encryption key for one form submission.
 pub struct Submission {
     marker: Key,
     outcome: Key,
@@ -86,20 +85,20 @@ pub struct Submission {
     key: Secret<[u8; 32]>,
 }
 
-/// What to do with a submission.
+/// Result of the duplicate submission check.
 #[derive(Debug)]
 pub enum SubmissionState {
-    /// Run it, then call [`Submissions::finish`] or [`Submissions::release`].
+    /// First submission: run the handler, then call [`Submissions::finish`] or [`Submissions::release`].
     First(Lease),
-    /// Another request is running it.
+    /// A concurrent request holds the lease.
     Running,
-    /// It was done. Contains its outcome if that is still stored.
+    /// Already completed. Holds the response if it is still cached.
     Done(Option<Vec<u8>>),
-    /// Run it without storing its outcome.
+    /// Deduplication limit exceeded: run the handler without caching the response.
     Unprotected,
 }
 
-/// The right to run a submission.
+/// Exclusive lease on processing a form submission.
 #[derive(Debug)]
 pub struct Lease(Revision);
 
@@ -123,7 +122,7 @@ impl Submissions {
         Self { backend }
     }
 
-    /// Returns a new token for a page.
+    /// Generates an idempotency token for a page's forms.
     pub fn new_token(&self) -> SubmissionToken {
         let now = self.backend.now();
         let mut random = [0; 16];
@@ -132,7 +131,7 @@ impl Submissions {
         SubmissionToken { created_at: now, text }
     }
 
-    /// Identifies a form that `submitter` sent to `path`. `body` contains a token.
+    /// Derives the idempotency key for a form submission. `body` must include a submission token.
     pub fn identify(&self, submitter: Submitter, path: &str, body: &[u8]) -> Submission {
         let name = BASE64URL_NOPAD.encode(&self.backend.lookup.hash("submission", &[path.as_bytes(), body]));
         let slot = match submitter {
@@ -151,19 +150,19 @@ impl Submissions {
         }
     }
 
-    /// Records which session has this id, so that its submissions are found after the id has changed.
+    /// Maps a session ID to its stable handle, so that retries are recognised after ID rotation.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
         let (key, now) = (self.submitter_key(session_id), self.backend.now());
-        let sealed = self.backend.records.seal(&key, &handle)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + TOKEN_TTL)), now).await?;
+        let ciphertext = self.backend.records.seal(&key, &handle)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + TOKEN_TTL)), now).await?;
         Ok(())
     }
 
-    /// Returns the session that had this id before its id changed.
+    /// Looks up the session handle for a pre-rotation session ID.
     ///
     /// # Errors
     ///
@@ -177,7 +176,7 @@ impl Submissions {
         Key::new(self.backend.lookup.name("submitter", session_id), "submitter")
     }
 
-    /// Takes the lease of a submission, or returns its state if it is running or done.
+    /// Acquires the submission's lease, unless it is already running or complete.
     ///
     /// # Errors
     ///
@@ -212,24 +211,25 @@ impl Submissions {
     async fn count_submission(&self, submitter: Submitter, now: Timestamp) -> Result<Count, InternalError> {
         match submitter {
             Submitter::Session(handle) => {
-                Ok(self.backend.store.count(&keys::submissions(handle), &PROTECTED_SUBMISSIONS, now).await?)
+                Ok(self.backend.store.count(&keys::submissions(handle), &DEDUPLICATION_LIMIT, now).await?)
             }
             Submitter::Network(network) => {
-                self.backend.count_by_network(network, "submissions", &PROTECTED_SUBMISSIONS, now).await
+                self.backend.count_by_network(network, "submissions", &DEDUPLICATION_LIMIT, now).await
             }
         }
     }
 
     async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let Some((Outcome(sealed), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await? else {
+        let Some((Outcome(ciphertext), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await?
+        else {
             return Ok(None);
         };
-        // An outcome that fails to decrypt was written by another version. The submission still counts as done.
-        let plaintext = Sealer::with_key(&submission.key).open(&submission.outcome, &sealed).ok();
+        // A cached response that fails to decrypt was written by another version. The submission still counts as done.
+        let plaintext = Sealer::with_key(&submission.key).open(&submission.outcome, &ciphertext).ok();
         Ok(plaintext.map(|outcome| outcome.to_vec()))
     }
 
-    /// Marks a submission as done and stores its outcome; `None` if that is too large to be stored.
+    /// Marks a submission complete and caches its response. Pass `None` if the response is too large.
     ///
     /// # Errors
     ///
@@ -243,11 +243,11 @@ impl Submissions {
         let now = self.backend.now();
         let Submission { marker, outcome: outcome_key, key, .. } = submission;
         if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
-            let sealed = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
+            let ciphertext = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
             let expires_at = Some(now + OUTCOME_TTL);
             self.backend
                 .records
-                .write(outcome_key, Expect::Anything, &sealed, expires_at, SideEffects::default(), now)
+                .write(outcome_key, Expect::Anything, &ciphertext, expires_at, SideEffects::default(), now)
                 .await?;
         }
         let expires_at = Some(now + TOKEN_TTL);
@@ -259,7 +259,7 @@ impl Submissions {
         Ok(())
     }
 
-    /// Releases a submission that had no effect, so that it can be sent again.
+    /// Releases the lease after a submission had no effect, allowing a retry.
     ///
     /// # Errors
     ///

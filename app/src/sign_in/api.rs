@@ -1,4 +1,4 @@
-//! `/api/v1/passkeys`: signing in to an account with a passkey alone.
+//! `/api/v1/passkeys`: passkey-only sign-in.
 
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::Visit;
@@ -10,7 +10,7 @@ use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptio
 use crate::session::CurrentSession;
 use crate::ui::{Routes, SessionPolicy};
 
-/// Where the sign-in page's script gets the options for a security key as the second factor.
+/// The endpoint that returns WebAuthn request options for the second step of sign-in.
 pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
 pub fn routes(keys: SecurityKeys) -> Routes {
@@ -33,8 +33,8 @@ fn already_signed_in() -> Problem {
 
 /// Start to sign in with a passkey
 ///
-/// The challenge is valid for 5 minutes and for one response of any passkey. A request without a cookie starts a
-/// session and gets its cookie, which the next request must send.
+/// The challenge is single-use and valid for 5 minutes. A request without a cookie starts a session; send the returned
+/// cookie with the next request.
 #[utoipa::path(
     post,
     path = "/api/v1/passkeys/authentication",
@@ -56,8 +56,8 @@ async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Vis
 
 /// Sign in with a passkey
 ///
-/// Checks the assertion (WebAuthn Level 3, 7.2). It must have a user handle, and the key must have verified its user.
-/// The session gets level 3 and a new cookie.
+/// Verifies the assertion (WebAuthn §7.2), which must include a user handle and user verification. The session reaches
+/// assurance level 3 and its cookie is rotated.
 #[utoipa::path(
     put,
     path = "/api/v1/passkeys/authentication",
@@ -75,12 +75,12 @@ async fn finish(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     session: CurrentSession,
-    Json(answer): Json<AuthenticationResponse>,
+    Json(assertion): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
-    let (id, signed_in) = keys.sign_in_with_passkey(&visit, &answer).await?;
+    let (id, signed_in) = keys.sign_in_with_passkey(&visit, &assertion).await?;
     session.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

@@ -9,29 +9,29 @@ use postern_core::engine::UseCaseError;
 use postern_core::factor::Factor;
 use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
 
-/// The scripts of a page with a challenge.
+/// The scripts loaded by challenge pages.
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
 
-/// The query parameter and the flash value that name a kind of factor.
-pub const WITH: &str = "with";
+/// The query parameter and flash field that select the factor kind.
+pub const FACTOR_PARAM: &str = "with";
 
 /// The page that shows a challenge, and the paths that its form uses.
 #[derive(Clone, Copy)]
 pub struct Flow {
     pub page: Page,
-    /// Returns the path to which the answer for a kind of factor is posted.
+    /// Returns the form action for a factor kind.
     pub action: fn(FactorKind) -> String,
     pub key_options: &'static str,
 }
 
 pub struct Challenge<'a> {
     pub flow: Flow,
-    /// The factors on offer, the strongest first.
+    /// The available factors, strongest first.
     pub choices: &'a [Choice],
-    /// The kind that the query asks for.
+    /// The factor kind selected in the query string.
     pub requested: Option<String>,
     pub flash: &'a FlashMessage,
-    /// For how many days the browser can be trusted, if at all.
+    /// The trusted-browser duration in days, or `None` if the option is not offered.
     pub trust_days: Option<u64>,
     pub factors: FactorCatalog,
     pub origin: &'a str,
@@ -47,7 +47,7 @@ impl<'a> Challenge<'a> {
         Self {
             flow,
             choices,
-            requested: query(WITH),
+            requested: query(FACTOR_PARAM),
             flash,
             trust_days: None,
             factors,
@@ -84,34 +84,33 @@ impl<'a> Challenge<'a> {
         .into_any()
     }
 
-    /// A first factor is only offered alone, so it has no title and no help about lost factors.
+    /// Returns whether `choice` is the email factor, which is shown without a title or lost-factor help.
     fn is_first_factor(&self, choice: &Choice) -> bool {
         self.factors.get(&choice.kind).is_some_and(|factor| factor.grade() == Grade::Mail)
     }
 
-    /// Returns the kind of factor that the flash message is about.
-    fn answered_kind(&self) -> Option<String> {
+    /// Returns the factor kind of the last submitted form, taken from the flash message.
+    fn last_submitted_kind(&self) -> Option<String> {
         let mut kinds = self.factors.iter().map(Factor::kind);
         let posted = kinds.find(|kind| self.flash.is_from(&(self.flow.action)(kind.clone())));
-        posted.map(|kind| kind.to_string()).or_else(|| self.flash.echoed(WITH).map(str::to_owned))
+        posted.map(|kind| kind.to_string()).or_else(|| self.flash.echoed(FACTOR_PARAM).map(str::to_owned))
     }
 
-    /// Returns the requested factor, else the one that was just answered, else the first that is not locked, else the
-    /// first.
+    /// Picks the factor to show, in order of preference: requested, last submitted, first unlocked, first.
     fn current(&self) -> Option<&Choice> {
-        let wanted = self.requested.clone().or_else(|| self.answered_kind());
+        let wanted = self.requested.clone().or_else(|| self.last_submitted_kind());
         let wanted = self.choices.iter().find(|choice| Some(choice.kind.as_str()) == wanted.as_deref());
         let unlocked = self.choices.iter().find(|choice| choice.next_attempt != NextAttempt::Never);
         wanted.or(unlocked).or(self.choices.first())
     }
 
-    /// Returns the flash message, unless another factor was requested since.
+    /// Returns the flash message, unless the user has since switched to another factor.
     fn current_flash(&self) -> Option<&FlashMessage> {
-        let kinds = self.requested.as_ref().zip(self.answered_kind());
-        kinds.is_none_or(|(requested, answered)| *requested == answered).then_some(self.flash)
+        let kinds = self.requested.as_ref().zip(self.last_submitted_kind());
+        kinds.is_none_or(|(requested, submitted)| *requested == submitted).then_some(self.flash)
     }
 
-    /// Returns `None` for a kind that this version does not support.
+    /// Renders the challenge form, or returns `None` if the factor kind is unsupported.
     fn form(&self, choice: &Choice, has_alternatives: bool) -> Option<AnyView> {
         if choice.next_attempt == NextAttempt::Never {
             let text =
@@ -121,7 +120,7 @@ impl<'a> Challenge<'a> {
             );
         }
         let factor = self.factors.get(&choice.kind)?;
-        let ChallengeForm { note: above, form } = factor.challenge(ChallengeRequest {
+        let ChallengeForm { note: banner, form } = factor.challenge(ChallengeRequest {
             choice,
             flash: self.current_flash(),
             now: self.now,
@@ -132,7 +131,7 @@ impl<'a> Challenge<'a> {
             trust_days: self.trust_days,
         });
         if self.is_first_factor(choice) {
-            return Some((above, form).into_any());
+            return Some((banner, form).into_any());
         }
         let title = factor.label().name;
         let name = choice.name.clone().filter(|name| *name != title);
@@ -145,7 +144,7 @@ impl<'a> Challenge<'a> {
                 {form}
             </Card>
         };
-        Some((above, card).into_any())
+        Some((banner, card).into_any())
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
@@ -162,7 +161,7 @@ impl<'a> Challenge<'a> {
         if is_locked {
             return view! { <li><span class="way shut">{content}</span></li> }.into_any();
         }
-        let href = format!("{}?{WITH}={}", self.flow.page, choice.kind);
+        let href = format!("{}?{FACTOR_PARAM}={}", self.flow.page, choice.kind);
         view! { <li><a class="way" href=href>{content}</a></li> }.into_any()
     }
 }
@@ -172,9 +171,9 @@ fn unsupported(contact: &str) -> AnyView {
     view! { <Note note=NoteView::refused(message) /> }.into_any()
 }
 
-/// Mounts a form for each kind of factor with at least this grade, and one that sends its code if it has a sender. Both
-/// get the [`FactorKind`] as context.
-pub fn answer_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, min_grade: Grade, page: Page) -> Routes {
+/// Mounts a verification route for each factor kind at or above `min_grade`, plus a send route for kinds that deliver
+/// codes. Both receive the [`FactorKind`] as context.
+pub fn verification_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, min_grade: Grade, page: Page) -> Routes {
     let routes = factors.iter().filter(|factor| factor.grade() >= min_grade).map(|factor| {
         let mut routes = Routes::new().form_at::<F>(factor.kind(), page, &[]);
         if factor.sender().is_some() {
@@ -196,11 +195,11 @@ async fn send_challenge() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
         Err(error) => return Err(error.into()),
     };
-    Ok(reply.with(WITH, kind.as_str()))
+    Ok(reply.with(FACTOR_PARAM, kind.as_str()))
 }
 
-/// Reads what a person typed into `code`, or else what a script put into `answer`.
-pub fn read_answer(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
+/// Reads the challenge response from `code` (user input), falling back to `answer` (set by JavaScript).
+pub fn read_challenge_response(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
     let text = code.optional().or(answer.optional()).ok_or(Refusal::Missing)?;
     Ok(FactorAnswer::new(expect_context(), text))
 }

@@ -1,7 +1,7 @@
 //! `/sign-in`: asks for an email address, then for the code that was sent to it, then for a second factor.
 
 use super::api::KEY_OPTIONS;
-use super::challenge::{Challenge, Flow, SCRIPTS, answer_routes, read_answer};
+use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
 use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
@@ -22,8 +22,8 @@ const PAGE: Page = Page::SignIn;
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, Grade::Code, PAGE)
-        .page(PAGE, load)
+    verification_routes::<VerifyFactor>(factors, Grade::Code, PAGE)
+        .page(PAGE, load_page)
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form::<VerifyCode>(PAGE, &[])
         .form::<ResendCode>(PAGE, &[])
@@ -31,7 +31,7 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
         .form::<VerifyPasskey>(PAGE, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     if context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::Account));
@@ -48,7 +48,7 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
     if let Some(pending) = sign_in.pending(&context.visit).await? {
         if pending.needs_recovery {
             let text = t!("recovery-ask-for-link", contact = support_contact(support));
-            return Ok(view! { <Heading title=t!("recovery-link-needed") /><DeadEnd text /> }.into_any());
+            return Ok(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any());
         }
         let mut challenge = Challenge::new(context, FLOW, &pending.choices, &flash);
         challenge.trust_days = sign_in.browser_trust_days();
@@ -65,7 +65,7 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
     Ok(address_step(&flash, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
 }
 
-/// In a tab that was opened earlier, the session may have signed in since, or wait for another account's second factor.
+/// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
 #[server(prefix = "/forms", endpoint = "sign-in/send")]
 async fn send_code(address: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
@@ -105,7 +105,7 @@ async fn verify_code(code: Input) -> UiResult {
             Ok(Reply::redirect(PAGE))
         }
         (Ok(SignInOutcome::SignedIn(signed_in)), _) => {
-            complete(&context, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
+            complete_sign_in(&context, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
         }
         (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
             Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
@@ -117,9 +117,9 @@ async fn verify_code(code: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "sign-in/{kind}")]
 async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    let answer = read_answer(&code, &answer)?;
+    let answer = read_challenge_response(&code, &answer)?;
     let signed_in = sign_in.verify_second_factor(&context.visit, &answer, trust.is_checked()).await?;
-    complete(&context, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+    complete_sign_in(&context, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey")]
@@ -130,24 +130,24 @@ async fn verify_passkey(answer: Input) -> UiResult {
     }
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     let (_, signed_in) = keys.sign_in_with_passkey(&context.visit, &answer).await?;
-    complete(&context, None, signed_in).await
+    complete_sign_in(&context, None, signed_in).await
 }
 
-/// Signs the browser in and redirects to the stored return page, unless the account page has an outcome to report.
-async fn complete(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+/// Completes sign-in and redirects to the saved return page, or to the account page if there is an `outcome` to show.
+async fn complete_sign_in(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
     context.session.sign_in(signed_in).await?;
     let next = context.session.take_return_page().await?.unwrap_or(Page::Account);
     Ok(outcome.map_or_else(|| Reply::redirect(next), |outcome| Reply::done(outcome, Page::Account)))
 }
 
-/// `application` is the host behind the gate that the browser comes from.
+/// `application` is the host of the protected application that redirected here, if any.
 #[component]
 pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
     let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = host)}</p> });
     view! { <SingleColumn class="sign-in">{application} {step}</SingleColumn> }
 }
 
-/// `has_factors` says whether the visitor has second factors that a new account could keep.
+/// Renders the email address step. `has_factors` is set if the anonymous session has second factors to carry over.
 pub fn address_step(
     flash: &FlashMessage,
     can_sign_up: bool,
@@ -211,13 +211,13 @@ pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge
 pub fn no_account(address: &str, support: Option<&str>) -> AnyView {
     view! {
         <Heading title=t!("sign-in-no-account-heading") lede=t!("sign-in-no-account-intro", address = address) />
-        <DeadEnd text=sign_up_closed(support).text />
+        <SignInBlocked text=sign_up_closed(support).text />
     }
     .into_any()
 }
 
 #[component]
-fn DeadEnd(text: String) -> impl IntoView {
+fn SignInBlocked(text: String) -> impl IntoView {
     view! {
         <Card>
             <p>{text}</p>

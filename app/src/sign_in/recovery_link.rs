@@ -5,10 +5,10 @@ use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::Recover, load).form::<Recover>(Page::Recover, &[])
+    Routes::new().page(Page::Recover, load_page).form::<Recover>(Page::Recover, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let ticket = query("ticket").unwrap_or_default();
     let content = match expect_context::<SignIn>().read_recovery_link(&ticket).await {
         Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),

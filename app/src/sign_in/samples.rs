@@ -1,4 +1,4 @@
-//! Samples of sign-in and step-up.
+//! Sample pages for sign-in and step-up.
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ const ORIGIN: &str = "http://localhost:3000";
 const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: Option<&str> = Some("the front desk, extension 12");
 const UNTHROTTLED: NextAttempt = NextAttempt::Left(3);
-const WRONG: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hint: None });
+const WRONG_CODE: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hint: None });
 
 pub fn samples(samples: &mut Samples) {
     first_steps(samples);
@@ -58,8 +58,8 @@ fn first_steps(samples: &mut Samples) {
     add(samples, "no-account-alone", || no_account(ADDRESS, None));
 }
 
-/// Renders the challenge for `kind` after a refusal, for an account with this many of the four kinds of factor.
-fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usize) -> AnyView {
+/// Renders the challenge for `kind` with an optional error, for an account with `kind_count` factor kinds.
+fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kind_count: usize) -> AnyView {
     let choice = |kind, name: Option<&str>, next| Choice {
         kind,
         name: name.map(str::to_owned),
@@ -80,7 +80,7 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usi
     ];
     choices.retain(|other| other.kind != *kind);
     choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
-    render(flow, &choices[..kinds], refusal)
+    render(flow, &choices[..kind_count], refusal)
 }
 
 fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
@@ -109,18 +109,18 @@ fn second_steps(samples: &mut Samples) {
         ("app", &app, None),
         ("app-missing", &app, Some(Refusal::Missing)),
         ("app-malformed", &app, Some(Refusal::NotACode)),
-        ("app-wrong", &app, WRONG),
+        ("app-wrong", &app, WRONG_CODE),
         ("app-replayed", &app, used(Some(soon))),
         ("app-throttled", &app, throttled()),
         ("app-locked", &app, Some(Refusal::Blocked)),
         ("token", &token, None),
-        ("token-wrong", &token, WRONG),
+        ("token-wrong", &token, WRONG_CODE),
         ("token-spent", &token, used(None)),
         ("token-throttled", &token, throttled()),
         ("recovery", &recovery, None),
         ("recovery-missing", &recovery, Some(Refusal::Missing)),
         ("recovery-malformed", &recovery, Some(Refusal::NotARecoveryCode)),
-        ("recovery-wrong", &recovery, WRONG),
+        ("recovery-wrong", &recovery, WRONG_CODE),
         ("recovery-used", &recovery, used(None)),
         ("recovery-throttled", &recovery, throttled()),
         ("recovery-locked", &recovery, Some(Refusal::Blocked)),
@@ -154,7 +154,13 @@ fn step_ups(samples: &mut Samples) {
             _ => (Page::Account, ("factor", "1")),
         };
         let echoed = vec![(field.into(), value.to_owned())];
-        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, echoed }
+        RefusedForm {
+            path: format!("/forms/account/{path}"),
+            has_submission_token: true,
+            has_all_fields: true,
+            page,
+            echoed,
+        }
     };
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
         samples.add(
@@ -186,19 +192,19 @@ fn step_ups(samples: &mut Samples) {
     add("app", &|| ask("delete", factor(totp::KIND, None)));
     add("rename", &|| ask("rename", factor(totp::KIND, None)));
     add("key", &|| ask("end-others", factor(security_key::KIND, None)));
-    add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG)));
+    add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
     add("confirmed", &|| confirmed_step(form("address/send"), None));
     add("confirmed-app-password", &|| confirmed_step(form("app-password"), None));
     add("confirmed-remove", &|| confirmed_step(form("remove"), Some(PHONE)));
 }
 
-/// Returns a code that was sent, as it is shown after this refusal.
+/// Returns the view state for a pending email code, with an optional error.
 fn sent(refusal: Option<Refusal>) -> SentCodeView {
     let flash = refusal.map(FlashMessage::from);
     SentCodeView::new(&pending_code(NextAttempt::Left(4)), flash.as_ref(), at())
 }
 
-/// Returns a code that was answered incorrectly too often.
+/// Returns the view state for an email code with no attempts left.
 fn exhausted_code() -> SentCodeView {
     SentCodeView::new(&pending_code(NextAttempt::Never), None, at())
 }
@@ -219,7 +225,6 @@ fn pending_code(next: NextAttempt) -> EmailCode {
 
 const NOT_AN_ADDRESS: Refusal = Refusal::NotAnAddress(AddressError::Malformed);
 
-/// Too many emails were requested.
 fn too_many_sends() -> Refusal {
     Refusal::TooManySends { until: at() + Duration::from_mins(40), limit: SendLimit::Network }
 }

@@ -1,5 +1,5 @@
-//! Signing in: an email code and then, if the account has one, a second factor. Until the second factor is verified
-//! there is no session of the account, only a pending sign-in in the visitor's session, which grants nothing.
+//! Sign-in: an email code, then a second factor if the account has one. In between, the anonymous session holds a
+//! pending sign-in, which grants no access.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ use postern_core::rules::sign_up::SignUp;
 #[derive(Debug)]
 pub enum SignInOutcome {
     SignedIn(SignedIn),
-    /// The account has a second factor. Contains the session with the pending sign-in, to be stored under a new id.
+    /// A second factor is required. The caller must save this session, with its pending sign-in, under a new ID.
     SecondFactorRequired(Session),
 }
 
@@ -39,11 +39,11 @@ pub struct PendingSignInState {
     pub verified_at: Timestamp,
     pub expires_at: Timestamp,
     pub choices: Vec<Choice>,
-    /// Whether the account has no usable second factor, so that only a recovery link opens it.
+    /// Whether the account has no usable second factor, so that sign-in requires a recovery link.
     pub needs_recovery: bool,
 }
 
-/// Signs users in, steps sessions up and redeems recovery links.
+/// Handles sign-in, step-up and recovery links.
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
@@ -94,7 +94,7 @@ impl SignIn {
         Ok(Some((pending.clone(), holder)))
     }
 
-    /// Verifies an answer by the method of its kind.
+    /// Dispatches a challenge response to the verifier for its factor kind.
     async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Result<Passed> {
         self.method(&answer.kind)?.verify_answer(&self.holders, request, answer.text.expose()).await
     }
@@ -104,7 +104,7 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// Refuses a wrong or expired code, and with [`Refusal::SignUpClosed`] an address that may not sign up.
+    /// Fails if the code is wrong or expired, or with [`Refusal::SignUpClosed`] if the address may not sign up.
     pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Result<SignInOutcome> {
         let outcome = match self.email_codes.consume(visit, Purpose::SignIn, code).await {
             Ok(address) => self.sign_in(visit, address).await,
@@ -125,29 +125,21 @@ impl SignIn {
             && link.is_none()
             && !self.trusts_browser(&found.holder, visit, now)
         {
-            let ends_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
-            let pending = Some(PendingSignIn {
-                holder: found.id,
-                address,
-                proved_at: now,
-                epoch,
-                expires_at: ends_at,
-                restores: None,
-            });
+            let expires_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, expires_at, restores: None });
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..visit.session.clone() }));
         }
         let signed_in_visit = account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
-        let opened = self.holders.update_account(found.id, |holder, tx| {
+        let update = self.holders.update_account(found.id, |holder, tx| {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
             let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
-            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
-            let entry = SessionEntry {
-                origin: opened,
-                ..session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), tx.now)?
-            };
+            let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
+            let entry =
+                SessionEntry { origin, ..session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), tx.now)? };
             let new_session = NewAccountSession::new(entry, epoch, device);
-            // In the meantime the account may have got a second factor or another address.
+            // Recheck, because a second factor may have been added or the email address changed concurrently.
             let may_sign_in = !is_remembered || self.trusts_browser(holder, visit, tx.now);
             if !may_sign_in || !has_address(holder, &address)? || !new_session.is_valid(holder) {
                 return Err(Refusal::NoSignIn.into());
@@ -157,22 +149,22 @@ impl SignIn {
             }
             self.holders.open_session(holder, &signed_in_visit, &new_session, tx)?;
             if is_recovery {
-                // Replaces the notification of a new browser.
+                // Send the recovery notification instead of the new-browser notification.
                 tx.notifications.clear();
                 return tx.record(holder, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
             tx.log(&signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
-        opened.await?;
+        update.await?;
         Ok(SignInOutcome::SignedIn(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await))
     }
 
     /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         self.holders.index.check_sign_up(&address, now).await?;
-        // Derived from the session, so that the reservation of a failed attempt does not block a retry.
+        // Derive the account ID from the session, so that a retry can reuse a failed attempt's address reservation.
         let visitor = visit.session.handle;
-        let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.lookup_form().as_bytes()]);
+        let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
         let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
         let signed_in_visit = account_visit(visit, id, now);
         let device = self.holders.new_device(id);
@@ -183,7 +175,7 @@ impl SignIn {
             NewAccountSession::new(session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), now)?, 0, device);
         let mut tx = self.holders.transaction(now);
         self.holders.open_session(&mut holder, &signed_in_visit, &new_session, &mut tx)?;
-        // The first browser is not reported as new.
+        // Skip the new-browser notification on sign-up.
         tx.notifications.clear();
         tx.record(&holder, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
         let written = self.holders.write(&signed_in_visit, &holder, Expect::Absent, tx.effects, now).await?;
@@ -204,16 +196,16 @@ impl SignIn {
         let Some((pending, holder)) = self.pending_account(visit, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
         let choices = self.choices(visit, pending.holder, &holder, now).await?;
-        let PendingSignIn { address, proved_at, expires_at: ends_at, .. } = pending;
-        Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at: ends_at, choices, needs_recovery }))
+        let PendingSignIn { address, proved_at, expires_at, .. } = pending;
+        Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at, choices, needs_recovery }))
     }
 
-    /// Verifies the second factor of a pending sign-in. The write that consumes the answer also opens the account's
-    /// session and, if `trusts_browser`, remembers that the browser is trusted.
+    /// Verifies the second factor of a pending sign-in. One atomic write consumes the response, creates the session
+    /// and, if `trusts_browser` is set, marks the browser as trusted.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NoSignIn`] if no sign-in is pending, otherwise the factor's refusal.
+    /// [`Refusal::NoSignIn`] if no sign-in is pending, or the factor's verification error.
     pub async fn verify_second_factor(
         &self,
         visit: &Visit,
@@ -237,7 +229,7 @@ impl SignIn {
         Ok(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await)
     }
 
-    /// Abandons a sign-in, so that another address can be entered. Returns the session without it, to be stored.
+    /// Cancels the pending sign-in and returns the updated session for the caller to save.
     ///
     /// # Errors
     ///
@@ -247,8 +239,7 @@ impl SignIn {
         Ok(Session { pending: None, ..visit.session.clone() })
     }
 
-    /// Returns the factors that this session can verify for a step-up: those of the account or, without a second
-    /// factor, the email code.
+    /// Returns the factors available for step-up: the account's second factors, or email if it has none.
     ///
     /// # Errors
     ///
@@ -261,11 +252,11 @@ impl SignIn {
         Ok(Vec::from_iter(self.choice(visit, id, holder, EMAIL, state.now).await?))
     }
 
-    /// Verifies a factor of this session's own account, for a step-up.
+    /// Verifies a factor for step-up authentication.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if there is no factor of this kind, otherwise the factor's refusal.
+    /// [`Refusal::NotEnrolled`] if no factor of this kind is enrolled, or the factor's verification error.
     pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Result<Passed> {
         self.verify_factor(visit.into(), answer).await
     }
@@ -297,16 +288,16 @@ impl SignIn {
             Some(sender) => Some(sender.status(&self.holders, Recipient { visit, factor, account }).await?),
             None => None,
         };
-        let next = self.holders.next_try(account, &kind, now).await?;
+        let next = self.holders.next_attempt_for_user(account, &kind, now).await?;
         Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
     }
 
-    /// Returns whether an account trusts the browser of a visit.
+    /// Returns whether the request comes from one of the account's trusted browsers.
     fn trusts_browser(&self, holder: &Holder, visit: &Visit, now: Timestamp) -> bool {
         self.holders.trusted_browsers(holder, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
     }
 
-    /// Returns for how many days a browser can be trusted; `None`: not at all.
+    /// Returns the trusted-browser duration in days, or `None` if the feature is disabled.
     pub(super) fn browser_trust_days(&self) -> Option<u64> {
         self.backend.settings.browser_trust.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
     }
@@ -316,7 +307,7 @@ impl SignIn {
         matches!(self.backend.settings.sign_up, SignUp::Open)
     }
 
-    /// Returns the address of the account that a recovery link is for.
+    /// Validates a recovery link and returns the account's email address.
     ///
     /// # Errors
     ///
@@ -330,7 +321,7 @@ impl SignIn {
         Ok(address_of(&holder)?.ok_or(Refusal::LinkExpired)?)
     }
 
-    /// Sends a sign-in code to the account of a recovery link. Entering it in this session redeems the link.
+    /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
     ///
     /// # Errors
     ///
@@ -341,7 +332,7 @@ impl SignIn {
         self.email_codes.send(visit, CodeForm::SignIn, &address.to_string()).await
     }
 
-    /// Returns the valid recovery link that this session has presented for an account.
+    /// Returns the recovery link token stored in this session, if it is valid for the account.
     async fn presented_recovery_link(
         &self,
         visit: &Visit,
@@ -357,18 +348,18 @@ impl SignIn {
     }
 }
 
-/// Returns the session's entry in the account's record, with the proof of the email code.
+/// Builds the session entry for the account record, marking the email factor as verified.
 fn session_entry(
     signed_in_visit: &Visit,
     email: Option<&FactorRecord>,
     proved_at: Timestamp,
 ) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
-    let opened = Some(session_origin(signed_in_visit));
+    let origin = Some(session_origin(signed_in_visit));
     Ok(SessionEntry {
         handle: signed_in_visit.session.handle,
         proofs: vec![Proof::new(email.id, GRADE, proved_at)],
-        origin: opened,
+        origin,
     })
 }
 

@@ -1,4 +1,4 @@
-//! The forms that begin and end sessions. The header, the rail and the error pages post to them.
+//! Form handlers that start and end sessions, used by the header, the sidebar and the error pages.
 
 use http::StatusCode;
 
@@ -14,7 +14,7 @@ pub fn routes() -> Routes {
         .form::<SignOut>(Page::SignIn, &[])
 }
 
-/// Begins a session for a browser whose cookie names one that has ended.
+/// Starts a new session for a browser with a stale session cookie.
 #[server(prefix = "/forms", endpoint = "session/begin")]
 async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
     let page = if sign_in.is_some() { Page::SignIn } else { Page::Overview };

@@ -1,6 +1,6 @@
-//! `/step-up`: asks for a factor again before an account changes, then offers to send the interrupted form.
+//! `/step-up`: re-authenticates the user before a sensitive change, then offers to resubmit the interrupted form.
 
-use super::challenge::{Challenge, Flow, SCRIPTS, WITH, answer_routes, read_answer};
+use super::challenge::{Challenge, FACTOR_PARAM, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::service::SignIn;
 use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
@@ -13,7 +13,7 @@ use postern_core::model::{FactorKind, Grade, Refusal};
 
 const PAGE: Page = Page::StepUp;
 
-const REMOVE_FACTOR: &str = "/forms/account/remove";
+const REMOVAL_PATH: &str = "/forms/account/remove";
 
 pub const FLOW: Flow = Flow {
     page: PAGE,
@@ -22,16 +22,16 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, Grade::Mail, PAGE).page(PAGE, load)
+    verification_routes::<VerifyFactor>(factors, Grade::Mail, PAGE).page(PAGE, load_page)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    let intent: Option<PendingStepUp> = sign_in.notes.get(&context.visit, STEP_UP_NOTE).await?;
+    let pending: Option<PendingStepUp> = sign_in.notes.get(&context.visit, STEP_UP_NOTE).await?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let (form, kinds, is_confirmed) =
-        intent.map(|intent| (Some(intent.form), intent.accepted_kinds, intent.is_confirmed)).unwrap_or_default();
+        pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
     let back = form.as_ref().map(|form| form.page).filter(|page| *page != Page::Gate).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
@@ -48,7 +48,7 @@ async fn load() -> UiResult {
     Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage back step /> }))
 }
 
-/// Asks for a factor of one of `kinds`, or for any if that is empty.
+/// Renders a challenge restricted to the given factor kinds. An empty `kinds` allows any factor.
 async fn load_challenge(
     context: &RequestContext,
     sign_in: &SignIn,
@@ -65,27 +65,27 @@ async fn load_challenge(
 async fn verify_factor(code: Input, answer: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let result = async {
-        sign_in.step_up(&context.visit, &read_answer(&code, &answer)?).await?;
+        sign_in.step_up(&context.visit, &read_challenge_response(&code, &answer)?).await?;
         Ok(resume(&context, &sign_in).await)
     };
     show_refusal_on_page(result.await, &expect_context())
 }
 
-/// Shows any refusal on this page. The default handling could replace the interrupted form with this one.
+/// Shows errors on the step-up page. The default handler could overwrite the saved, interrupted form.
 fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
     let Err(UiError::Refused(FormRefusal::Shared(refusal))) = result else { return result };
-    Ok(Reply::flash(refusal, PAGE).with(WITH, kind.as_str()))
+    Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
 }
 
-/// Offers to send the interrupted form again or, if some of its fields were not stored, to fill it in again.
+/// Offers to resubmit the interrupted form, or returns to it if some fields were not saved.
 async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
     match metrics::best_effort("intent", sign_in.notes.take::<PendingStepUp>(&context.visit, STEP_UP_NOTE).await)
         .flatten()
     {
         None => Reply::done(Outcome::SteppedUp, Page::Account),
-        Some(intent) if intent.form.has_all_fields => {
-            let intent = PendingStepUp { is_confirmed: true, ..intent };
-            metrics::best_effort("intent", sign_in.notes.put(&context.visit, STEP_UP_NOTE, &intent).await);
+        Some(pending) if pending.form.has_all_fields => {
+            let pending = PendingStepUp { is_confirmed: true, ..pending };
+            metrics::best_effort("intent", sign_in.notes.put(&context.visit, STEP_UP_NOTE, &pending).await);
             Reply::redirect(PAGE)
         }
         Some(PendingStepUp { form, .. }) => {
@@ -116,12 +116,12 @@ pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, chal
 
 pub fn confirmed_step(form: RefusedForm, factor_name: Option<&str>) -> AnyView {
     let (_, label) = describe_form(&form, factor_name);
-    let is_destructive = form.path == REMOVE_FACTOR || matches!(form.page, Page::DeleteAccount | Page::DisableClient);
+    let is_destructive = form.path == REMOVAL_PATH || matches!(form.page, Page::DeleteAccount | Page::DisableClient);
     let fields = form.echoed.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> });
     view! {
         <Heading title=t!("step-up-confirmed-heading") lede=t!("step-up-confirmed-intro") />
         <Card>
-            <PostForm once=form.runs_once action=form.path class="one-button">
+            <PostForm once=form.has_submission_token action=form.path class="one-button">
                 {fields.collect_view()}
                 <Submit label kind=if is_destructive { Kind::Danger } else { Kind::Filled } />
             </PostForm>
@@ -130,10 +130,10 @@ pub fn confirmed_step(form: RefusedForm, factor_name: Option<&str>) -> AnyView {
     .into_any()
 }
 
-/// Returns why an interrupted form needs a factor, and the label of the button that sends it again.
+/// Returns the step-up explanation and the resubmit button label for an interrupted form.
 fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, String) {
     match (form.page, form.path.rsplit('/').next().unwrap_or_default()) {
-        (_, "remove") if form.path == REMOVE_FACTOR => (
+        (_, "remove") if form.path == REMOVAL_PATH => (
             t!("step-up-intro-remove-factor"),
             match factor_name {
                 Some(name) => t!("step-up-submit-remove-factor-named", name = name),

@@ -21,7 +21,7 @@ const FLASH_KEY: &str = "message";
 
 const FLASH_TTL: Duration = Duration::from_mins(2);
 
-/// The state of the router.
+/// Shared axum router state.
 pub type Site = Arc<SiteData>;
 
 /// State shared by all pages. Each feature provides its own services separately.
@@ -55,7 +55,6 @@ impl SiteData {
         })
     }
 
-    /// Returns the portal's name.
     pub fn name(&self) -> &str {
         self.holders.backend.name()
     }
@@ -75,14 +74,14 @@ impl SiteData {
     }
 }
 
-/// The paths of the files that pages load, each with a fingerprint.
+/// Fingerprinted URLs of static assets.
 #[derive(Debug, Default)]
 pub struct Assets {
     pub stylesheet: String,
     pub icon: String,
     /// The icon on home screens.
     pub touch_icon: String,
-    /// The picture in link previews.
+    /// The Open Graph preview image.
     pub social_card: String,
     pub scripts: Vec<Script>,
 }
@@ -121,12 +120,12 @@ pub struct RequestContext {
     loaded: Option<LoadedState>,
 }
 
-/// The state of a visit as the middleware loaded it. Only sessions of accounts have it.
+/// Account state preloaded by the session middleware. Absent for anonymous sessions.
 #[derive(Clone)]
 pub struct LoadedState(pub Arc<VisitState>);
 
 impl RequestContext {
-    /// Reads what the session middleware has put into a request.
+    /// Builds the context from the request extensions set by the session middleware.
     pub(crate) fn from_extensions(app: Site, extensions: &Extensions) -> Result<Self, InternalError> {
         let visit = extensions.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
         let session = extensions.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
@@ -134,8 +133,7 @@ impl RequestContext {
         Ok(Self { app, visit, session, loaded })
     }
 
-    /// Returns the state of the visit. For a session of an account this is the state at the beginning of the request,
-    /// without later changes.
+    /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
     pub(crate) async fn state(&self) -> Result<Arc<VisitState>> {
         match &self.loaded {
             Some(LoadedState(state)) => Ok(Arc::clone(state)),
@@ -143,46 +141,45 @@ impl RequestContext {
         }
     }
 
-    /// Stores the message of a form for a page. The page shows it until the next form, for at most two minutes, so that
-    /// a second request shows it too: after a double click, a reload or a change of the language.
+    /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a
+    /// double click, reload or language switch.
     pub(crate) async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         self.app.notes.put_with_ttl(&self.visit, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
-    /// Returns the message for a page.
+    /// Returns the flash message for a page.
     pub(crate) async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
         Ok(found.filter(|(target, _)| *target == page).map(|(_, message)| message))
     }
 
-    /// Returns the host of the application behind the gate that the browser has yet to return to. The gate stores it
-    /// first in the note of its page.
+    /// Returns the forward auth host to redirect back to: the first element of the session note for [`Page::Gate`].
     pub(crate) async fn return_host(&self) -> Result<Option<String>, InternalError> {
         let note = self.app.notes.get(&self.visit, Page::Gate).await?;
         Ok(note.map(|(host, serde::de::IgnoredAny)| host))
     }
 
-    /// Deletes the message of an earlier form.
+    /// Clears the session's flash message.
     pub(crate) async fn clear_flash(&self) -> Result<(), InternalError> {
         self.app.notes.delete(&self.visit, FLASH_KEY).await
     }
 
-    /// Ends this session, and returns the context of a new visitor's session under a new id.
+    /// Ends this session and returns the context for a new anonymous session.
     pub(crate) async fn start_over(&self) -> Result<Self> {
         self.app.holders.end_visit(&self.visit).await?;
         self.replace_with_visitor_session().await
     }
 
-    /// Replaces this session by that of a new visitor, and returns its context.
+    /// Switches to a new anonymous session and returns its context.
     pub(crate) async fn replace_with_visitor_session(&self) -> Result<Self> {
         let context = Self { visit: self.session.begin().await?, loaded: None, ..self.clone() };
-        // The flash message of the reply belongs to the new session.
+        // Ensure that the reply's flash message is stored in the new session.
         provide_context(context.clone());
         Ok(context)
     }
 }
 
-/// Provides what every page needs and, if the request has a session, its [`RequestContext`].
+/// Provides the Leptos context shared by all pages and, if the request has a session, its [`RequestContext`].
 pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
@@ -194,7 +191,7 @@ pub(super) fn provide_request(site: &Site) {
     }
 }
 
-/// Returns the site. Panics outside of a page loader or server function.
+/// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
 pub fn site() -> Site {
     expect_context()
 }

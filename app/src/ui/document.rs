@@ -22,11 +22,11 @@ pub(super) struct Document<'a> {
     pub walkthrough: Page,
     /// `None` on pages without a session.
     pub is_signed_in: Option<bool>,
-    /// The path of the page, whose link is marked as current.
+    /// The current path, used to highlight its navigation link.
     pub here: &'a str,
     pub title: &'a str,
     pub scripts: Vec<&'a Script>,
-    /// The page, from [`to_html`].
+    /// The page body, rendered by [`to_html`].
     pub content: String,
 }
 
@@ -64,7 +64,7 @@ impl Document<'_> {
         }
     }
 
-    /// Returns HTML. Only translations and constant paths go into it.
+    /// Returns raw HTML, which is safe because it contains only translations and constant paths.
     fn demo_banner() -> String {
         let outbox = format!(r#"<a href="{}">{}</a>"#, Page::Outbox, t!("layout-demo-text", "outbox"));
         let authenticator = format!(r#"<a href="{}">{}</a>"#, Page::Phone, t!("layout-demo-text", "authenticator"));

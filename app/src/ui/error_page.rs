@@ -16,33 +16,33 @@ use postern_core::model::Refusal;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ErrorPage {
     NotFound,
-    /// A form from another site.
+    /// A cross-origin form submission.
     Forbidden,
     /// A form that cannot be parsed.
     BadRequest,
     TooLarge,
-    /// A form that was submitted before, and whose stored response has expired.
+    /// A duplicate submission whose cached response has expired.
     AlreadySubmitted,
-    /// A form of a page that was opened too long ago.
+    /// The form's submission token has expired.
     PageTooOld,
-    /// The 60 minutes of a visitor's session are over.
+    /// An anonymous session has expired.
     SessionExpired,
-    /// The session of an account has ended, for any reason.
+    /// A signed-in session has expired or was revoked.
     SignedOut,
     /// The user ended the session.
     Ended,
     RateLimited {
         wait_secs: u64,
     },
-    /// An internal error. The log contains the same reference.
+    /// An internal error, with the correlation ID under which it was logged.
     InternalError {
         reference: String,
     },
-    /// The store does not answer.
+    /// The store is unavailable.
     Unavailable {
         wait_secs: u64,
     },
-    /// The queue of heavy work is full.
+    /// The blocking pool's queue is full.
     Overloaded {
         wait_secs: u64,
     },
@@ -118,7 +118,7 @@ impl ErrorPage {
             Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
                 link(t!("error-try-again"), path)
             }
-            // The codes cannot be shown again, but the account page can create new ones.
+            // Recovery codes cannot be shown again, but the account page can create new ones.
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
                 link(t!("account-renew"), &format!("{}#codes", Page::Account))
             }
@@ -127,7 +127,7 @@ impl ErrorPage {
     }
 }
 
-/// Renders the page for the error of a use case. An internal error is logged with the reference that the page shows.
+/// Renders the error page for a [`UseCaseError`], logging internal errors with a correlation ID.
 pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
     let (page, status) = match error {
         UseCaseError::Refused(Refusal::TooManySessions { until }) => {

@@ -1,5 +1,4 @@
-//! How a kind of factor appears on pages that deal with several kinds. Such pages get the kinds from the
-//! [`FactorCatalog`] and name none themselves.
+//! The UI interface that each factor kind implements. Shared pages discover the kinds through [`FactorCatalog`].
 
 use std::sync::Arc;
 
@@ -14,11 +13,11 @@ use super::routes::Routes;
 use crate::holders::{Choice, FactorMethod, Holders};
 use postern_core::model::{FactorKind, NextAttempt, Refusal, Timestamp};
 
-/// A kind of factor with its texts, challenge form and routes.
+/// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
 
-    /// Returns the page on which a person adds and verifies such a factor, if there is one.
+    /// Returns this factor kind's enrolment and verification page, if any.
     fn page(&self) -> Option<Page> {
         None
     }
@@ -28,20 +27,20 @@ pub trait FactorModule: FactorMethod {
         count == 0
     }
 
-    /// Returns the form in which sign-in and step-up ask for this factor.
+    /// Renders the challenge form for sign-in and step-up.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
-    /// Returns the pages, forms and API routes of this kind.
+    /// Returns the pages, forms and API routes of this factor kind.
     fn routes(&self, holders: &Holders) -> Routes;
 }
 
 /// The input for rendering a factor's challenge form.
 pub struct ChallengeRequest<'a> {
     pub choice: &'a Choice,
-    /// The result of the last form, unless it was about another factor.
+    /// The flash message from the previous submission, if it concerns this factor.
     pub flash: Option<&'a FlashMessage>,
     pub now: Timestamp,
-    /// The path that the form posts to. The answer is in the field `code` or, if a script fills it in, in `answer`.
+    /// The form action. It accepts user input in the `code` field, or a script-generated response in `answer`.
     pub action: String,
     /// The path from which a script loads the WebAuthn options.
     pub key_options: &'static str,
@@ -49,7 +48,7 @@ pub struct ChallengeRequest<'a> {
     pub origin: &'a str,
     /// Whether another factor can be used instead.
     pub has_alternatives: bool,
-    /// For how many days the browser can be trusted with a correct answer; `None`: not at all.
+    /// Duration of the "trust this browser" option in days. `None` hides the option.
     pub trust_days: Option<u64>,
 }
 
@@ -59,25 +58,24 @@ impl ChallengeRequest<'_> {
         format!("{}/send", self.action)
     }
 
-    /// Returns the state of the form, which follows from the last answer and the throttle.
+    /// Derives the form state from the previous error and the throttle state.
     pub fn state(&self, wording: &dyn Wording) -> AnswerState {
         AnswerState::new(self.flash.and_then(FlashMessage::refusal), self.choice.next_attempt, self.now, wording)
     }
 }
 
-/// The form of a challenge.
 pub struct ChallengeForm {
-    /// The note about the last answer, which is above the card.
+    /// Status or error banner shown above the form.
     pub note: AnyView,
-    /// The content of the card.
+    /// The form markup.
     pub form: AnyView,
 }
 
-/// The kinds of factor of a portal, in the order of the walkthrough.
+/// Registry of the available factor kinds, in walkthrough order.
 #[derive(Clone)]
 pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
 
-/// Returns the catalogue, which the router provides to all pages and forms.
+/// Returns the factor registry, which the router provides to all pages and forms.
 pub fn catalog() -> FactorCatalog {
     expect_context()
 }
@@ -87,18 +85,18 @@ impl FactorCatalog {
         Self(kinds.into())
     }
 
-    /// Adds more kinds.
+    /// Registers additional factor kinds.
     #[must_use]
     pub fn with(self, modules: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
         Self(self.0.iter().cloned().chain(modules).collect())
     }
 
-    /// Returns the kinds without their user interface, for the services.
+    /// Returns the registered factors as [`FactorMethod`]s for the service layer.
     pub fn methods(&self) -> Vec<Arc<dyn FactorMethod>> {
         self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
     }
 
-    /// Returns the routes of all kinds.
+    /// Returns the routes of all factor kinds.
     pub fn routes(&self, holders: &Holders) -> Routes {
         self.iter().map(|module| module.routes(holders)).collect()
     }
@@ -111,7 +109,7 @@ impl FactorCatalog {
         self.iter().find(|factor| factor.kind() == *kind)
     }
 
-    /// Returns the texts for a kind, or generic ones if it is not registered.
+    /// Returns a factor kind's UI strings, with generic fallbacks for unregistered kinds.
     pub fn label(&self, kind: &FactorKind) -> FactorLabel {
         match self.get(kind) {
             Some(factor) => factor.label(),
@@ -128,21 +126,21 @@ impl FactorCatalog {
     }
 }
 
-/// The state of a form that takes answers to a factor.
+/// View state of a factor challenge form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerState {
-    /// The note about the last answer, or about a wait or a lock.
+    /// Banner describing the previous error, backoff or lockout.
     pub note: Option<NoteView>,
-    /// Whether the refusal is about what was typed, so that the field is marked.
+    /// Whether to mark the input field as invalid.
     pub is_invalid: bool,
-    /// After a wrong answer: how many attempts are left before the first wait.
+    /// Attempts remaining before backoff. Set only after a wrong code.
     pub attempts_left: Option<u32>,
     /// Seconds until the next attempt is allowed.
     pub wait_secs: Option<u64>,
 }
 
 impl AnswerState {
-    /// `refusal` belongs to the last answer; `next` is when the next attempt is allowed.
+    /// `refusal` is the previous attempt's error; `next` is the current throttle state.
     pub fn new(refusal: Option<&Refusal>, next: NextAttempt, now: Timestamp, wording: &dyn Wording) -> Self {
         let effective_refusal = effective_refusal(refusal, next);
         let attempts_left = match (&effective_refusal, next) {
@@ -155,20 +153,20 @@ impl AnswerState {
         };
         Self {
             note: effective_refusal.as_ref().map(|refusal| describe(refusal, now, wording)),
-            is_invalid: effective_refusal.as_ref().is_some_and(Refusal::is_about_input),
+            is_invalid: effective_refusal.as_ref().is_some_and(Refusal::is_input_error),
             attempts_left,
             wait_secs,
         }
     }
 }
 
-/// Returns the refusal to show, by priority: lockout, replayed code or cloned key, throttling, then any other.
+/// Returns the error to show, by priority: lockout, replayed code or cloned key, throttling, then any other.
 fn effective_refusal(refusal: Option<&Refusal>, next: NextAttempt) -> Option<Refusal> {
     match (refusal, next) {
         (_, NextAttempt::Never) => Some(Refusal::Blocked),
         (Some(refusal @ (Refusal::Replayed { .. } | Refusal::Cloned { .. })), _) => Some(refusal.clone()),
         (_, NextAttempt::At(until)) => Some(Refusal::Throttled { until }),
-        // This refusal was about a wait that is over.
+        // The backoff has already elapsed.
         (Some(Refusal::Throttled { .. }), NextAttempt::Left(_)) => None,
         (refusal, NextAttempt::Left(_)) => refusal.cloned(),
     }
@@ -189,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn wait_time_follows_throttle_state_not_last_refusal() {
+    fn backoff_is_derived_from_current_throttle_state() {
         let until = now() + Duration::from_secs(30);
         let wrong = Refusal::Wrong { next: NextAttempt::At(until), hint: None };
         assert_eq!(state(Some(&wrong), NextAttempt::At(until)).wait_secs, Some(30));
@@ -199,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn lockout_takes_precedence_over_other_refusals() {
+    fn lockout_message_takes_precedence_over_replay_error() {
         let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Never };
         let locked = state(Some(&replayed), NextAttempt::Never);
         assert!(!locked.is_invalid);
@@ -207,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn remaining_attempts_are_shown_only_after_wrong_answer() {
+    fn remaining_attempts_are_shown_only_after_wrong_code() {
         let wrong = Refusal::Wrong { next: NextAttempt::Left(3), hint: None };
         assert_eq!(state(Some(&wrong), NextAttempt::Left(3)).attempts_left, Some(3));
         let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Left(3) };

@@ -8,34 +8,34 @@ use serde::{Deserialize, Serialize};
 
 use postern_core::model::Refusal;
 
-/// The outcome of a form. Stored until the next page is rendered.
+/// The result of a successful form submission, shown as a flash message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     CodeResent,
     AnotherAddress,
     AddressVerified,
-    /// The first correct answer confirmed an enrolment.
+    /// A pending enrolment was completed.
     FactorConfirmed,
     FactorVerified,
-    /// A code was right, but it was not that of the authenticator app that is being added.
+    /// The code matched an existing authenticator app rather than the one being enrolled.
     OtherAppVerified,
-    /// Two codes resynchronized a hardware token.
+    /// An HOTP token was resynchronised.
     FactorResynced,
     KeyAdded,
     KeyVerified,
     Renamed,
     Removed,
     Scanned,
-    /// The step-up succeeded, so that the form can be sent again.
+    /// Step-up succeeded, and the interrupted form can be resubmitted.
     SteppedUp,
     SignedOut,
-    /// A sign-in was begun in a browser that is signed in.
+    /// The user tried to sign in while already signed in.
     AlreadySignedIn,
     AccountCreated,
     AccountDeleted,
     /// A recovery code was used to sign in.
     RecoveryUsed,
-    /// The message also contains the name of the factor.
+    /// A factor was added. The flash message carries its name.
     FactorAdded,
     AddressRestored,
     /// New recovery codes were saved and have replaced the previous ones.
@@ -43,7 +43,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Returns whether the form has marked a factor as passed.
+    /// Returns whether this outcome marks a factor as verified in the walkthrough.
     pub const fn is_verification(self) -> bool {
         matches!(self, Self::AddressVerified | Self::FactorConfirmed | Self::KeyVerified)
     }
@@ -53,11 +53,11 @@ impl Outcome {
 pub struct FlashMessage {
     pub content: FlashContent,
     echoed: EchoedFields,
-    /// The path of the form that was refused.
+    /// The path of the form that was rejected.
     pub(crate) form: Option<String>,
 }
 
-/// Names and values of fields that are shown again.
+/// Field names and values used to repopulate a form.
 pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
@@ -65,7 +65,7 @@ impl FlashMessage {
         Self { content, echoed: truncate_fields(echoed), form: None }
     }
 
-    /// Returns a message with a feature's own outcome, which [`get`](Self::get) reads.
+    /// Creates a flash message with a feature-specific payload. Read it with [`get`](Self::get).
     pub fn custom(outcome: &impl Serialize) -> Self {
         Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
     }
@@ -77,22 +77,22 @@ impl FlashMessage {
         Self { echoed: truncate_fields(self.echoed), ..self }
     }
 
-    /// Returns whether this is the refusal of the form with this path.
+    /// Returns whether this error came from the form at `path`.
     pub fn is_from(&self, path: &str) -> bool {
         self.form.as_deref() == Some(path)
     }
 
-    /// Returns a feature's own outcome, if it is a `T`.
+    /// Deserialises the feature-specific payload, if it is a `T`.
     pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
         if let FlashContent::Custom(json) = &self.content { serde_json::from_str(json).ok() } else { None }
     }
 
-    /// Returns what was typed in a field, if it may be shown again.
+    /// Returns a field's submitted value, for repopulating the form.
     pub fn echoed(&self, field: &str) -> Option<&str> {
         self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 
-    /// Returns what was chosen in a field that may occur more than once.
+    /// Returns all submitted values of a multi-valued field.
     pub fn echoed_values(&self, field: &str) -> impl Iterator<Item = &str> {
         self.echoed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
     }
@@ -101,12 +101,12 @@ impl FlashMessage {
         if let FlashContent::Done(outcome) = self.content { Some(outcome) } else { None }
     }
 
-    /// Returns the refusal, if it is one that all products share.
+    /// Returns the error, unless it is feature-specific.
     pub const fn refusal(&self) -> Option<&Refusal> {
         if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.content { Some(refusal) } else { None }
     }
 
-    /// Returns a shared refusal or a feature's own, as the feature's type.
+    /// Returns the error, converted to the feature's error type `R`.
     pub fn refusal_as<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
         match &self.content {
             FlashContent::Refused(FormRefusal::Feature(json)) => serde_json::from_str(json).ok(),
@@ -127,14 +127,13 @@ impl<R: FlashRefusal> From<R> for FlashMessage {
     }
 }
 
-/// The maximum length of a field that is shown again, in characters. The fields of our pages accept no more.
+/// Maximum length of an echoed field in characters, matching the inputs' `maxlength`.
 const MAX_ECHO_LEN: usize = 254;
 
-/// The maximum number of values that are shown again. Our forms accept no more.
+/// Maximum number of echoed field values.
 const MAX_ECHOED_VALUES: usize = 16;
 
-/// Shortens fields to what is shown again, because a form can be sent with more and longer values than its fields
-/// accept.
+/// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
 pub(super) fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
     echoed.truncate(MAX_ECHOED_VALUES);
     for (_, text) in &mut echoed {
@@ -151,22 +150,22 @@ pub enum FlashContent {
     #[default]
     Empty,
     Done(Outcome),
-    /// A feature's own outcome, as JSON.
+    /// A feature-specific payload, as JSON.
     Custom(String),
     Refused(FormRefusal),
 }
 
-/// The refusal of a form.
+/// The reason a form submission was rejected.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum FormRefusal {
     Shared(Refusal),
-    /// A feature's own refusal, as JSON.
+    /// A feature-specific error, as JSON.
     Feature(String),
 }
 
-/// A refusal that a flash message can carry.
+/// An error that can be stored in a flash message.
 pub trait FlashRefusal: Serialize {
-    /// Returns the shared refusal that this one wraps, if any.
+    /// Returns the wrapped common [`Refusal`], if any.
     fn shared(&self) -> Option<&Refusal>;
 }
 
@@ -183,7 +182,7 @@ impl<R: FlashRefusal> From<R> for FormRefusal {
 }
 
 fn to_json(value: &impl Serialize) -> String {
-    // Enums of strings and numbers always encode.
+    // Serialising these plain enums cannot fail.
     serde_json::to_string(value).unwrap_or_default()
 }
 

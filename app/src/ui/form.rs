@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use postern_core::model::{Code, Refusal, Secret};
 
-/// The hidden field with the submission token of a form that must not run twice.
+/// Name of the hidden field that holds a form's idempotency token.
 pub const TOKEN_FIELD: &str = "submission";
 
 /// Context with the submission token of the page that is being rendered.
@@ -41,13 +41,13 @@ pub fn action<F: ServerFn>(value: impl Display) -> String {
 
 /// The text of a form field; empty if the field is missing. `Debug` does not print it.
 ///
-/// Server functions parse it themselves, so that a typing error leads back to the form instead of to a 400 page.
+/// Server functions parse the value themselves, so that a typo redisplays the form instead of returning 400.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Input(Option<Secret<String>>);
 
 impl Input {
-    /// Returns the text as it was sent.
+    /// Returns the raw, untrimmed value.
     pub fn text(&self) -> &str {
         self.0.as_ref().map_or("", |text| text.expose())
     }
@@ -62,7 +62,7 @@ impl Input {
         self.optional().is_some()
     }
 
-    /// Returns the text as it was sent.
+    /// Returns the untrimmed value of a required field.
     ///
     /// # Errors
     ///

@@ -1,5 +1,5 @@
-//! What the pages of all features share. A feature lists its page loaders and `#[server]` functions in [`Routes`]; both
-//! return a [`Reply`]. Pages are rendered completely on the server, without hydration or inline scripts.
+//! Shared page infrastructure. A feature lists its page loaders and `#[server]` functions in [`Routes`]; both return a
+//! [`Reply`]. Pages are rendered completely on the server, without hydration or inline scripts.
 //!
 //! | file | contents |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! Pages that load no other files: they are shown at another address than the portal's, or only for a moment.
+//! Self-contained pages without external assets, for wrong-host errors and redirect interstitials.
 
 use askama::Template;
 use data_encoding::BASE64;
@@ -44,7 +44,7 @@ impl Notice {
     }
 }
 
-/// Renders the page for a request that names another host than the portal's, such as one from a misconfigured proxy.
+/// Renders the error page for an unexpected `Host` header, e.g. from a misconfigured proxy.
 pub fn other_host(site: &Site) -> Reply {
     let notice = Notice {
         heading: t!("error-other-host"),

@@ -1,4 +1,4 @@
-//! Cookies that are sent only to one page and the paths below it. Pages without a session use them for flash messages.
+//! Path-scoped cookies, which sessionless pages use for flash messages.
 
 use std::time::Duration;
 
@@ -25,13 +25,13 @@ impl Reply {
         self.header(header::SET_COOKIE, value)
     }
 
-    /// Redirects to a page without a session, which reads `outcome`, a unit variant, with [`public_flash`].
+    /// Redirects with a flash cookie, to be read with [`public_flash`]. `outcome` must be a unit variant.
     pub(crate) fn public_flash(outcome: impl Serialize, path: &str) -> Self {
         let name = serde_json::to_value(outcome).unwrap_or_default();
         Self::redirect_to(path).page_cookie(FLASH_COOKIE, name.as_str().unwrap_or_default(), path, FLASH_MAX_AGE)
     }
 
-    /// Removes the flash message that the request has sent, so that it is shown once.
+    /// Clears the flash cookie, so that the message is shown only once.
     pub(crate) fn clear_public_flash(self, path: &str) -> Self {
         if public_flash::<String>().is_some() { self.page_cookie(FLASH_COOKIE, "", path, Duration::ZERO) } else { self }
     }
@@ -43,7 +43,7 @@ pub(crate) fn page_cookie<T>(name: &str, parse: impl Fn(&str) -> Option<T>) -> O
     with_context(|parts: &Parts| cookies::values(&parts.headers, &name).find_map(parse))?
 }
 
-/// Returns the outcome that [`Reply::public_flash`] has left for this page.
+/// Reads the flash cookie set by [`Reply::public_flash`].
 pub(crate) fn public_flash<T: DeserializeOwned>() -> Option<T> {
     page_cookie(FLASH_COOKIE, |name| serde_json::from_value(name.into()).ok())
 }

@@ -1,5 +1,4 @@
-//! The paths of pages. A form leads to one of these pages and never to a URL from a request, which could lead to
-//! another site.
+//! Page paths. Forms redirect only to these fixed paths, which prevents open redirects.
 
 use std::fmt;
 
@@ -14,30 +13,30 @@ pub const QUERY_PARAMETERS: [&str; 4] = ["with", "factor", "client", "ticket"];
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
 
-/// The form of the language menu.
+/// Form action of the language switcher.
 pub const CHOOSE_LANGUAGE: &str = "/forms/language";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Page {
     /// The front page, which can be the walkthrough.
     Overview,
-    /// The walkthrough: all kinds of second factor, to be tried one after the other.
+    /// A guided tour of all factor kinds.
     Walkthrough,
     SignIn,
     StepUp,
     Account,
-    /// Creates an account from a visit.
+    /// Converts an anonymous session into an account.
     SaveVisit,
     RemoveFactor,
     EndSessions,
     ChangeAddress,
     DeleteAccount,
     NewAppPassword,
-    /// Reports an unauthorized change. Notifications link to this page.
+    /// Target of the "This wasn't me" link in notifications.
     ReportChange,
     /// Redeems a recovery link.
     Recover,
-    /// Leads to an application behind the gate.
+    /// Redirects to an application protected by forward auth.
     Gate,
     EmailCode,
     Totp,
@@ -93,12 +92,12 @@ impl Page {
     }
 }
 
-/// The vault's page without a session, its service worker and its manifest, for use without a network.
+/// Paths of the offline vault page, its service worker and its web app manifest.
 pub const VAULT_OFFLINE: &str = "/vault/offline";
 pub const VAULT_WORKER: &str = "/vault-worker.js";
 pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
 
-// Forms that shared markup or middleware refers to. Their features declare them.
+// Form actions referenced by shared markup or middleware. The handlers live in the feature modules.
 pub const SIGN_OUT: &str = "/forms/sign-out";
 pub const DELETE_ACCOUNT: &str = "/forms/account/delete";
 pub const END_SESSION: &str = "/forms/session/end";
@@ -115,11 +114,11 @@ impl fmt::Display for Page {
 }
 
 /// Returns whether a URL is a same-origin path of safe characters. Rejects protocol-relative URLs (`//host`).
-pub fn is_local(address: &str) -> bool {
-    address.len() <= MAX_URL_LEN
-        && address.starts_with('/')
-        && !address.starts_with("//")
-        && address.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte))
+pub fn is_local(url: &str) -> bool {
+    url.len() <= MAX_URL_LEN
+        && url.starts_with('/')
+        && !url.starts_with("//")
+        && url.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte))
 }
 
 #[cfg(test)]
@@ -128,10 +127,10 @@ mod tests {
 
     #[test]
     fn is_local_accepts_only_same_origin_paths() {
-        for address in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
-            assert!(is_local(address), "{address}");
+        for url in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
+            assert!(is_local(url), "{url}");
         }
-        for address in [
+        for url in [
             "",
             "totp",
             "//example.org",
@@ -141,7 +140,7 @@ mod tests {
             "/a\r\nb",
             "/sign-in?next=https://example.org",
         ] {
-            assert!(!is_local(address), "{address}");
+            assert!(!is_local(url), "{url}");
         }
     }
 }

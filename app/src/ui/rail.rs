@@ -1,4 +1,4 @@
-//! Loads the rail beside the page of a factor: the state of every factor, and the session.
+//! View models for the factor pages' sidebar (navigation rail).
 
 use std::mem;
 
@@ -13,15 +13,14 @@ use crate::holders::VisitState;
 use postern_core::engine::Result;
 use postern_core::model::{FactorKind, Timestamp};
 
-/// Returns the cards of all factors in the order of the walkthrough. `outcome` is the outcome of the last form on the
-/// page `current_page`.
+/// Builds the factor cards in walkthrough order. `outcome` comes from the current page's flash message.
 pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -> Vec<CardView> {
     let catalog = catalog();
     let factors = catalog.iter().filter_map(|factor| Some((factor.label(), factor.page()?, factor.kind())));
     let mut has_next = false;
     factors
         .map(|(label, page, kind)| {
-            let state = match passed_at(state, &kind) {
+            let state = match last_verified_at(state, &kind) {
                 Some(at) => FactorCardState::Passed(at),
                 None if !mem::replace(&mut has_next, true) => FactorCardState::Next,
                 None => FactorCardState::Closed,
@@ -32,16 +31,16 @@ pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -
         .collect()
 }
 
-/// Returns the link to the next step after the page `current_page` of a factor.
+/// Returns the link to the walkthrough step after `current_page`.
 pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Page) -> Option<Link> {
     components::next_step(&cards(state, current_page, None), current_page.path(), context.app.walkthrough().path())
 }
 
-fn passed_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
+fn last_verified_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
     state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
 }
 
-/// Renders the page of a factor: the content beside the rail.
+/// Wraps a factor page's content in the sidebar layout.
 pub fn with_rail(
     state: &VisitState,
     current_page: Page,
@@ -52,7 +51,7 @@ pub fn with_rail(
     Ok(view! { <RailLayout cards=cards session=session here=current_page.path()>{content}</RailLayout> }.into_any())
 }
 
-/// Returns the session as the rail and the overview show it.
+/// Builds the session summary for the sidebar and overview page.
 pub fn session_view(state: &VisitState) -> Result<SessionView> {
     let address = if state.account().is_some() { Some(state.address()?) } else { None };
     Ok(SessionView {

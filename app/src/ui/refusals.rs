@@ -1,96 +1,93 @@
-//! The messages for refusals. All pages show the same message for a refusal, unless the [`Wording`] of a page or of a
-//! kind of factor replaces it.
+//! User-facing error messages. Pages and factor kinds can override the defaults by implementing [`Wording`].
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use super::components::{NoteText, NoteView};
 use crate::i18n::{CountdownMessage, Message, time};
 use postern_core::model::{AddressError, FactorId, Hint, KeyResponseError, Refusal, SendLimit, Timestamp};
 
-/// The messages that a page or a kind of factor can replace with its own.
+/// Error messages that a page or factor kind can override.
 pub trait Wording {
-    /// A field is empty, or a script did not fill it in.
+    /// Message for an empty required field.
     fn missing(&self) -> Message {
         message!("refusal-missing")
     }
 
-    /// The answer does not have the expected format.
+    /// Message for a malformed code.
     fn malformed(&self) -> Message {
         message!("refusal-malformed")
     }
 
-    /// A wrong answer; `hint` says why, while an enrolment is unconfirmed.
+    /// Message for a wrong code. During enrolment, `hint` gives the likely cause.
     fn wrong(&self, _hint: Option<&Hint>) -> Message {
         message!("refusal-wrong")
     }
 
-    /// An answer that was accepted before. `fresh_in_secs` is the number of seconds until the next code, or `None` if
-    /// the user creates it.
+    /// Message for a replayed code. `fresh_in_secs` is the time until the next code, for time-based factors.
     fn used(&self, _fresh_in_secs: Option<u64>) -> NoteText {
         message!("refusal-used").into()
     }
 
-    /// Too many wrong answers. The next attempt is allowed in `secs` seconds.
+    /// Message for a backoff of `secs` seconds after too many failed attempts.
     fn throttled(&self, secs: u64) -> NoteText {
         CountdownMessage { title: t!("refusal-throttled"), text: countdown!("refusal-try-in"), secs }.into()
     }
 
-    /// So many wrong answers that the factor is locked.
+    /// Message for a locked-out factor.
     fn locked(&self) -> Message {
         message!("refusal-locked")
     }
 
-    /// The factor was removed, or its enrolment expired.
+    /// Message for a removed factor or expired enrolment.
     fn gone(&self) -> Message {
         message!("account-factor-gone")
     }
 
-    /// The factor already exists.
+    /// Message for an already enrolled factor.
     fn exists(&self) -> Message {
         message!("refusal-exists")
     }
 
-    /// A field contains a value outside its range. `member` is the name of the field in the API.
+    /// Message for an out-of-range value. `member` is the API field name.
     fn bad_setting(&self, _member: &str) -> Message {
         message!("refusal-bad-name")
     }
 
-    /// A security key whose signature count did not rise.
+    /// Message for a security key whose signature counter did not increase.
     fn cloned(&self, _factor: FactorId) -> Message {
         message!("refusal-cloned")
     }
 
-    /// A security key that is not one of the requested ones.
+    /// Message for an unrecognised security key.
     fn unknown_key(&self) -> Message {
         message!("refusal-unknown-key")
     }
 
-    /// Another account has the address.
+    /// Message for an email address that belongs to another account.
     fn address_taken(&self) -> Message {
         message!("save-account-exists")
     }
 
-    /// The address is that of the account already.
+    /// Message for an email address that already belongs to this account.
     fn address_of_account(&self) -> Message {
         message!("refusal-address-of-account")
     }
 
-    /// Sign-up is closed for the address.
+    /// Message for an email address that is not allowed to sign up.
     fn sign_up_closed(&self) -> Message {
         sign_up_closed(None)
     }
 
-    /// The text that was entered for confirmation is wrong.
+    /// Message for incorrect confirmation text.
     fn not_confirmed(&self) -> Message {
         message!("account-codes-not-replaced")
     }
 }
 
-/// The default wording.
 pub struct DefaultWording;
 
 impl Wording for DefaultWording {}
 
-/// Returns the note for a refusal at `now`.
+/// Builds the error banner for a [`Refusal`].
 pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> NoteView {
     let secs = |until: &Timestamp| now.secs_until(*until);
     match refusal {
@@ -111,8 +108,8 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::AlreadyEnrolled => NoteView::refused(wording.exists()),
         Refusal::NoPendingCode => NoteView::refused(message!("email-code-expired")),
         Refusal::CodeVoid { .. } => NoteView::refused(message!("email-code-invalidated")),
-        Refusal::SendTooSoon { until } => NoteView::wait(sent_too_soon(secs(until))),
-        Refusal::TooManySends { until, limit } => NoteView::wait(too_many_sends(*limit, secs(until))),
+        Refusal::SendTooSoon { until } => NoteView::wait(resend_cooldown_message(secs(until))),
+        Refusal::TooManySends { until, limit } => NoteView::wait(email_rate_limit_message(*limit, secs(until))),
         Refusal::BadRegistration(error) | Refusal::BadAssertion(error) => {
             NoteView::refused(key_error_message(*error, wording))
         }
@@ -155,7 +152,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
     }
 }
 
-/// Returns the message for an invalid answer of a security key.
+/// Returns the message for an invalid WebAuthn response.
 fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message {
     match error {
         KeyResponseError::NoCeremony => message!("refusal-key-too-late"),
@@ -184,12 +181,12 @@ fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message 
     }
 }
 
-fn sent_too_soon(secs: u64) -> CountdownMessage {
+fn resend_cooldown_message(secs: u64) -> CountdownMessage {
     CountdownMessage { title: t!("email-code-sent-too-soon"), text: countdown!("email-code-resend-in"), secs }
 }
 
-/// Returns the message for a limit on emails. It names the limit, because another address or another network can help.
-fn too_many_sends(limit: SendLimit, secs: u64) -> CountdownMessage {
+/// Returns a message saying which email rate limit was hit, so the user knows whether to switch address or network.
+fn email_rate_limit_message(limit: SendLimit, secs: u64) -> CountdownMessage {
     let (title, text) = match limit {
         SendLimit::Address => {
             (t!("email-code-too-many-to-address"), countdown!("email-code-try-later-or-other-address"))

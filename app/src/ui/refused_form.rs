@@ -1,4 +1,4 @@
-//! What follows a refused form: a flash message for its page, or a step-up after which it can be sent again.
+//! Handles rejected form submissions by setting a flash message or redirecting to step-up.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,13 +9,13 @@ use super::path::Page;
 use postern_core::engine::InternalError;
 use postern_core::model::{FactorKind, Refusal};
 
-/// A form that was refused, with the fields that may be shown again.
+/// A rejected form submission, with the fields that are safe to echo.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RefusedForm {
     pub path: String,
-    /// Whether it had a submission token.
-    pub runs_once: bool,
-    /// Whether `echoed_fields` contains all of its fields, so that it can be sent again unchanged.
+    /// Whether the form carried an idempotency token.
+    pub has_submission_token: bool,
+    /// Whether `echoed` holds every submitted field, so that the form can be resubmitted unchanged.
     pub has_all_fields: bool,
     pub page: Page,
     pub echoed: EchoedFields,
@@ -33,17 +33,17 @@ impl RefusedForm {
         }
         let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
         let has_all_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
-        Self { path: path.to_owned(), runs_once, has_all_fields, page, echoed: echoed_fields }
+        Self { path: path.to_owned(), has_submission_token: runs_once, has_all_fields, page, echoed: echoed_fields }
     }
 
-    /// Returns what was typed in a field, if it may be shown again.
+    /// Returns a field's submitted value, for repopulating the form.
     pub fn echoed(&self, field: &str) -> Option<&str> {
         self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 }
 
-/// Handles a refusal and returns the page to go to. If a factor has to be verified first, stores the form until that is
-/// done; otherwise tells the form's page why it was refused.
+/// Returns the redirect target for a rejected form. Saves the form if step-up is required; otherwise sets an error
+/// flash message.
 pub(crate) async fn handle_refusal(
     context: &RequestContext,
     form: RefusedForm,
@@ -60,9 +60,9 @@ pub(crate) async fn handle_refusal(
                 .await?;
             Ok(Page::StepUp)
         }
-        // The session of an account has ended: the next request reports it.
+        // The signed-in session has ended; the next request shows the signed-out page.
         FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
-        // The person signed out in another tab, which began a visitor's session.
+        // The user signed out in another tab, so this session is now anonymous.
         FormRefusal::Shared(Refusal::NoSession) => {
             let flash = FlashMessage::from(Refusal::NoSession);
             context.set_flash(Page::SignIn, &flash).await?;
@@ -84,8 +84,8 @@ pub const STEP_UP_NOTE: &str = "/step-up";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingStepUp {
     pub form: RefusedForm,
-    /// The kinds of factor that are strong enough.
+    /// Factor kinds that satisfy the step-up.
     pub accepted_kinds: Vec<FactorKind>,
-    /// Whether the factor was verified.
+    /// Whether the step-up has been completed.
     pub is_confirmed: bool,
 }

@@ -1,6 +1,6 @@
-//! What page loaders and server functions return.
+//! Return types of page loaders and server functions.
 //!
-//! `#[server]` requires serde's traits of both types, although nothing encodes them: all their contents are skipped.
+//! `#[server]` requires serde impls, but these types are never serialised, so their fields are skipped.
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -27,7 +27,7 @@ pub struct Reply {
     /// The target of a redirect.
     #[serde(skip)]
     pub(super) target: Option<Page>,
-    /// The message for `target`.
+    /// Flash message to show on the `target` page.
     #[serde(skip)]
     pub(super) flash: Option<FlashMessage>,
 }
@@ -46,7 +46,7 @@ impl Reply {
 
     /// Responds with a JSON file to download.
     pub fn file(name: &str, content: &impl Serialize) -> Self {
-        // Plain structs of strings and numbers always encode.
+        // Serialising these plain structs cannot fail.
         Self::body("application/json", serde_json::to_string(content).unwrap_or_default())
             .header(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))
     }
@@ -66,12 +66,12 @@ impl Reply {
         Self::default().status(StatusCode::SEE_OTHER).header(header::LOCATION, location)
     }
 
-    /// Redirects to a page that reports an outcome.
+    /// Redirects with a success flash message.
     pub fn done(outcome: Outcome, page: Page) -> Self {
         Self::flash(outcome, page)
     }
 
-    /// Redirects to a page that shows a message.
+    /// Redirects with a flash message.
     pub fn flash(message: impl Into<FlashMessage>, page: Page) -> Self {
         Self { flash: Some(message.into()), ..Self::redirect(page) }
     }
@@ -110,12 +110,12 @@ impl IntoResponse for Reply {
     }
 }
 
-/// Why a page or a form failed.
+/// Error returned by a page loader or server function.
 #[derive(Debug, Serialize, Deserialize)]
 pub enum UiError {
     /// The request cannot be parsed.
     BadRequest,
-    /// A use case refused. After a form, the form's page explains why.
+    /// The service rejected the request. For forms, the reason is shown as a flash message.
     #[serde(skip)]
     Refused(FormRefusal),
     #[serde(skip)]

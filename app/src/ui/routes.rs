@@ -48,7 +48,7 @@ pub enum SessionPolicy {
     Required,
     /// The handler loads or starts the session itself.
     Optional,
-    /// No session. Repeated submissions of a form are recognised by their network.
+    /// No session. Form submissions are deduplicated per network.
     Anonymous,
     /// No middleware.
     None,
@@ -84,7 +84,7 @@ struct PageHandler {
 struct FormHandler {
     /// Decodes a body and calls the server function.
     run: fn(Bytes) -> BoxFuture<'static, UiResult>,
-    /// The page that shows refusals; `None` without a session.
+    /// The page to redirect to on error. `None` for sessionless forms.
     page: Option<Page>,
     echoed: Vec<&'static str>,
 }
@@ -118,8 +118,8 @@ impl Routes {
         self
     }
 
-    /// Adds a form that needs a session. After a refusal or a step-up, `page` gets the `echoed` fields in a flash
-    /// message. No other field is ever stored.
+    /// Adds a form that requires a session. On error or step-up, only the `echoed` fields are saved to repopulate
+    /// `page`.
     pub fn form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
         self.add_form::<F>(SessionPolicy::Required, F::PATH.to_owned(), Some(page), echoed)
     }
@@ -129,7 +129,7 @@ impl Routes {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
     }
 
-    /// Adds a form without a session. It has no flash messages and renders refusals itself.
+    /// Adds a form without a session. It has no flash messages and renders errors itself.
     pub fn public_form<F: ServerForm>(self) -> Self {
         self.form_with::<F>(SessionPolicy::Anonymous)
     }
@@ -248,7 +248,7 @@ impl Endpoint<PageHandler> {
     async fn load(&self) -> UiResult {
         match (self.handler.load)().await {
             Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SignIn)),
-            // Any other refusal of a page load is a bug.
+            // Page loaders should not reject a request for any other reason.
             Err(UiError::Refused(_)) if self.policy == SessionPolicy::Start => {
                 Err(InternalError::MissingSession.into())
             }
@@ -257,7 +257,7 @@ impl Endpoint<PageHandler> {
     }
 }
 
-/// Renders a page in one piece. The hydration data is drained, because it leaks if it is dropped unread.
+/// Renders a page without streaming. The hydration data is drained, because it leaks if it is dropped unread.
 fn render_without_hydration<V: IntoView + 'static>(
     view: V,
     hydration: BoxedFnOnce<PinnedStream<String>>,
@@ -271,8 +271,8 @@ fn render_without_hydration<V: IntoView + 'static>(
 }
 
 impl Endpoint<FormHandler> {
-    /// Browsers show the URL of a form that responds with a page. Opening that URL leads to the form's page, or else to
-    /// the parent path.
+    /// Builds the `POST` route, plus a `GET` redirect to the form's page or parent path, since the action URL can end
+    /// up in the address bar.
     fn into_route(self, has_page: bool) -> MethodRouter<Site> {
         let route = match self.handler.page {
             Some(page) => get(async move || Redirect::to(page.path())),

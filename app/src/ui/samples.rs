@@ -1,4 +1,4 @@
-//! Renders pages with made-up contents, for snapshots and for tests of rules that hold on every page.
+//! Renders pages with fixture data for snapshot and invariant tests.
 
 use std::fmt::Display;
 
@@ -12,7 +12,7 @@ use super::form::PageToken;
 use super::path::Page;
 use postern_core::model::Timestamp;
 
-/// Returns the current time of all samples.
+/// Returns the fixed timestamp used by all sample pages.
 pub fn at() -> Timestamp {
     Timestamp::from_secs(1_790_000_000)
 }
@@ -22,7 +22,7 @@ pub fn at() -> Timestamp {
 pub struct Samples(pub Vec<(String, String)>);
 
 impl Samples {
-    /// Renders a view as the page at `path`. `name` is that of its snapshot.
+    /// Renders a view as the page at `path`. `name` is the snapshot name.
     pub fn add<V: IntoAny>(&mut self, name: impl Display, path: impl Display, view: impl FnOnce() -> V) {
         let (name, here) = (name.to_string(), path.to_string());
         let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };

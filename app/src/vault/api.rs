@@ -1,5 +1,5 @@
-//! `/api/v1/vault`: vaults, whose entries are encrypted by their owners. The user hash alone authorizes access. The
-//! `open2fa` program uses these routes.
+//! `/api/v1/vault`: storage for client-side encrypted entries, compatible with the `open2fa` CLI. The `X-User-Hash`
+//! header is the only credential.
 
 use axum::extract::FromRequestParts;
 use http::request::Parts;
@@ -17,18 +17,17 @@ pub fn routes() -> OpenApiRouter<Vaults> {
         .routes(routes!(list, add, replace, remove))
 }
 
-/// The header that names the vault.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct UserHashHeader {
-    /// Names the vault and authorizes access to it: 1 to 128 printable ASCII characters, which its owner derives from a
-    /// secret and keeps secret. The server stores only a keyed hash, and never logs it.
+    /// The vault's identifier and bearer credential, derived client-side from a secret: 1 to 128 printable ASCII
+    /// characters. The server stores only a keyed hash, and never logs it.
     #[param(rename = "X-User-Hash", pattern = r"^[!-~]{1,128}$", example = "2NEpo7TZRRrLZSi2U0vQ8k")]
     user_hash: String,
 }
 
-/// The vault and the network of a request. Refuses a missing or invalid user hash before the body is read.
+/// Extracts the `X-User-Hash` header and the client's network, before the body is read.
 struct VaultRequest {
     user: UserHash,
     network: Network,
@@ -86,14 +85,13 @@ async fn status_with_slash() -> Json<Status> {
 #[derive(Serialize, ToSchema)]
 #[schema(as = VaultEntries)]
 struct EntryList {
-    /// In the order in which they were added.
+    /// All entries, in insertion order.
     totps: Vec<StoredEntry>,
 }
 
 /// List the entries of a vault
 ///
-/// Returns all entries, in the order in which they were added. Requests for vaults that do not exist are limited: 600
-/// an hour for a network.
+/// Returns all entries in insertion order. Requests for unknown vaults are limited to 600 an hour per network.
 #[utoipa::path(
     get,
     path = "/api/v1/vault/totps",
@@ -108,11 +106,11 @@ async fn list(State(vaults): State<Vaults>, request: VaultRequest) -> ApiResult<
     Ok(Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect() }))
 }
 
-/// Entries for a vault.
+/// The vault entries to add or remove.
 #[derive(Deserialize, ToSchema)]
 #[schema(as = GivenVaultEntries)]
 struct NewEntries {
-    /// At most 1,000.
+    /// Up to 1,000 entries.
     #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
     totps: Vec<NewEntry>,
 }
@@ -129,9 +127,9 @@ struct Added {
 
 /// Add entries to a vault
 ///
-/// Adds all entries or none. An entry that exists gets the new name, or none if none is given; of several names for one
-/// entry the last one counts. The first entry creates the vault. A network can create 10 vaults an hour, and add 16 MiB
-/// a day. A vault has at most 1,000 entries.
+/// Adds the entries atomically, creating the vault if needed. An existing entry's name is overwritten, or cleared if
+/// none is given; for duplicates, the last name wins. Each network can create 10 vaults an hour and add 16 MiB a day. A
+/// vault holds at most 1,000 entries.
 #[utoipa::path(
     post,
     path = "/api/v1/vault/totps",
@@ -157,8 +155,8 @@ async fn add(
 
 /// Replace an entry of a vault
 ///
-/// The change is atomic, and fails if the entry does not exist any more: if two devices increase the counter of an
-/// entry at the same time, one gets 409. The new entry takes the place of the old one.
+/// Replaces the entry atomically, keeping its position. Fails if the old entry no longer exists: if two devices
+/// increment an HOTP counter concurrently, one gets 409.
 #[utoipa::path(
     put,
     path = "/api/v1/vault/totps",
@@ -190,7 +188,7 @@ struct Removed {
 
 /// Remove entries from a vault
 ///
-/// Removes all of them in one step. Entries that do not exist are ignored. The vault is removed with its last entry.
+/// Removes the entries atomically, ignoring unknown ones. Removing the last entry deletes the vault.
 #[utoipa::path(
     delete,
     path = "/api/v1/vault/totps",
@@ -214,19 +212,19 @@ async fn remove(
     Ok(Json(Removed { deleted }))
 }
 
-/// An entry.
+/// A vault entry in a request.
 #[derive(Deserialize, ToSchema)]
 #[schema(as = GivenVaultEntry)]
 struct NewEntry {
     /// The encrypted entry: 1 to 4,096 printable ASCII characters.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
     enc_secret: String,
-    /// Its name in clear text: at most 512 characters, none of them a control character or a bidirectional override.
+    /// The unencrypted entry name: at most 512 characters, without control characters or bidirectional overrides.
     #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
     name: Option<String>,
 }
 
-/// An entry and the one that it replaces.
+/// A request to replace a vault entry.
 #[derive(Deserialize, ToSchema)]
 #[schema(as = VaultReplacement)]
 struct Replacement {
@@ -236,8 +234,8 @@ struct Replacement {
     /// The new encrypted entry: 1 to 4,096 printable ASCII characters.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "5fXrK1w4kD2mYdB3aPzQ7c")]
     enc_secret: String,
-    /// At most 512 characters, none of them a control character or a bidirectional override. Without it the name does
-    /// not change.
+    /// The new name: at most 512 characters, without control characters or bidirectional overrides. Omit it to keep the
+    /// current name.
     #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
     name: Option<String>,
 }
@@ -249,7 +247,7 @@ struct StoredEntry {
     /// The encrypted entry.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
     enc_secret: String,
-    /// Its name.
+    /// The unencrypted entry name.
     #[schema(required = true, example = "Shop")]
     name: Option<String>,
 }
@@ -265,7 +263,7 @@ fn parse_name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
     name.map(Name::parse).transpose()
 }
 
-/// Parses entries. Fails if one is invalid, or if there are more than a vault may have.
+/// Validates the entries and enforces [`MAX_ENTRIES`].
 fn parse_entries(inputs: Vec<NewEntry>) -> Result<Vec<Entry>> {
     if inputs.len() > MAX_ENTRIES {
         return Err(InvalidText::Totps.into());

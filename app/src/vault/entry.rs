@@ -1,4 +1,4 @@
-//! The entries of a vault, and the hash that identifies it: length-limited strings, opaque to the server.
+//! Validated vault input types. The server treats them as opaque, length-limited strings.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +8,7 @@ use postern_core::model::typed_text::overrides_direction;
 /// The maximum number of entries in a vault.
 pub const MAX_ENTRIES: usize = 1_000;
 
-/// The maximum lengths of a user hash and of an entry, in ASCII characters, and of a name, in characters.
+/// Input length limits, in characters.
 const MAX_HASH_LEN: usize = 128;
 const MAX_ENTRY_LEN: usize = 4096;
 const MAX_NAME_LEN: usize = 512;
@@ -17,7 +17,7 @@ const MAX_NAME_LEN: usize = 512;
 const ENCODING_OVERHEAD: usize = 32;
 /// The storage overhead of an entry that counts against the quota, in bytes.
 const ENTRY_OVERHEAD: usize = 256;
-/// Usage is rounded up to a multiple of this, so that a counter with one more digit needs no additional storage.
+/// Quota usage is rounded up to this many bytes, so that incrementing an HOTP counter rarely needs more quota.
 const USAGE_GRANULARITY: usize = 256;
 
 /// The API field that failed validation.
@@ -41,7 +41,7 @@ fn is_printable(text: &str, max_len: usize) -> bool {
     (1..=max_len).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-/// Identifies a vault and authorizes access to it: reading and changing all entries.
+/// A bearer credential that identifies a vault and grants read and write access.
 #[derive(Clone, Debug)]
 pub struct UserHash(Secret<String>);
 
@@ -58,7 +58,7 @@ impl UserHash {
     }
 }
 
-/// An entry as its owner's browser encrypted it.
+/// A vault entry's ciphertext, encrypted client-side.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct EncSecret(Secret<String>);
@@ -86,7 +86,7 @@ impl Name {
     ///
     /// The text has more than 512 characters, a control character or a bidirectional override.
     pub fn parse(text: String) -> Result<Self, InvalidText> {
-        // Stored as it was sent, so that a client can compare it.
+        // Not normalised, so that clients read back exactly the name they sent.
         let is_forbidden = |c: char| c.is_control() || overrides_direction(c);
         let is_valid = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(is_forbidden);
         if is_valid { Ok(Self(text.into())) } else { Err(InvalidText::Name) }
@@ -103,17 +103,17 @@ pub struct Entry {
     pub name: Option<Name>,
 }
 
-/// An entry and the one that it replaces.
+/// A request to replace a vault entry.
 #[derive(Clone, Debug)]
 pub struct Replacement {
     pub replaces: EncSecret,
     pub enc_secret: EncSecret,
-    /// `None` keeps the name.
+    /// The new name, or `None` to keep the current one.
     pub name: Option<Name>,
 }
 
 impl Entry {
-    /// Returns the size of the entry in a record, in bytes, or slightly more.
+    /// Returns an upper bound on the entry's serialized size, in bytes.
     pub(super) fn bytes(&self) -> usize {
         let name = self.name.as_ref().map_or(0, |name| name.expose().len());
         ENCODING_OVERHEAD + self.enc_secret.expose().len() + name

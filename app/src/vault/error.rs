@@ -1,4 +1,4 @@
-//! Why requests for vaults are refused. `api` maps them to problem documents, and the page's script to messages.
+//! Vault error types.
 
 use postern_core::engine;
 use postern_core::model::Timestamp;

@@ -1,4 +1,4 @@
-//! Work on all vaults: the daily sweep, and consistent copies for backups.
+//! Vault maintenance: daily quota recount and expiry, and consistent reads for backups.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -36,15 +36,14 @@ pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
 }
 
 impl Vaults {
-    /// Counts the usage of all vaults, and deletes those that were not used for the time that the operator set.
-    /// Returns how many were deleted.
+    /// Recomputes total quota usage and deletes vaults idle for longer than `unused_ttl`. Returns the number deleted.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn sweep(&self) -> Result<usize, InternalError> {
         let (now, store) = (self.backend.now(), &*self.backend.store);
-        let used_after = self.used_after(now).await?;
+        let idle_cutoff = self.idle_cutoff(now).await?;
         let (key, records) = (last_count_key(), &self.backend.records);
         let last_count = records.load::<Timestamp>(&key, now).await?;
         let reserved = self.quota.begin_count(store).await?;
@@ -52,19 +51,19 @@ impl Vaults {
         let mut scan = store.scan(Scope::Named(VAULT.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             for value in values {
-                let Some(record) = records.open_scanned::<VaultRecord>(&value)? else { continue };
+                let Some(record) = records.decrypt_scanned::<VaultRecord>(&value)? else { continue };
                 // A scan may return a vault twice.
                 if !seen.insert(value.key.slot().to_owned()) {
                     continue;
                 }
                 usage += record.usage;
-                if let Some(cutoff) = used_after.filter(|cutoff| record.last_used_at <= *cutoff) {
+                if let Some(cutoff) = idle_cutoff.filter(|cutoff| record.last_used_at <= *cutoff) {
                     let keys = VaultKeys { slot: value.key.slot().to_owned() };
                     deleted += usize::from(self.delete_unused(&keys, cutoff, now).await?);
                 }
             }
         }
-        // Of several instances that count at the same time, one corrects the sum.
+        // Compare-and-set ensures that only one of several concurrent sweeps corrects the quota.
         let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
         if records.write(&key, expect, &now, None, SideEffects::default(), now).await?.is_some() {
             self.quota.correct(store, reserved, usage).await?;
@@ -75,8 +74,8 @@ impl Vaults {
         Ok(deleted)
     }
 
-    /// Returns the time after which a vault must have been used to be kept; `None` if all vaults are kept.
-    async fn used_after(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
+    /// Returns the last-use cutoff for deleting idle vaults, or `None` if none can expire yet.
+    async fn idle_cutoff(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
         let (records, key) = (&self.backend.records, expiry_enabled_key());
         let Some(ttl) = self.unused_ttl else {
             records.store.delete(&key, Expect::Anything, now).await?;
@@ -96,13 +95,13 @@ impl Vaults {
     async fn delete_unused(
         &self,
         keys: &VaultKeys,
-        used_after: Timestamp,
+        idle_cutoff: Timestamp,
         now: Timestamp,
     ) -> Result<bool, InternalError> {
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         let found = update.load::<VaultRecord>().await?;
-        let Some(original) = found.filter(|record| record.last_used_at <= used_after) else { return Ok(false) };
+        let Some(original) = found.filter(|record| record.last_used_at <= idle_cutoff) else { return Ok(false) };
         match self.save(keys, &update, &Vault::empty(original), now).await {
             Ok(is_deleted) => Ok(is_deleted),
             Err(UseCaseError::InternalError(error)) => Err(error),
@@ -110,14 +109,14 @@ impl Vaults {
         }
     }
 
-    /// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+    /// Returns the store keys of a vault's storage pages, or `None` if its record is unreadable.
     pub fn page_keys(sealer: &Sealer, key: &Key, record: &[u8]) -> Option<Vec<Key>> {
         let vault: VaultRecord = records::open(sealer, key, record).ok()?;
         let keys = VaultKeys { slot: key.slot().to_owned() };
         Some(vault.pages.iter().map(|number| keys.page(*number)).collect())
     }
 
-    /// Reloads the pages of each scanned vault, because a scan reads a record and its pages at different times.
+    /// Reloads each scanned vault's storage pages to get a consistent snapshot, since scans are not atomic.
     ///
     /// # Errors
     ///
@@ -130,7 +129,7 @@ impl Vaults {
                     let keys = VaultKeys { slot: key.slot().to_owned() };
                     complete.extend(self.record_with_pages(&keys, record).await?);
                 }
-                // Pages are loaded with their record.
+                // Skip storage pages: they are reloaded with their vault record above.
                 _ if key.name().starts_with("vault/") => {}
                 content => complete.push(StoredValue { key, content }),
             }
@@ -155,7 +154,7 @@ impl Vaults {
                     .map(|(key, record)| StoredValue { key, content: Content::Record(record, None) })
                     .collect());
             }
-            // A page was replaced after the record was read.
+            // A concurrent write replaced a storage page. Reload the vault record and retry.
             match records.store.load(&keys.vault(), now).await? {
                 Some(changed) => record = changed,
                 None => return Ok(Vec::new()),

@@ -1,5 +1,5 @@
-//! Vaults: entries that users encrypt in their browser, stored under the user hash that identifies the vault. The
-//! server sees this hash, names and ciphertexts, but stores only a keyed hash of the user hash.
+//! Vaults: storage for TOTP secrets that are encrypted client-side. The server sees only ciphertexts, entry names and
+//! the vault's credential ([`UserHash`]), which it stores as a keyed hash.
 //!
 //! | Module | Contents |
 //! |---|---|
@@ -32,7 +32,7 @@ pub use service::{AddOutcome, Vaults};
 /// higher body limit.
 pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
     Routes::new()
-        .page(Page::Vault, page::load)
+        .page(Page::Vault, page::load_page)
         .compressed()
         .provide(vaults.clone())
         .merge(offline::routes(vaults, worker_script))

@@ -16,7 +16,7 @@ use super::service::Vaults;
 use crate::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
 use crate::ui::{Routes, SessionPolicy, Site};
 
-/// The folders of the modules that the page can load later.
+/// Directories of lazily loaded JavaScript modules, which must also be precached.
 const MODULE_DIRS: [&str; 2] = ["vault/", "qr/"];
 
 pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
@@ -31,13 +31,13 @@ pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
         .route(SessionPolicy::None, VAULT_MANIFEST, get(manifest))
 }
 
-/// Prepends the list of files to cache. Browsers reinstall a worker whose text changed, so a new version of the portal
-/// replaces the cached files.
+/// Serves the service worker with its precache list prepended. Any asset change alters the script, which makes browsers
+/// reinstall it and refresh the cache.
 fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use<> {
     let page = render_offline(site, vaults);
     let linked_assets = page.split('"').filter(|text| text.starts_with("/assets/"));
     let scripts = site.assets.scripts.iter();
-    let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|folder| script.name.starts_with(folder)));
+    let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|dir| script.name.starts_with(dir)));
     let files: BTreeSet<&str> =
         linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
     let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);

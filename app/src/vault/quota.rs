@@ -11,8 +11,8 @@ use std::sync::{Mutex, PoisonError};
 use super::records::quota_key;
 use postern_core::port::{Store, StoreError, Tally};
 
-/// The number of blocks into which the quota is divided. A smaller quota is reserved byte by byte.
-const BLOCKS: u64 = 1_024;
+/// Number of reservation blocks in the quota. Quotas below `MIN_DIVIDED_BYTES` are reserved exactly instead.
+const BLOCK_COUNT: u64 = 1_024;
 const MIN_DIVIDED_BYTES: u64 = 1 << 20;
 
 pub(super) struct Quota {
@@ -30,31 +30,31 @@ impl Quota {
         self.max_bytes
     }
 
-    const fn block(&self) -> u64 {
-        if self.max_bytes < MIN_DIVIDED_BYTES { 0 } else { self.max_bytes / BLOCKS }
+    const fn block_size(&self) -> u64 {
+        if self.max_bytes < MIN_DIVIDED_BYTES { 0 } else { self.max_bytes / BLOCK_COUNT }
     }
 
-    /// Reserves storage. Returns whether the limit allows it.
+    /// Reserves storage. Returns `false` if that would exceed the quota.
     pub async fn reserve(&self, store: &dyn Store, bytes: u64) -> Result<bool, StoreError> {
-        let missing = bytes - self.take(bytes);
-        if missing == 0 {
+        let shortfall = bytes - self.take(bytes);
+        if shortfall == 0 {
             return Ok(true);
         }
-        for extra in [self.block(), 0] {
-            if self.change(store, missing.saturating_add(extra).cast_signed()).await?.is_some() {
+        for extra in [self.block_size(), 0] {
+            if self.change(store, shortfall.saturating_add(extra).cast_signed()).await?.is_some() {
                 self.put_back(extra);
                 return Ok(true);
             }
         }
-        self.put_back(bytes - missing);
+        self.put_back(bytes - shortfall);
         Ok(false)
     }
 
     /// Releases storage that is not needed any more.
     pub async fn release(&self, store: &dyn Store, bytes: u64) -> Result<(), StoreError> {
         let unused = self.put_back(bytes);
-        if unused > 2 * self.block() {
-            let surplus = self.take(unused - self.block());
+        if unused > 2 * self.block_size() {
+            let surplus = self.take(unused - self.block_size());
             self.change(store, -surplus.cast_signed()).await?;
         }
         Ok(())
@@ -69,15 +69,15 @@ impl Quota {
     /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Concurrent
     /// changes are preserved.
     pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreError> {
-        let by = counted.cast_signed() - reserved.cast_signed();
-        store.tally(&Tally { key: quota_key(), delta: by, limit: u64::MAX }).await.map(drop)
+        let delta = counted.cast_signed() - reserved.cast_signed();
+        store.tally(&Tally { key: quota_key(), delta, limit: u64::MAX }).await.map(drop)
     }
 
-    async fn change(&self, store: &dyn Store, by: i64) -> Result<Option<u64>, StoreError> {
-        store.tally(&Tally { key: quota_key(), delta: by, limit: self.max_bytes }).await
+    async fn change(&self, store: &dyn Store, delta: i64) -> Result<Option<u64>, StoreError> {
+        store.tally(&Tally { key: quota_key(), delta, limit: self.max_bytes }).await
     }
 
-    /// Takes up to `bytes` of what this process has reserved.
+    /// Takes up to `bytes` from the process-local reservation, and returns the amount taken.
     fn take(&self, bytes: u64) -> u64 {
         let mut unused = self.unused.lock().unwrap_or_else(PoisonError::into_inner);
         let taken = bytes.min(*unused);
@@ -98,7 +98,7 @@ mod tests {
 
     use super::*;
 
-    /// A limit with blocks of 1,024 bytes.
+    /// A quota whose reservation block size is 1,024 bytes.
     const LIMIT: u64 = MIN_DIVIDED_BYTES;
 
     async fn reserved(store: &MemoryStore) -> u64 {
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn small_reservations_use_local_block() {
+    async fn small_reservations_do_not_update_shared_counter() {
         let (store, quota) = (MemoryStore::default(), Quota::new(LIMIT));
         for _ in 0..10 {
             assert!(quota.reserve(&store, 100).await.expect("store is available"));

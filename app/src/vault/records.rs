@@ -1,8 +1,6 @@
-//! The contents of a vault, and how they are divided into records: one record while the entries fit into
-//! [`PAGE_BYTES`], and pages beside it beyond that.
+//! Vault storage layout. Entries are stored inline up to [`PAGE_BYTES`], and in separate storage pages beyond that.
 //!
-//! A page is never changed. A change writes a new page in place of the old one, so that a reader who has loaded the
-//! record of a vault finds either all of its pages or notices that one is missing.
+//! Pages are copy-on-write, so a reader either gets a consistent snapshot or finds a page missing and retries.
 //!
 //! The slot of a vault is a keyed hash of its user hash, which spreads vaults over the nodes of a Redis Cluster.
 //!
@@ -22,13 +20,13 @@ use super::entry::{EncSecret, Entry, Replacement};
 use postern_core::model::Timestamp;
 use postern_core::port::{Entropy, Key};
 
-/// The slot of the records that all vaults share.
+/// Store key prefix for global vault bookkeeping, such as the quota counter.
 const SHARED_SLOT: &str = "vaults";
 
-/// The name of the records of vaults.
+/// Record name of each vault's root record.
 pub(super) const VAULT: &str = "vault";
 
-/// The keys of the records of one vault.
+/// Builds the store keys for one vault.
 pub(super) struct VaultKeys {
     pub slot: String,
 }
@@ -51,8 +49,8 @@ pub(super) fn last_count_key() -> Key {
     Key::new(SHARED_SLOT, "counted-at")
 }
 
-/// Returns the key of the time at which expiry was enabled. Use is not tracked before then, so without this record,
-/// enabling expiry would delete vaults that are in use.
+/// Returns the store key that records when vault expiry was enabled. Last use is not tracked before then, so idle time
+/// must be measured from that point at the earliest.
 pub(super) fn expiry_enabled_key() -> Key {
     Key::new(SHARED_SLOT, "unused-began")
 }
@@ -60,38 +58,37 @@ pub(super) fn expiry_enabled_key() -> Key {
 /// The maximum size of the entries in one record, in bytes.
 const PAGE_BYTES: usize = 64 << 10;
 
-/// Identifies a page within its vault. It is random, so that the page of a deleted vault is not mistaken for one of its
-/// successor.
+/// A storage page ID. Random, so that a deleted and recreated vault never reuses an ID.
 pub(super) type PageNumber = u64;
 
-/// The record of a vault.
+/// A vault's root record, holding either inline entries or references to storage pages.
 #[derive(Serialize, Deserialize)]
 pub(super) struct VaultRecord {
     /// When the vault was last used, with the precision of a day.
     pub last_used_at: Timestamp,
-    /// The usage of all entries, in bytes.
+    /// Total quota usage in bytes.
     pub usage: u64,
-    /// All entries, if there are no pages.
+    /// Inline entries. Empty if the vault is split into storage pages.
     entries: Vec<Entry>,
-    /// The pages that contain the entries, in order.
+    /// IDs of the vault's storage pages, in order.
     pub pages: Vec<PageNumber>,
 }
 
 impl VaultRecord {
-    /// The record of a vault that does not exist.
+    /// An empty placeholder for a vault that does not exist yet.
     pub const NONE: Self =
         Self { last_used_at: Timestamp::from_secs(0), usage: 0, entries: Vec::new(), pages: Vec::new() };
 
-    /// Whether the vault was emptied. Its record expires at once, but a clock that is behind may still see it.
+    /// Returns whether the vault has no entries. Empty records expire at once, but clock skew can keep them visible.
     pub const fn is_empty(&self) -> bool {
         self.usage == 0
     }
 }
 
-/// The entries of a record or of a page.
+/// An in-memory chunk of vault entries.
 #[derive(Clone)]
 struct Page {
-    /// The page that has these entries; `None` if they are in the record of the vault or have changed.
+    /// The storage page ID, or `None` if the entries are inline or have unsaved changes.
     number: Option<PageNumber>,
     entries: Vec<Entry>,
 }
@@ -102,12 +99,12 @@ impl Page {
     }
 }
 
-/// The writes and deletions that store a vault.
+/// The store operations needed to save a vault.
 pub(super) struct PageChanges {
     pub record: VaultRecord,
-    /// The pages to write.
+    /// Storage pages to write.
     pub new: Vec<(PageNumber, Vec<Entry>)>,
-    /// The pages to delete.
+    /// Storage pages to delete.
     pub obsolete: Vec<PageNumber>,
 }
 
@@ -116,7 +113,7 @@ pub(super) struct PageChanges {
 pub(super) struct Contents(Vec<Page>);
 
 impl Contents {
-    /// Takes the entries out of a record, or joins those of its pages.
+    /// Builds the contents from the loaded storage pages, or from the record's inline entries if there are none.
     pub fn new(record: &mut VaultRecord, pages: Vec<Vec<Entry>>) -> Self {
         if pages.is_empty() {
             return Self(vec![Page { number: None, entries: std::mem::take(&mut record.entries) }]);
@@ -133,12 +130,12 @@ impl Contents {
         self.0.iter().map(|page| page.entries.len()).sum()
     }
 
-    /// Returns the usage of all entries, in bytes.
+    /// Returns the total quota usage in bytes.
     pub fn usage(&self) -> u64 {
         self.0.iter().flat_map(|page| &page.entries).map(Entry::usage).sum()
     }
 
-    /// Returns page and position of every entry.
+    /// Maps each entry's ciphertext to its storage page index and offset.
     fn positions(&self) -> HashMap<&str, (usize, usize)> {
         let pages = self.0.iter().enumerate();
         let positions = pages.flat_map(|(page, contents)| {
@@ -147,8 +144,8 @@ impl Contents {
         positions.map(|(entry, position)| (entry.enc_secret.expose(), position)).collect()
     }
 
-    /// Adds entries at the end. One that exists keeps its position and gets the new name, and of several names for one
-    /// entry the last one counts. Returns whether this changed anything.
+    /// Appends new entries and renames existing ones in place; for duplicates, the last name wins. Returns whether
+    /// anything changed.
     pub fn put(&mut self, entries: &[Entry]) -> bool {
         let (end, mut added) = (self.0.len(), 0..);
         let mut positions = self.positions();
@@ -170,14 +167,14 @@ impl Contents {
         if self.0.pop_if(|added| added.entries.is_empty()).is_none()
             && let [.., last, _] = &mut self.0[..]
         {
-            // Written together with the added entries, so that a vault that grows entry by entry has full pages.
+            // Mark the last storage page dirty so that appended entries fill it instead of starting a new one.
             last.number = None;
         }
         has_changed
     }
 
-    /// Puts an entry in the position of the one that it replaces, and returns it; `None` if there is none to replace.
-    /// If the vault already has the new entry, that one is removed from its position.
+    /// Replaces an entry in place and removes any duplicate of the new entry. Returns the new entry, or `None` if the
+    /// old one does not exist.
     pub fn replace(&mut self, replacement: &Replacement) -> Option<Entry> {
         let Replacement { replaces, enc_secret, name } = replacement;
         let (old, duplicate) = {
@@ -210,16 +207,16 @@ impl Contents {
         before - self.len()
     }
 
-    /// Divides the entries into records.
-    pub fn paginate(self, old_pages: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
+    /// Splits the entries into storage pages, reusing unchanged ones.
+    pub fn paginate(self, old_pages: &[PageNumber], last_used_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
         let usage = self.usage();
-        let record = |entries, pages| VaultRecord { last_used_at: opened_at, usage, entries, pages };
+        let record = |entries, pages| VaultRecord { last_used_at, usage, entries, pages };
         if self.0.iter().map(Page::bytes).sum::<usize>() <= PAGE_BYTES {
             let record = record(self.into_entries(), Vec::new());
             return PageChanges { record, new: Vec::new(), obsolete: old_pages.to_vec() };
         }
         let (mut pages, mut new) = (Vec::with_capacity(self.0.len()), Vec::new());
-        for page in self.join_changed() {
+        for page in self.merge_dirty_pages() {
             if let Some(number) = page.number {
                 pages.push(number);
                 continue;
@@ -234,8 +231,8 @@ impl Contents {
         PageChanges { record: record(Vec::new(), pages), new, obsolete }
     }
 
-    /// Merges adjacent changed pages.
-    fn join_changed(self) -> Vec<Page> {
+    /// Merges adjacent storage pages that have unsaved changes.
+    fn merge_dirty_pages(self) -> Vec<Page> {
         let mut joined: Vec<Page> = Vec::with_capacity(self.0.len());
         for page in self.0 {
             match joined.last_mut() {
@@ -280,7 +277,7 @@ mod tests {
         Entry { enc_secret, name: None }
     }
 
-    /// A vault in memory, as a store would have it.
+    /// An in-memory stand-in for a stored vault.
     struct TestVault {
         record: VaultRecord,
         pages: Vec<(PageNumber, Vec<Entry>)>,
@@ -338,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn change_of_one_entry_writes_one_page() {
+    fn updating_one_entry_rewrites_one_storage_page() {
         let entries: Vec<_> = (0..1_000).map(|number| entry(number, 1_000)).collect();
         let mut stored = TestVault::new(&entries);
         let pages = stored.pages.len();
@@ -357,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn vault_that_grows_entry_by_entry_has_full_pages() {
+    fn incremental_appends_do_not_fragment_storage_pages() {
         let mut stored = TestVault::new(&[]);
         for number in 0..400 {
             stored.change(|contents| assert!(contents.put(&[entry(number, 1_000)])));
@@ -367,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn largest_vault_fits_into_its_records() {
+    fn full_vault_stays_within_record_size_limit() {
         let name = super::super::entry::Name::parse("ß".repeat(512)).expect("valid name");
         let entries: Vec<_> =
             (0..1_000).map(|number| Entry { name: Some(name.clone()), ..entry(number, 4_096) }).collect();

@@ -1,4 +1,4 @@
-//! Lists, adds, replaces and removes the entries of a vault, within rate limits by network.
+//! Vault operations (list, add, replace, remove) and their per-network rate limits.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,25 +15,22 @@ use postern_core::port::{Count, SideEffects, Window};
 /// The default storage quota of all vaults together.
 const DEFAULT_MAX_BYTES: u64 = 512 << 20;
 
-/// The maximum number of new vaults from one network.
-const NEW_VAULTS: Window = Window { limit: 10, span: Duration::from_hours(1) };
+/// Per-network rate limit on vault creation.
+const NEW_VAULT_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
 
-/// The maximum number of requests from one network for vaults that do not exist. A user hash has 128 bits and cannot be
-/// guessed, so the limit protects against load.
-const UNKNOWN_VAULTS: Window = Window { limit: 600, span: Duration::from_hours(1) };
+/// Per-network rate limit on requests for unknown vaults. It only bounds load: 128-bit credentials cannot be guessed.
+const MISS_LIMIT: Window = Window { limit: 600, span: Duration::from_hours(1) };
 
-/// Growth is counted in units of this many bytes. Small additions are mostly not counted at all, so that not every
-/// request from a network writes the same record.
+/// Unit of [`GROWTH_LIMIT`]. Sizes are rounded stochastically, so most small writes skip the shared counter.
 const GROWTH_UNIT_BYTES: u64 = 256 << 10;
 
-/// 16 MiB a day: three times the largest vault, so that no network fills the store within days. Removing entries does
-/// not reduce the count.
+/// Per-network limit on added storage: 16 MiB a day, about three full vaults. Deletions are not credited back.
 const GROWTH_LIMIT: Window = Window { limit: 64, span: Duration::from_hours(24) };
 
-/// How precisely a vault records when it was last used.
+/// Minimum interval between updates of a vault's `last_used_at`.
 const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
 
-/// The entries of a vault after some were added.
+/// The result of [`Vaults::add`].
 #[derive(Debug)]
 pub struct AddOutcome {
     /// Whether the vault was created.
@@ -41,7 +38,7 @@ pub struct AddOutcome {
     pub entries: Vec<Entry>,
 }
 
-/// A vault to be changed.
+/// A vault loaded into memory for modification.
 pub(super) struct Vault {
     pub contents: Contents,
     /// The record that was loaded, without its entries.
@@ -54,7 +51,7 @@ impl Vault {
     }
 }
 
-/// The use cases of vaults.
+/// Service for reading and modifying vaults.
 #[derive(Clone)]
 pub struct Vaults {
     pub(super) backend: Arc<Backend>,
@@ -68,13 +65,13 @@ impl Vaults {
         Self { backend, quota: Arc::new(Quota::new(DEFAULT_MAX_BYTES)), unused_ttl: None }
     }
 
-    /// Sets the maximum usage of all vaults together, in bytes.
+    /// Sets the storage quota shared by all vaults, in bytes.
     #[must_use]
     pub fn with_max_bytes(self, max_bytes: u64) -> Self {
         Self { quota: Arc::new(Quota::new(max_bytes)), ..self }
     }
 
-    /// Sets after which time without use [`sweep`](Self::sweep) deletes a vault; `None` keeps vaults forever.
+    /// Sets the idle time after which [`sweep`](Self::sweep) deletes a vault. `None` disables expiry.
     #[must_use]
     pub fn with_unused_ttl(self, ttl: Option<Duration>) -> Self {
         Self { unused_ttl: ttl, ..self }
@@ -84,37 +81,36 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] after too many of those from the network.
+    /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] once the network is rate limited.
     pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         let Some(vault) = self.load(&keys, &mut update, now).await? else {
-            return Err(self.refuse_unknown(network).await?.into());
+            return Err(self.unknown_vault_error(network).await?.into());
         };
         if self.needs_touch(&vault, now) {
-            // On a conflict, another request has written the vault.
+            // Ignore write conflicts: the concurrent write has already updated `last_used_at`.
             self.save(&keys, &update, &vault, now).await?;
         }
         Ok(vault.contents.into_entries())
     }
 
-    /// Adds entries, and creates the vault if there is none. An entry that exists gets its new name. If an entry occurs
-    /// several times, its last name counts.
+    /// Adds entries, creating the vault if needed. Existing entries are renamed; for duplicates, the last name wins.
     ///
     /// # Errors
     ///
-    /// Refuses if the vault or the storage quota is full, or the network exceeds a rate limit.
+    /// Fails if the vault or the storage quota is full, or the network exceeds a rate limit.
     pub async fn add(&self, user: &UserHash, network: Network, entries: Vec<Entry>) -> Result<AddOutcome> {
         let (keys, now) = (self.keys(user), self.backend.now());
-        let (mut is_counted, mut counted) = (false, 0);
+        let (mut is_counted, mut charged) = (false, 0);
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         loop {
             let found = self.load(&keys, &mut update, now).await?;
             let is_new = found.is_none();
             if is_new && entries.is_empty() {
-                return match self.refuse_unknown(network).await? {
+                return match self.unknown_vault_error(network).await? {
                     VaultRefusal::NoVault => Ok(AddOutcome { user_created: false, entries }),
                     refusal => Err(refusal.into()),
                 };
@@ -128,7 +124,7 @@ impl Vaults {
                 self.count_new_vault(network, now).await?;
                 is_counted = true;
             }
-            self.count_growth(network, &vault, &mut counted, now).await?;
+            self.count_growth(network, &vault, &mut charged, now).await?;
             let needs_write = has_changed || self.needs_touch(&vault, now);
             if !needs_write || self.save(&keys, &update, &vault, now).await? {
                 if is_new {
@@ -144,23 +140,23 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// [`VaultRefusal::EntryGone`]; also refuses growth beyond the storage quota or the limit of the network.
+    /// Fails if the entry no longer exists, or the storage quota or per-network growth limit is exceeded.
     pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
         let (keys, now) = (self.keys(user), self.backend.now());
-        let mut counted = 0;
+        let mut charged = 0;
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut vault = self.load(&keys, &mut update, now).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
-            self.count_growth(network, &vault, &mut counted, now).await?;
+            self.count_growth(network, &vault, &mut charged, now).await?;
             if self.save(&keys, &update, &vault, now).await? {
                 return Ok(entry);
             }
         }
     }
 
-    /// Removes entries, and the vault with the last one. Returns how many of them existed.
+    /// Removes entries and returns the number removed. Deletes the vault if it becomes empty.
     ///
     /// # Errors
     ///
@@ -180,11 +176,11 @@ impl Vaults {
 
     /// Returns whether the time of last use has to be updated.
     fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
-        let opened_at = vault.original.last_used_at;
-        self.unused_ttl.is_some() && !(opened_at <= now && now < opened_at + TOUCH_INTERVAL)
+        let last_used_at = vault.original.last_used_at;
+        self.unused_ttl.is_some() && !(last_used_at <= now && now < last_used_at + TOUCH_INTERVAL)
     }
 
-    /// Loads a vault with its pages; `None` if it does not exist.
+    /// Loads a vault and its storage pages. Returns `None` if it does not exist.
     async fn load(
         &self,
         keys: &VaultKeys,
@@ -197,7 +193,7 @@ impl Vaults {
             };
             let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
             let pages = self.backend.records.load_each(&page_keys, now).await?;
-            // A missing page was replaced after the record was read.
+            // If a storage page is missing, a concurrent write replaced it, so retry.
             if let Some(pages) = pages.into_iter().collect() {
                 return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
             }
@@ -227,7 +223,7 @@ impl Vaults {
         Ok(written)
     }
 
-    /// Returns the record of a vault, and the changes of its pages that are written with it.
+    /// Builds the vault's root record and the encrypted storage page updates to commit with it.
     fn seal(
         &self,
         keys: &VaultKeys,
@@ -252,33 +248,31 @@ impl Vaults {
     }
 
     async fn count_new_vault(&self, network: Network, now: Timestamp) -> Result<()> {
-        match self.backend.count_by_network(network, "vaults-new", &NEW_VAULTS, now).await? {
+        match self.backend.count_by_network(network, "vaults-new", &NEW_VAULT_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(VaultRefusal::TooManyNewVaults { until }.into()),
         }
     }
 
-    /// Counts a request for a vault that does not exist, and returns its refusal.
-    async fn refuse_unknown(&self, network: Network) -> Result<VaultRefusal, InternalError> {
-        Ok(
-            match self.backend.count_by_network(network, "vaults-unknown", &UNKNOWN_VAULTS, self.backend.now()).await? {
-                Count::Within(_) => VaultRefusal::NoVault,
-                Count::Over(until) => VaultRefusal::TooManyUnknown { until },
-            },
-        )
+    /// Applies the rate limit for unknown vaults and returns the error to report.
+    async fn unknown_vault_error(&self, network: Network) -> Result<VaultRefusal, InternalError> {
+        Ok(match self.backend.count_by_network(network, "vaults-unknown", &MISS_LIMIT, self.backend.now()).await? {
+            Count::Within(_) => VaultRefusal::NoVault,
+            Count::Over(until) => VaultRefusal::TooManyUnknown { until },
+        })
     }
 
-    /// Counts by how many bytes a vault grows, minus those that an earlier attempt of the same write has `counted`.
-    async fn count_growth(&self, network: Network, vault: &Vault, counted: &mut u64, now: Timestamp) -> Result<()> {
-        let bytes = vault.contents.usage().saturating_sub(vault.original.usage).saturating_sub(*counted);
+    /// Charges the vault's growth to the network's limit. `charged` prevents double charging on retries.
+    async fn count_growth(&self, network: Network, vault: &Vault, charged: &mut u64, now: Timestamp) -> Result<()> {
+        let bytes = vault.contents.usage().saturating_sub(vault.original.usage).saturating_sub(*charged);
         if bytes == 0 {
             return Ok(());
         }
-        *counted += bytes;
+        *charged += bytes;
         if let Some(until) = self.backend.network_limited_until(network, "vault-growth", &GROWTH_LIMIT, now).await? {
             return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
         }
-        for _ in 0..units(bytes, random(&*self.backend.entropy)) {
+        for _ in 0..growth_units(bytes, random(&*self.backend.entropy)) {
             if let Count::Over(until) =
                 self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await?
             {
@@ -289,8 +283,8 @@ impl Vaults {
     }
 }
 
-/// Returns the whole units of `bytes`, plus one with the probability of the remainder, so that the average is exact.
-const fn units(bytes: u64, random: u64) -> u64 {
+/// Converts `bytes` to growth units with unbiased stochastic rounding.
+const fn growth_units(bytes: u64, random: u64) -> u64 {
     let rest = bytes % GROWTH_UNIT_BYTES;
     bytes / GROWTH_UNIT_BYTES + if random % GROWTH_UNIT_BYTES < rest { 1 } else { 0 }
 }
@@ -304,8 +298,8 @@ mod tests {
         for bytes in
             [1, 512, GROWTH_UNIT_BYTES - 1, GROWTH_UNIT_BYTES, 3 * GROWTH_UNIT_BYTES + 512, 17 * GROWTH_UNIT_BYTES]
         {
-            let counted: u64 = (0..GROWTH_UNIT_BYTES).map(|random| units(bytes, random)).sum();
-            assert_eq!(counted, bytes);
+            let charged: u64 = (0..GROWTH_UNIT_BYTES).map(|random| growth_units(bytes, random)).sum();
+            assert_eq!(charged, bytes);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `/phone`, in a demo only: an authenticator app for users who have none at hand.
+//! `/phone` (demo mode only): a simulated authenticator app.
 
 use super::demo::{Demo, MovingFactor, PhoneCode};
 use crate::ui::prelude::*;
@@ -8,10 +8,10 @@ use postern_core::model::{Refusal, Timestamp};
 const PAGE: Page = Page::Phone;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load).form::<Scan>(PAGE, &[]).form::<Press>(PAGE, &[]).form::<Remove>(PAGE, &[])
+    Routes::new().page(PAGE, load_page).form::<Scan>(PAGE, &[]).form::<Press>(PAGE, &[]).form::<Remove>(PAGE, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, demo) = context::<Demo>()?;
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
@@ -49,7 +49,7 @@ async fn remove(entry: Input) -> UiResult {
 fn AuthenticatorPage(
     #[prop(into)] issuer: String,
     codes: Vec<PhoneCode>,
-    /// Whether there is a TOTP and an HOTP QR code to scan.
+    /// Whether a QR code is waiting to be scanned, as `[TOTP, HOTP]`.
     unscanned: [bool; 2],
     flash: FlashMessage,
     now: Timestamp,
@@ -63,7 +63,7 @@ fn AuthenticatorPage(
         MovingFactor::Time { expires_at, .. } => Some(expires_at),
         MovingFactor::Counter { .. } => None,
     };
-    // Only the code that expires first reloads the page.
+    // Reload the page when the earliest TOTP code expires.
     let reload_at = codes.iter().filter_map(expiry).min();
     let has_totp = unscanned[0] || reload_at.is_some();
     let has_hotp = unscanned[1] || codes.iter().any(|code| expiry(code).is_none());

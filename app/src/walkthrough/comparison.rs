@@ -1,4 +1,4 @@
-//! A table of what each factor protects against. On a phone, the same cells are a list of cards.
+//! A table of the threats that each factor protects against. Shown as cards on small screens.
 
 use leptos::prelude::*;
 

@@ -22,7 +22,7 @@ struct Entry {
     state: ScannedSecret,
 }
 
-/// The contents of a scanned QR code. The counter of an HOTP entry is the phone's own, independent of the portal's.
+/// The contents of a scanned QR code. The simulated app keeps its own HOTP counter, independent of the server's.
 #[derive(Serialize, Deserialize)]
 enum ScannedSecret {
     Totp(totp::State),
@@ -30,7 +30,7 @@ enum ScannedSecret {
 }
 
 impl ScannedSecret {
-    /// Returns what the QR code of a factor contains; `None` if its kind has none.
+    /// Extracts the OTP secret from a TOTP or HOTP factor. Returns `None` for other factor kinds.
     fn from_record(record: &FactorRecord) -> Result<Option<Self>, Unreadable> {
         if record.kind == totp::KIND {
             return Ok(Some(Self::Totp(totp::State::read(&record.state)?)));
@@ -42,7 +42,7 @@ impl ScannedSecret {
     }
 }
 
-/// A code on the phone's screen.
+/// A code shown in the simulated authenticator app.
 #[derive(Debug)]
 pub struct PhoneCode {
     pub factor: FactorId,
@@ -51,7 +51,7 @@ pub struct PhoneCode {
     pub moving_factor: MovingFactor,
 }
 
-/// What changes the code (RFC 4226 §5.1).
+/// The OTP moving factor: time or a counter (RFC 4226 §5.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MovingFactor {
     Time { period: u64, expires_at: Timestamp },
@@ -85,7 +85,7 @@ impl Demo {
         Self { backend: Arc::clone(&holders.backend), holders }
     }
 
-    /// Stores an email in the outbox of the session that requested it, if one did.
+    /// Stores an email in the requesting session's outbox. Emails without a session are ignored.
     ///
     /// # Errors
     ///
@@ -106,11 +106,11 @@ impl Demo {
     /// Fails if the store is unavailable.
     pub async fn outbox(&self, visit: &Visit) -> Result<Vec<Email>> {
         let log = keys::outbox(visit.session.handle);
-        let sealed = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
-        Ok(sealed.iter().map(|sealed| self.backend.records.open(&log, sealed)).collect::<Result<_, _>>()?)
+        let encrypted = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
+        Ok(encrypted.iter().map(|encrypted| self.backend.records.open(&log, encrypted)).collect::<Result<_, _>>()?)
     }
 
-    /// Returns the codes on the phone's screen.
+    /// Returns the current codes in the simulated authenticator app.
     ///
     /// # Errors
     ///
@@ -120,7 +120,7 @@ impl Demo {
         Ok(self.phone_entries(visit, now).await?.into_iter().map(|entry| PhoneCode::new(entry, now)).collect())
     }
 
-    /// Adds all pending enrolments with a QR code to the phone.
+    /// Adds all pending TOTP and HOTP enrolments to the simulated authenticator app.
     ///
     /// # Errors
     ///
@@ -142,7 +142,7 @@ impl Demo {
         self.save_phone(visit, &entries, state.now).await
     }
 
-    /// Shows the next code of an HOTP entry, as pressing its button does.
+    /// Advances an HOTP entry's counter, simulating a button press.
     ///
     /// # Errors
     ///
@@ -158,7 +158,7 @@ impl Demo {
         self.save_phone(visit, &entries, now).await
     }
 
-    /// Removes an entry from the phone.
+    /// Removes an entry from the simulated authenticator app.
     pub(super) async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Result<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
@@ -171,13 +171,13 @@ impl Demo {
         Ok(record.map(|(entries, _)| entries).unwrap_or_default())
     }
 
-    /// Writes without a condition: a session has one phone and one user, so the last write wins.
+    /// Saves the simulated app's entries. Last write wins, since a session has only one user.
     async fn save_phone(&self, visit: &Visit, entries: &[Entry], now: Timestamp) -> Result<()> {
         let key = keys::phone(visit.session.handle);
-        let sealed = self.backend.records.seal(&key, &entries)?;
+        let encrypted = self.backend.records.seal(&key, &entries)?;
         self.backend
             .store
-            .write(Write::new(key, Expect::Anything, sealed, Some(visit.session.expires_at)), now)
+            .write(Write::new(key, Expect::Anything, encrypted, Some(visit.session.expires_at)), now)
             .await?;
         Ok(())
     }

@@ -12,7 +12,7 @@ use crate::ui::Routes;
 
 pub use demo::{Demo, MovingFactor, PhoneCode};
 
-/// Returns the routes. Those of the demo exist only with `demo`.
+/// Returns the walkthrough routes, plus the demo routes if `demo` is set.
 pub fn routes(holders: Holders, demo: Option<Demo>) -> Routes {
     let demo = demo.map(|demo| outbox::routes().merge(authenticator::routes()).provide(demo));
     overview::routes().provide(holders).merge(demo.unwrap_or_default())

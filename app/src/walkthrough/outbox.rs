@@ -6,17 +6,17 @@ use crate::ui::prelude::*;
 use postern_core::model::Email;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::Outbox, load)
+    Routes::new().page(Page::Outbox, load_page)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, demo) = context::<Demo>()?;
     let emails = demo.outbox(&context.visit).await?;
     let page = view! { <OutboxPage emails base_url=format!("{}/", context.app.origin) /> };
     Ok(Reply::page(t!("demo-outbox-title"), &["local-time.js"], page))
 }
 
-/// Only URLs below `base_url` become links.
+/// Lists the demo emails. Only URLs that start with `base_url` are turned into links.
 #[component]
 fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
     let (label, kind) =
@@ -35,7 +35,7 @@ fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
             <article class="card letter">
                 <h2>{email.subject.expose().clone()}</h2>
                 <p class="quiet">{embed(&sent, view! { <TimeOfDay at=email.created_at /> })}</p>
-                <div class="letter-text">{with_links(email.text.expose(), &base_url)}</div>
+                <div class="letter-text">{linkify(email.text.expose(), &base_url)}</div>
             </article>
         }
     });
@@ -49,7 +49,7 @@ fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
     }
 }
 
-fn with_links(text: &str, base_url: &str) -> Vec<AnyView> {
+fn linkify(text: &str, base_url: &str) -> Vec<AnyView> {
     text.split_inclusive(char::is_whitespace)
         .map(|word| {
             let url = word.trim_end();

@@ -1,4 +1,4 @@
-//! `/try`, the walkthrough of all kinds of factor, and `/`, which is the walkthrough or a short description.
+//! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or a short introduction.
 
 use super::comparison::Comparison;
 use crate::holders::Holders;
@@ -31,7 +31,7 @@ async fn load_walkthrough(title: String) -> UiResult {
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save /> }))
 }
 
-/// Begins the new session first, so that the old one keeps its factors if the network has reached its limit.
+/// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over")]
 async fn start_over() -> UiResult {
     let (context, holders) = context::<Holders>()?;
@@ -67,7 +67,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    // A page has at most one primary button: the next step, or else the link that saves the factors.
+    // Show only one primary button. The next-step link takes precedence over the save link.
     let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
     let next = next.map(|card| view! { <ButtonLink label=card.label.continue_to href=card.path /> });
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();

@@ -1,4 +1,4 @@
-//! Checks of the Fluent files that the compiler does not make.
+//! Consistency checks for the Fluent translation files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,7 +9,7 @@ use postern_core::model::Language;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
-/// Returns the placeholders (`$argument` or the id of another message) of each `id` and `id.attribute`.
+/// Maps each message ID and `id.attribute` to the variables and messages that it references.
 fn messages(language: Language) -> BTreeMap<String, BTreeSet<String>> {
     let source = fs::read_to_string(format!("{ROOT}/i18n/{}/postern-app.ftl", language.tag())).expect("a Fluent file");
     let resource = fluent_syntax::parser::parse(&*source).map_err(|(_, errors)| errors).expect("valid syntax");
@@ -73,9 +73,9 @@ fn every_message_is_used() {
     assert!(unused.is_empty(), "{unused:?}");
 }
 
-/// `fl!` checks arguments only if a call has at least one.
+/// The `fl!` macro does not detect missing arguments if a call passes none.
 #[test]
-fn no_call_omits_all_arguments() {
+fn messages_with_variables_are_never_used_without_arguments() {
     let (messages, sources) = (messages(Language::English), sources());
     for (call, attribute) in [("t!(", ""), ("message!(", ""), ("message!(", ".text")] {
         for (arguments, _) in sources.split(call).filter_map(|rest| rest.split_once(')')) {

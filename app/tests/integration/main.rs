@@ -1,4 +1,4 @@
-//! Tests of the use cases, with an in-memory store and a stopped clock.
+//! Integration tests that use an in-memory store and a manual clock.
 
 mod accounts;
 mod architecture;

@@ -17,10 +17,10 @@ use testkit::smtp::SmtpServer;
 
 use crate::load::RequestSequence;
 
-/// A measured kind of request: a row of the table.
+/// One row of the results table.
 pub struct Benchmark {
     pub name: &'static str,
-    /// How many records the floor loads from Redis, how many signatures it verifies, and how many bytes it responds with.
+    /// The number of Redis round trips that the baseline server makes per request.
     pub round_trips: usize,
     pub signatures: usize,
     pub bytes: usize,
@@ -29,18 +29,18 @@ pub struct Benchmark {
 
 #[derive(Clone, Copy)]
 enum Scenario {
-    /// Wrong codes of a visitor, as many as the throttle allows without a wait.
+    /// Wrong TOTP codes, staying below the throttling threshold.
     WrongCode,
-    /// Correct codes of a visitor, one after the other.
+    /// Consecutive valid HOTP codes.
     ValidCode,
-    /// Wrong codes of a client's users.
+    /// Wrong TOTP codes sent through the MFA API.
     ClientWrongCode,
-    /// Assertions of a visitor's security key.
+    /// WebAuthn assertions.
     SecurityKey,
-    /// A page requested without a session, which starts one.
+    /// A page load that creates a session.
     FirstVisit,
     Page(&'static str),
-    /// All entries of a vault.
+    /// Downloads of all vault entries.
     VaultPull,
     /// Forward-auth requests for a signed-in browser.
     Gate,
@@ -106,29 +106,29 @@ pub const BENCHMARKS: &[Benchmark] = &[
     Benchmark { name: "GET /api/v1/forward-auth", round_trips: 1, signatures: 0, bytes: 0, scenario: Scenario::Gate },
 ];
 
-/// The settings of a portal with a gate, and the rules in its folder.
-const GATE: [(&str, &str); 3] = [
+/// Settings that enable forward auth.
+const GATE_SETTINGS: [(&str, &str); 3] = [
     ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
     ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
     ("POSTERN_GATE_RULES_FILE", "gate.toml"),
 ];
 const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
 
-/// The number of wrong codes that the throttle allows without a wait.
+/// Failed attempts allowed before backoff starts.
 const FREE_ATTEMPTS: usize = 5;
 
 /// A wrong code. It is correct for about one in 300,000 secrets, which does not affect the results.
 const WRONG_CODE: &str = "000000";
 
-/// The number of sessions from one simulated network, within the limits for new sessions and new vaults.
+/// Low enough to stay within the per-network rate limits on creating sessions and vaults.
 const SESSIONS_PER_NETWORK: usize = 10;
 
 impl Benchmark {
-    /// Writes what a process needs for these requests, before it starts.
+    /// Applies the settings that this benchmark needs. Call before starting the server.
     pub fn configure(&self, postern: &mut Process) {
         if matches!(self.scenario, Scenario::Gate) {
-            std::fs::write(postern.folder().join("gate.toml"), RULES).expect("written");
-            for (name, value) in GATE {
+            std::fs::write(postern.data_dir().join("gate.toml"), RULES).expect("written");
+            for (name, value) in GATE_SETTINGS {
                 postern.set(name, value);
             }
         }
@@ -158,8 +158,8 @@ impl Benchmark {
         match self.scenario {
             Scenario::WrongCode => {
                 let phone = client.enrol("totp").await;
-                // The first code confirms the enrolment. Wrong codes before that cost more, as the portal searches for
-                // their cause.
+                // Confirms the enrolment first. While it is pending, wrong codes are slower because the server tries to
+                // diagnose them.
                 let first = phone.code_at(SystemClock.now().unix_secs());
                 client.send(Method::POST, "/api/v1/totp/verify", &json!({ "otp": first })).await.expect(200);
                 let wrong = json!({ "otp": WRONG_CODE });
@@ -187,15 +187,15 @@ impl Benchmark {
     }
 }
 
-/// Creates users of a new client, each with as many wrong codes as the throttle allows without a wait.
+/// Registers an API client and returns `FREE_ATTEMPTS` wrong-code requests for each of its users.
 async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
-    let program = Browser::api_client(postern.address, &postern.origin());
-    let mut service = Service::register(&program, mail, &format!("team-{round}@example.org")).await;
+    let api_client = Browser::api_client(postern.address, &postern.origin());
+    let mut service = Service::register(&api_client, mail, &format!("team-{round}@example.org")).await;
     let mut sequences = Vec::new();
     for _ in 0..400 {
         let user = service.post("/totp", json!({ "label": "Byron" })).await.expect(200);
         let request = Request::post(format!("/api/v1/mfa/totp/{}/validate", user["uuid"].as_str().expect("an id")))
-            .header(HOST, program.origin.trim_start_matches("http://"))
+            .header(HOST, api_client.origin.trim_start_matches("http://"))
             .header("x-mfa-apikey", &service.key)
             .header("x-mfa-apisecret", &service.secret)
             .header(CONTENT_TYPE, "application/json")
@@ -220,7 +220,7 @@ async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize
         let request = proxy.request(Method::GET, PATH);
         proxy.clone().send(headers.iter().fold(request, |request, (name, value)| request.header(*name, value))).await
     };
-    let mut browser = Browser::new(postern.address, GATE[0].1);
+    let mut browser = Browser::new(postern.address, GATE_SETTINGS[0].1);
     let before = mail.received().len();
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, "/forms/sign-in/send", &[("address", &format!("ada-{round}@example.org"))]).await;
@@ -228,7 +228,7 @@ async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize
     let code = subject.split(' ').find(|word| word.bytes().all(|byte| byte.is_ascii_digit())).expect("a code");
     browser.submit(&page, "/forms/sign-in/check", &[("code", code)]).await;
     let redirect = authorize(&headers).await.location().expect("a location");
-    browser.open(redirect.strip_prefix(GATE[0].1).expect("the portal")).await;
+    browser.open(redirect.strip_prefix(GATE_SETTINGS[0].1).expect("the portal")).await;
     let cookie_name = "__Secure-postern-gate";
     headers.push(("cookie", format!("{cookie_name}={}", browser.cookies[cookie_name])));
     assert_eq!(authorize(&headers).await.status, 200);
@@ -237,7 +237,7 @@ async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize
     request.body(Bytes::new()).expect("a request")
 }
 
-/// A simulated caller, in a network that it shares with few others.
+/// A simulated user. Users are spread over IP networks to avoid rate limits.
 struct Client {
     browser: Browser,
     network: Ipv4Addr,
@@ -271,7 +271,7 @@ impl Client {
         self.send(Method::GET, "/", &Value::Null).await;
         let options = self.send(Method::POST, REGISTRATION, &json!({})).await.expect(200);
         self.send(Method::PUT, REGISTRATION, &key.create(&options, &origin, |_| {})).await.expect(201);
-        // The first assertion raises the level, which gives the session a new id.
+        // The first assertion raises the assurance level, which rotates the session id.
         let options = self.send(Method::POST, AUTHENTICATION, &json!({})).await.expect(200);
         self.send(Method::PUT, AUTHENTICATION, &key.get(&options, &origin, |_| {})).await.expect(200);
         let mut assertions = Vec::with_capacity(requests);

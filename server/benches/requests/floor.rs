@@ -1,5 +1,5 @@
-//! The floor of the benchmark: a bare axum handler without middleware that loads as many records from Redis, one after
-//! the other and through the same client library, verifies as many signatures, and responds with as many bytes.
+//! The benchmark baseline ("floor"): a bare axum handler that matches the real route's Redis round trips, signature
+//! verifications and response size.
 
 use std::sync::Arc;
 
@@ -17,13 +17,13 @@ use tokio::net::TcpListener;
 use crate::benchmarks::Benchmark;
 use crate::load::{RequestSequence, Server};
 
-/// The argument that starts this program as the floor server.
+/// The command-line argument that runs this binary as the baseline server.
 pub const ROLE: &str = "serve-floor";
 
-/// The size of a record, in bytes: about that of a session.
+/// Roughly the size of a session record.
 const RECORD_BYTES: usize = 400;
 
-/// Has the length of authenticator data plus the client data hash.
+/// A dummy WebAuthn message: 37 bytes of authenticator data and a 32-byte client data hash.
 const SIGNED_MESSAGE: [u8; 37 + 32] = [7; 37 + 32];
 
 #[derive(Clone)]
@@ -33,7 +33,7 @@ struct Floor {
     signature: Signature,
 }
 
-/// Starts the floor server in its own process.
+/// Starts the baseline server in a child process.
 pub async fn start(redis: &str) -> Server {
     let address = ([127, 0, 0, 1], free_port()).into();
     let mut command = std::process::Command::new(std::env::current_exe().expect("this program"));
@@ -65,7 +65,7 @@ async fn handle(
     vec![b' '; bytes]
 }
 
-/// Returns the same request sequences with each request addressed to the floor server.
+/// Rewrites the requests to target the baseline server.
 pub fn retarget(sequences: &[RequestSequence], benchmark: &Benchmark) -> Vec<RequestSequence> {
     let Benchmark { round_trips, signatures, bytes, .. } = benchmark;
     let uri = Uri::try_from(format!("/{round_trips}/{signatures}/{bytes}")).expect("a path");

@@ -33,13 +33,13 @@ impl Server {
         Self { child, address }
     }
 
-    fn proc(&self, file: &str) -> String {
+    fn read_proc_file(&self, file: &str) -> String {
         std::fs::read_to_string(format!("/proc/{}/{file}", self.child.id())).expect("the program runs")
     }
 
     /// Returns the user and system time of all threads of the server.
     fn cpu_time(&self) -> Duration {
-        let stat = self.proc("stat");
+        let stat = self.read_proc_file("stat");
         let after_name = stat.rsplit_once(") ").map_or("", |(_, rest)| rest);
         let ticks = after_name.split(' ').skip(11).take(2).map(|ticks| ticks.parse::<u32>().expect("a number"));
         TICK * ticks.sum()
@@ -47,7 +47,7 @@ impl Server {
 
     /// Returns the resident memory of the server, in MiB.
     pub fn resident_mib(&self) -> f64 {
-        let status = self.proc("status");
+        let status = self.read_proc_file("status");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
         line.trim().trim_end_matches(" kB").parse::<f64>().expect("a number") / 1024.0
     }
@@ -80,7 +80,7 @@ impl Server {
         let mut latencies = running.join_all().await.concat();
         let (elapsed, cpu) = (started_at.elapsed(), self.cpu_time().saturating_sub(cpu));
         latencies.sort_unstable();
-        let percentile = |hundredths: usize| latencies[(latencies.len() - 1) * hundredths / 100];
+        let percentile = |percent: usize| latencies[(latencies.len() - 1) * percent / 100];
         let count = f64::from(u32::try_from(count).expect("fits in u32"));
         Measurement {
             per_second: count / elapsed.as_secs_f64(),
@@ -124,10 +124,10 @@ async fn send(connection: &mut SendRequest<Body>, request: Request<Bytes>) {
 pub struct Measurement {
     /// Responses per second.
     per_second: f64,
-    /// The median time until a response is complete, in milliseconds; `p99` is the 99th percentile.
+    /// Median latency in milliseconds.
     p50: f64,
     pub p99: f64,
-    /// The time of the slowest response, in milliseconds.
+    /// Maximum latency in milliseconds.
     pub max_latency: f64,
     /// CPU time of the server per request, in microseconds.
     pub cpu: f64,

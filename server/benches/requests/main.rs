@@ -20,7 +20,7 @@ use testkit::smtp::SmtpServer;
 /// The number of parallel connections.
 const CONNECTIONS: usize = 16;
 
-/// Rounds of each measurement. Each round measures Postern, then the floor; the table shows the medians.
+/// Rounds per benchmark. The table reports the median.
 const ROUNDS: usize = 5;
 
 fn main() {

@@ -1,5 +1,4 @@
-//! Measures a portal with many accounts: memory and disk per account, the time to start, the time to list accounts, and
-//! what a verification costs.
+//! Scalability benchmarks: store size, startup time, listing time and verification cost by account count.
 
 use std::process::Stdio;
 use std::sync::Arc;
@@ -18,14 +17,14 @@ use crate::CONNECTIONS;
 use crate::benchmarks::BENCHMARKS;
 use crate::load::{Measurement, Server};
 
-/// The argument that selects these measurements. The numbers of accounts follow it.
+/// The command-line argument that selects these benchmarks, followed by the account counts.
 pub const MODE: &str = "scale";
 
-/// The number of accounts that are written in one step.
-const BATCH: usize = 1_000;
+/// Accounts per import call.
+const BATCH_SIZE: usize = 1_000;
 
 pub async fn measure(sizes: &[String]) {
-    let mut filled = Vec::new();
+    let mut populated = Vec::new();
     println!(
         "| Store | Accounts | Size | Start | `accounts list` | Wrong TOTP code: CPU | p99 | longest |\n|---|---|---|---|---|---|---|---|"
     );
@@ -39,20 +38,20 @@ pub async fn measure(sizes: &[String]) {
             accounts = size;
             measure_row(&postern, accounts).await;
         }
-        filled.push((postern, accounts));
+        populated.push((postern, accounts));
     }
     println!(
         "\n| Store | Accounts | `backup` | File | `restore` | `rotate-keys` | Meanwhile, wrong TOTP code: p99 | longest |\n|---|---|---|---|---|---|---|---|"
     );
-    for (mut postern, accounts) in filled {
+    for (mut postern, accounts) in populated {
         measure_maintenance(&mut postern, accounts).await;
     }
     println!("\n| Expired sessions | First visits: CPU | p99 | longest | File |\n|---|---|---|---|---|");
     measure_expiry(sizes.iter().filter_map(|size| size.parse().ok()).max().unwrap_or(0)).await;
 }
 
-/// Measures requests that write while the embedded store removes expired sessions. The second row shows whether the file
-/// reuses the space of the first ones.
+/// Measures write requests while the embedded store sweeps expired sessions. Runs twice to show whether freed space is
+/// reused.
 async fn measure_expiry(sessions: usize) {
     let mut postern = Postern::embedded().await;
     postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
@@ -63,8 +62,8 @@ async fn measure_expiry(sessions: usize) {
     for _ in 0..2 {
         let store = postern.process.store().await;
         let expired_at = SystemClock.now() - Duration::from_mins(1);
-        for offset in (0..sessions).step_by(BATCH) {
-            let expired = (offset..sessions.min(offset + BATCH)).map(|_| {
+        for offset in (0..sessions).step_by(BATCH_SIZE) {
+            let expired = (offset..sessions.min(offset + BATCH_SIZE)).map(|_| {
                 let record = LoadedRecord { value: vec![7; 400], revision: Revision(0) };
                 let key = Key::new(entropy.id::<HolderId>(), "session");
                 StoredValue { key, content: Content::Record(record, Some(expired_at)) }
@@ -80,20 +79,20 @@ async fn measure_expiry(sessions: usize) {
         }
         let Measurement { cpu, p99, .. } = Measurement::median(&rounds);
         let max_latency = rounds.iter().map(|round| round.max_latency).fold(0.0, f64::max);
-        let file = std::fs::metadata(postern.process.folder().join("postern.redb")).expect("a file").len() >> 20;
+        let file = std::fs::metadata(postern.process.data_dir().join("postern.redb")).expect("a file").len() >> 20;
         println!("| {sessions} | {cpu:.0} µs | {p99:.1} ms | {max_latency:.0} ms | {file} MiB |");
         drop(server);
-        // The embedded store is free as soon as the process has ended.
+        // Waits for the embedded store's file lock to be released.
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
 
-/// Backs a portal up, restores the backup into an embedded store, and changes the master key.
+/// Times backup, restore and master key rotation.
 async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     let keys = format!("{},{}", BASE64.encode(&[8; 32]), BASE64.encode(&MASTER));
     postern.process.set("POSTERN_MASTER_KEY", &keys);
     let server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
-    let file = postern.process.folder().join("all.backup");
+    let file = postern.process.data_dir().join("all.backup");
     let path = file.to_str().expect("a path");
     let run = |postern: &Postern, args: &[&str]| {
         let started_at = Instant::now();
@@ -104,15 +103,15 @@ async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     let backup = run(postern, &["backup", path]);
     let restore = run(&Postern::without_store(), &["restore", path]);
     let (started_at, mail, mut rounds) = (Instant::now(), SmtpServer::start().await, Vec::new());
-    let mut rotating = postern.process.command(&["rotate-keys"]);
-    let mut rotating =
-        rotating.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
-    while rotating.try_wait().expect("the program runs").is_none() {
+    let mut rotate_keys = postern.process.command(&["rotate-keys"]);
+    let mut rotate_keys =
+        rotate_keys.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
+    while rotate_keys.try_wait().expect("the program runs").is_none() {
         let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, rounds.len()).await;
         rounds.push(server.run_load(sequences, CONNECTIONS).await);
     }
     let rotation = started_at.elapsed().as_secs_f64();
-    assert!(rotating.wait().expect("an exit status").success());
+    assert!(rotate_keys.wait().expect("an exit status").success());
     let max_latency = rounds.iter().map(|round| round.max_latency).fold(0.0, f64::max);
     let p99 = Measurement::median(&rounds).p99;
     let kind = if postern.redis.is_some() { "Redis" } else { "embedded" };
@@ -138,8 +137,8 @@ async fn measure_row(postern: &Postern, accounts: usize) {
     assert_eq!(listed, accounts + 1, "a heading and a line for each");
     let list = started_at.elapsed();
     let (kind, bytes) = match &postern.redis {
-        Some(redis) => ("Redis", memory(redis)),
-        None => ("embedded", std::fs::metadata(postern.process.folder().join("postern.redb")).expect("a file").len()),
+        Some(redis) => ("Redis", dataset_bytes(redis)),
+        None => ("embedded", std::fs::metadata(postern.process.data_dir().join("postern.redb")).expect("a file").len()),
     };
     let Measurement { cpu, p99, max_latency, .. } = Measurement::median(&rounds);
     println!(
@@ -149,18 +148,18 @@ async fn measure_row(postern: &Postern, accounts: usize) {
         list.as_secs_f64(),
     );
     drop(server);
-    // The embedded store is free as soon as the process has ended.
+    // Waits for the embedded store's file lock to be released.
     tokio::time::sleep(Duration::from_millis(100)).await;
 }
 
-/// Returns how much memory the data takes in Redis, in bytes.
-fn memory(redis: &RedisServer) -> u64 {
+/// Returns the Redis dataset size in bytes.
+fn dataset_bytes(redis: &RedisServer) -> u64 {
     let used = redis.cli(&["info", "memory"]);
     let used = used.lines().find_map(|line| line.strip_prefix("used_memory_dataset:"));
     used.expect("a line").trim().parse().expect("a number")
 }
 
-/// Returns all values of the only account of a store.
+/// Returns the stored values that belong to the store's only account.
 async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let now = SystemClock.now();
     let slots = store.slots("holder", now).await.expect("the store responds");
@@ -173,14 +172,14 @@ async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     found
 }
 
-/// Writes copies of an account, each with an id and an address of its own. Nobody can sign in to them.
+/// Writes `count` copies of an account with unique ids and email addresses. The copies do not support sign-in.
 async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
     let (now, entropy) = (SystemClock.now(), Arc::new(SystemEntropy) as Arc<dyn Entropy>);
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
-    for offset in (0..count).step_by(BATCH) {
-        let copies = (offset..count.min(offset + BATCH)).flat_map(|_| {
+    for offset in (0..count).step_by(BATCH_SIZE) {
+        let copies = (offset..count.min(offset + BATCH_SIZE)).flat_map(|_| {
             let slot = entropy.id::<HolderId>();
-            // As long as the address in the copied records.
+            // Must have the same length as the email address it overwrites.
             let address = format!("{}@a.test", &slot.to_string()[..8]);
             template.iter().map(move |value| (slot, address.clone(), value))
         });
@@ -191,23 +190,23 @@ async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize)
     }
 }
 
-/// Returns a copy of a value for an account with another address, encrypted for another key.
+/// Copies a value to a new store key, replacing the email address and re-encrypting it.
 fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entropy: &dyn Entropy) -> StoredValue {
-    let reseal = |bytes: &Vec<u8>| {
-        let Ok(mut plain) = sealer.open(&value.key, bytes) else { return bytes.clone() };
-        for offset in 0..plain.len().saturating_sub(address.len() - 1) {
-            let found = &mut plain[offset..offset + address.len()];
+    let reencrypt = |bytes: &Vec<u8>| {
+        let Ok(mut plaintext) = sealer.open(&value.key, bytes) else { return bytes.clone() };
+        for offset in 0..plaintext.len().saturating_sub(address.len() - 1) {
+            let found = &mut plaintext[offset..offset + address.len()];
             if found == ADA.as_bytes() {
                 found.copy_from_slice(address.as_bytes());
             }
         }
-        sealer.seal(key, &plain, entropy)
+        sealer.seal(key, &plaintext, entropy)
     };
     let content = match &value.content {
         Content::Record(record, expires_at) => {
-            Content::Record(LoadedRecord { value: reseal(&record.value), ..record.clone() }, *expires_at)
+            Content::Record(LoadedRecord { value: reencrypt(&record.value), ..record.clone() }, *expires_at)
         }
-        Content::Log(entries, expires_at) => Content::Log(entries.iter().map(reseal).collect(), *expires_at),
+        Content::Log(entries, expires_at) => Content::Log(entries.iter().map(reencrypt).collect(), *expires_at),
         other => other.clone(),
     };
     StoredValue { key: key.clone(), content }

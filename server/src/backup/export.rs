@@ -1,4 +1,4 @@
-//! Produces the bytes of a backup from a running portal.
+//! Streams an online backup.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::platform::SystemClock;
 /// A backup in progress.
 pub(crate) struct Export {
     pages: BoxStream<'static, Result<Vec<StoredValue>>>,
-    /// Set if the scan is not a snapshot, so that each vault has to be read together with its pages.
+    /// Set if the scan is not a snapshot, in which case each vault is re-read with its chunks for consistency.
     vaults: Option<Vaults>,
     sealer: BackupSealer,
     header: Option<Vec<u8>>,
@@ -24,10 +24,10 @@ pub(crate) struct Export {
     pub contents: Contents,
 }
 
-/// What a backup contains.
+/// Statistics about a backup's contents.
 pub(crate) struct Contents {
     pub values: usize,
-    /// The number of values that are sealed with each master key, by its id.
+    /// Number of encrypted values per master key ID.
     pub by_master_key: BTreeMap<String, u64>,
 }
 
@@ -71,7 +71,7 @@ impl Export {
     }
 }
 
-/// Writes a backup to a file, which the caller then finishes.
+/// Writes a backup to `file`. The caller must then call [`BackupFile::finish`].
 pub(crate) async fn write_file(services: &Services, file: &mut BackupFile, is_move: bool) -> std::io::Result<Contents> {
     let mut export = Export::begin(services, is_move).await.map_err(std::io::Error::other)?;
     while let Some(chunk) = export.next_chunk().await.map_err(std::io::Error::other)? {

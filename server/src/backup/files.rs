@@ -1,4 +1,4 @@
-//! The folder with backups and their journal. A backup has a temporary name until it is complete.
+//! Manages the backup directory. Backups are written under a temporary name and renamed when complete.
 
 use std::collections::BTreeSet;
 use std::fs::{DirBuilder, File, OpenOptions};
@@ -15,49 +15,50 @@ use super::format::read_header;
 use crate::config::Retention;
 use crate::platform::{SystemClock, SystemEntropy};
 
-/// The time follows this prefix, so that file names sort chronologically.
+/// File name prefix. A timestamp follows it, so that names sort chronologically.
 const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
 const JOURNAL_SUFFIX: &str = ".journal";
 
-/// The tolerated clock skew between machines that share the folder.
+/// The tolerated clock skew between machines that share the directory.
 const MAX_CLOCK_SKEW: Duration = Duration::from_hours(1);
 
-/// An unfinished backup of this age counts as abandoned.
+/// Age after which an unfinished backup file is deleted.
 const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
 
 /// A backup that is being written. Dropping it before it is finished removes the file.
 pub struct BackupFile {
     file: File,
     path: PathBuf,
-    partial: PathBuf,
+    partial_path: PathBuf,
 }
 
 impl BackupFile {
-    /// Creates the file, with a timestamped name if `target` is a folder. Never replaces an existing file.
+    /// Creates the file, with a timestamped name if `target` is a directory. Never replaces an existing file.
     pub fn create(target: &Path, now: Timestamp) -> io::Result<Self> {
         let path = if target.is_dir() { target.join(backup_file_name(now)) } else { target.to_owned() };
         if path.exists() {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, format!("{} exists", path.display())));
         }
-        let mut partial = path.clone().into_os_string();
-        partial.push(".part");
-        let partial = PathBuf::from(partial);
-        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial);
-        let file = file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial.display())))?;
-        Ok(Self { file, path, partial })
+        let mut partial_path = path.clone().into_os_string();
+        partial_path.push(".part");
+        let partial_path = PathBuf::from(partial_path);
+        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial_path);
+        let file =
+            file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial_path.display())))?;
+        Ok(Self { file, path, partial_path })
     }
 
     pub fn append(&mut self, chunk: &[u8]) -> io::Result<()> {
         self.file.write_all(chunk)
     }
 
-    /// Changes the file's owner to that of `folder`, if the file is in that folder.
-    pub fn chown_if_in(&self, folder: &Path) -> io::Result<()> {
-        let Ok(owner) = std::fs::metadata(folder) else { return Ok(()) };
-        let parent = std::fs::metadata(folder_of(&self.path))?;
+    /// If the file is in `dir`, gives it the same owner as `dir`.
+    pub fn chown_if_in(&self, dir: &Path) -> io::Result<()> {
+        let Ok(owner) = std::fs::metadata(dir) else { return Ok(()) };
+        let parent = std::fs::metadata(parent_dir(&self.path))?;
         if (parent.dev(), parent.ino()) == (owner.dev(), owner.ino()) {
-            // Uses the descriptor, because the folder's owner could replace the path with a symlink.
+            // Uses the descriptor, because the directory's owner could replace the path with a symlink.
             fchown(&self.file, Some(owner.uid()), Some(owner.gid()))?;
         }
         Ok(())
@@ -66,8 +67,8 @@ impl BackupFile {
     /// Syncs and renames the file. Returns its final path.
     pub fn finish(self) -> io::Result<PathBuf> {
         self.file.sync_all()?;
-        std::fs::rename(&self.partial, &self.path)?;
-        File::open(folder_of(&self.path))?.sync_all()?;
+        std::fs::rename(&self.partial_path, &self.path)?;
+        File::open(parent_dir(&self.path))?.sync_all()?;
         Ok(self.path.clone())
     }
 }
@@ -75,11 +76,11 @@ impl BackupFile {
 impl Drop for BackupFile {
     fn drop(&mut self) {
         // A finished file has already been renamed.
-        let _ = std::fs::remove_file(&self.partial);
+        let _ = std::fs::remove_file(&self.partial_path);
     }
 }
 
-/// The name has a random suffix, because several instances can share a folder.
+/// Returns a timestamped name with a random suffix, because instances can share a directory.
 fn backup_file_name(now: Timestamp) -> String {
     let mut random = [0; 4];
     SystemEntropy.fill(&mut random);
@@ -91,21 +92,21 @@ fn timestamp_prefix(now: Timestamp) -> String {
     format!("{PREFIX}{}", seconds.rfc3339().replace(':', ""))
 }
 
-/// Creates the folder, accessible to its owner only.
-pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)
+/// Creates the directory, accessible to its owner only.
+pub(super) fn create_private_dir(dir: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(dir)
 }
 
-/// Creates a file of the journal. `number` is that of its first entry.
-pub(super) fn new_journal(folder: &Path, now: Timestamp, number: u64) -> io::Result<(PathBuf, File)> {
-    let path = folder.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
+/// Creates a journal file that starts at commit `number`.
+pub(super) fn new_journal(dir: &Path, now: Timestamp, number: u64) -> io::Result<(PathBuf, File)> {
+    let path = dir.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
     Ok((path, file))
 }
 
-/// Returns the parent folder, or `.` for a bare file name.
-pub fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+/// Returns the parent directory, or `.` for a bare file name.
+pub fn parent_dir(path: &Path) -> &Path {
+    path.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 /// Returns the age of a file; `None` if it is missing or from the future.
@@ -115,22 +116,22 @@ fn age(path: &Path) -> Option<Duration> {
 
 /// Applies the retention policy, always keeping the backup just `created`. Backups dated in the future count as the
 /// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
-pub fn prune(folder: &Path, retention: Retention, created: &Path) -> io::Result<()> {
+pub fn prune(dir: &Path, retention: Retention, created: &Path) -> io::Result<()> {
     let mut newest_first = vec![created.to_owned()];
     let (mut others, future_dated): (Vec<_>, Vec<_>) =
-        backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
+        list_backups(dir)?.into_iter().partition(|path| age(path).is_some());
     others.retain(|path| path != created);
     newest_first.extend(others.into_iter().rev());
     newest_first.extend(future_dated.into_iter().filter(|path| path != created));
     let created = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
     let retained = retained(&created.collect::<Vec<_>>(), retention);
-    let surplus = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
-    surplus.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
+    let prunable = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
+    prunable.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
     let oldest = newest_first.iter().take(retention.newest).next_back();
     if let Some(Ok(oldest)) = oldest.map(|path| read_header(path)) {
-        remove_journals_before(folder, oldest.created_at)?;
+        remove_journals_before(dir, oldest.created_at)?;
     }
-    for entry in std::fs::read_dir(folder)? {
+    for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
         let is_partial = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));
         if is_partial && age(&path).is_some_and(|age| age > PARTIAL_FILE_TTL) {
@@ -140,8 +141,8 @@ pub fn prune(folder: &Path, retention: Retention, created: &Path) -> io::Result<
     Ok(())
 }
 
-/// Returns which backups are kept: the newest ones, and the last one of each of the newest weeks and months that have
-/// one. `created` is when each was made, newest first; `None`: unknown.
+/// Returns the indices of the backups to retain: the newest, plus weekly and monthly backups. `created` lists the
+/// creation times, newest first, with `None` if unknown.
 fn retained(created: &[Option<Timestamp>], retention: Retention) -> BTreeSet<usize> {
     let mut retained: BTreeSet<_> = (0..retention.newest.min(created.len())).collect();
     let (mut weeks, mut months) = (Vec::new(), Vec::new());
@@ -160,11 +161,11 @@ fn retained(created: &[Option<Timestamp>], retention: Retention) -> BTreeSet<usi
     retained
 }
 
-/// Removes the files of the journal that were not written since this time.
-fn remove_journals_before(folder: &Path, time: Timestamp) -> io::Result<()> {
+/// Removes journal files last modified before `time`.
+fn remove_journals_before(dir: &Path, time: Timestamp) -> io::Result<()> {
     let max_age = time.until(SystemClock.now());
-    for (_, path) in journals_in(folder)? {
-        // The folder may be on a file server with a different clock.
+    for (_, path) in list_journals(dir)? {
+        // The directory may be on a file server with a different clock.
         if age(&path).is_some_and(|age| age > max_age + MAX_CLOCK_SKEW) {
             std::fs::remove_file(path)?;
         }
@@ -172,32 +173,32 @@ fn remove_journals_before(folder: &Path, time: Timestamp) -> io::Result<()> {
     Ok(())
 }
 
-/// Returns the newest backup in a folder, and its age. Ignores files dated in the future.
-pub fn newest_in(folder: &Path) -> Option<(PathBuf, Duration)> {
-    let backups = backups_in(folder).ok()?.into_iter();
+/// Returns the newest backup in a directory, and its age. Ignores files dated in the future.
+pub fn newest_backup(dir: &Path) -> Option<(PathBuf, Duration)> {
+    let backups = list_backups(dir).ok()?.into_iter();
     backups.filter_map(|path| age(&path).map(|age| (path, age))).min_by_key(|(_, age)| *age)
 }
 
-/// Returns the backups in a folder, oldest first.
-pub fn backups_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    files_in(folder, BACKUP_SUFFIX)
+/// Returns the backups in a directory, oldest first.
+pub fn list_backups(dir: &Path) -> io::Result<Vec<PathBuf>> {
+    list_files(dir, BACKUP_SUFFIX)
 }
 
 /// Returns the first commit number and the path of each journal file, sorted by number.
-pub(super) fn journals_in(folder: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
+pub(super) fn list_journals(dir: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
     let number = |path: &Path| u64::from_str_radix(path.file_stem()?.to_str()?.rsplit_once('-')?.1, 16).ok();
-    let files = files_in(folder, JOURNAL_SUFFIX)?.into_iter();
+    let files = list_files(dir, JOURNAL_SUFFIX)?.into_iter();
     let mut journals: Vec<_> = files.filter_map(|path| Some((number(&path)?, path))).collect();
     journals.sort_unstable();
     Ok(journals)
 }
 
-fn files_in(folder: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
+fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
-    for entry in std::fs::read_dir(folder)? {
+    for entry in std::fs::read_dir(dir)? {
         let name = entry?.file_name();
         if name.to_str().is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(suffix)) {
-            paths.push(folder.join(name));
+            paths.push(dir.join(name));
         }
     }
     paths.sort_unstable();
@@ -210,14 +211,14 @@ mod tests {
 
     #[test]
     fn backup_file_is_renamed_on_finish_and_removed_on_drop() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let files = || std::fs::read_dir(folder.path()).expect("a folder").count();
-        let mut file = BackupFile::create(folder.path(), Timestamp::from_secs(0)).expect("a file");
+        let dir = tempfile::tempdir().expect("a directory");
+        let files = || std::fs::read_dir(dir.path()).expect("a directory").count();
+        let mut file = BackupFile::create(dir.path(), Timestamp::from_secs(0)).expect("a file");
         file.append(b"half").expect("append succeeds");
-        assert_eq!((files(), backups_in(folder.path()).expect("a folder").len()), (1, 0));
+        assert_eq!((files(), list_backups(dir.path()).expect("a directory").len()), (1, 0));
         drop(file);
         assert_eq!(files(), 0);
-        let file = BackupFile::create(folder.path(), Timestamp::from_secs(0)).expect("a file");
+        let file = BackupFile::create(dir.path(), Timestamp::from_secs(0)).expect("a file");
         let path = file.finish().expect("a file");
         assert!(path.to_str().is_some_and(|path| path.contains("/postern-1970-01-01T000000Z-")), "{}", path.display());
         assert!(BackupFile::create(&path, Timestamp::from_secs(0)).is_err(), "no backup is replaced");
@@ -225,10 +226,10 @@ mod tests {
     }
 
     #[test]
-    fn newest_backups_are_kept_and_other_files_are_left_alone() {
-        let folder = tempfile::tempdir().expect("a folder");
+    fn prune_keeps_newest_backups_and_unrelated_files() {
+        let dir = tempfile::tempdir().expect("a directory");
         let write = |name: &str| {
-            let path = folder.path().join(name);
+            let path = dir.path().join(name);
             std::fs::write(&path, "").expect("a file");
             path
         };
@@ -243,9 +244,9 @@ mod tests {
             .expect("a file")
             .set_modified(now - PARTIAL_FILE_TTL * 2)
             .expect("a time");
-        prune(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
+        prune(dir.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a directory");
         let remaining =
-            std::fs::read_dir(folder.path()).expect("a folder").map(|item| item.expect("a file").file_name());
+            std::fs::read_dir(dir.path()).expect("a directory").map(|item| item.expect("a file").file_name());
         let mut remaining: Vec<_> = remaining.collect();
         remaining.sort();
         assert_eq!(remaining, ["mine.backup", "postern-0.txt", "postern-3-a.backup", "postern-4-a.backup"]);
@@ -253,21 +254,21 @@ mod tests {
 
     #[test]
     fn journal_files_older_than_cutoff_are_removed() {
-        let folder = tempfile::tempdir().expect("a folder");
+        let dir = tempfile::tempdir().expect("a directory");
         let now = SystemClock.now();
         for (hours, number) in [(0, 3), (5, 2), (9, 1)] {
-            let (_, file) = new_journal(folder.path(), now, number).expect("a file");
+            let (_, file) = new_journal(dir.path(), now, number).expect("a file");
             let modified = file.metadata().and_then(|item| item.modified()).expect("a time");
             file.set_modified(modified - Duration::from_hours(hours)).expect("a time");
         }
-        remove_journals_before(folder.path(), now - Duration::from_hours(6)).expect("a folder");
-        let remaining = journals_in(folder.path()).expect("a folder");
+        remove_journals_before(dir.path(), now - Duration::from_hours(6)).expect("a directory");
+        let remaining = list_journals(dir.path()).expect("a directory");
         assert_eq!(remaining.iter().map(|(number, _)| *number).collect::<Vec<_>>(), [2, 3]);
     }
 
     #[test]
-    fn last_backup_of_each_week_and_month_is_kept_longer() {
-        // One a day, back from Wednesday, 23 December 2026.
+    fn retention_keeps_weekly_and_monthly_backups() {
+        // Daily backups, ending on Wednesday, 23 December 2026.
         let newest: Timestamp = "2026-12-23T03:00:00Z".parse().expect("a time");
         let created: Vec<_> = (0..100).map(|days| Some(newest - Duration::from_hours(24 * days))).collect();
         let retained = retained(&created, Retention { newest: 3, weeks: 4, months: 3 });

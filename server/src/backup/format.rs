@@ -4,10 +4,9 @@
 //! 2. a line of JSON: the [`Header`]
 //! 3. chunks: a length (4 bytes, big-endian) and that many bytes of MessagePack, a list of [`StoredValue`]s
 //! 4. the length 0
-//! 5. a length and that many bytes: the SHA-256 hash of all bytes before, sealed with the master key. It shows that nothing
-//!    is missing or was changed.
+//! 5. a length-prefixed SHA-256 hash of all preceding bytes, encrypted with the master key for integrity
 //!
-//! Records and log entries are encrypted as they are in the store, so a backup is as secret as its master key.
+//! Records and log entries stay encrypted, so reading them requires the master key.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _};
@@ -25,19 +24,19 @@ const MAX_HEADER_BYTES: u64 = 4_096;
 /// The metadata of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Header {
-    /// The version of Postern that made it.
+    /// The Postern version that created the backup.
     pub version: String,
-    /// The version of the stored data.
+    /// The store's schema version.
     pub store_version: u32,
-    /// When it was made, in RFC 3339.
+    /// The creation time in RFC 3339 format.
     pub created: String,
     /// The creation time in Unix milliseconds.
     pub created_at: Timestamp,
-    /// The identity of the store.
+    /// The ID of the source store.
     pub identity: String,
     /// The number of the last included commit. `None` if the store has no journal.
     pub position: Option<u64>,
-    /// Whether `postern backup --move` made it.
+    /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,
 }
 
@@ -78,7 +77,7 @@ pub(super) fn frame(bytes: &[u8]) -> Vec<u8> {
     [&length.to_be_bytes()[..], bytes].concat()
 }
 
-/// Error returned when a file is not a complete backup of this version.
+/// Error returned when a backup or journal file cannot be decoded.
 #[derive(Debug, thiserror::Error)]
 pub enum FormatError {
     #[error("it is not a Postern backup, or has another format version")]
@@ -130,13 +129,13 @@ impl<R: BufRead> Decoder<R> {
         rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Corrupt)
     }
 
-    /// Returns the computed hash and the file's sealed hash. Must be called after the last values.
+    /// Returns the computed hash and the file's encrypted hash. Must be called after the last values.
     pub fn end(mut self) -> Result<([u8; 32], Vec<u8>), FormatError> {
-        let sealed = read_frame(&mut self.input)?;
+        let encrypted_hash = read_frame(&mut self.input)?;
         if self.input.read(&mut [0])? > 0 {
             return Err(FormatError::Corrupt);
         }
-        Ok((self.hash.finalize().into(), sealed))
+        Ok((self.hash.finalize().into(), encrypted_hash))
     }
 }
 
@@ -193,8 +192,8 @@ mod tests {
         while let Some(values) = decoder.next_values()? {
             all.extend(values);
         }
-        let (hash, sealed) = decoder.end()?;
-        if hash.as_slice() == sealed { Ok(all) } else { Err(FormatError::Corrupt) }
+        let (hash, encrypted_hash) = decoder.end()?;
+        if hash.as_slice() == encrypted_hash { Ok(all) } else { Err(FormatError::Corrupt) }
     }
 
     #[test]

@@ -1,13 +1,11 @@
-//! The journal: the changes of the embedded store since the backups in a folder, for point-in-time recovery.
+//! The journal, which records the embedded store's changes between backups for point-in-time recovery.
 //!
-//! A file begins with the line `postern journal 2` and a number (8 bytes, big-endian): no change between that one and
-//! the first entry is missing. Each commit follows as a length (4 bytes, big-endian) and that many bytes of
-//! MessagePack, an [`Entry`], and then a length and that many bytes: the SHA-256 hash of the file up to there, sealed
-//! with the master key. The last entry may be truncated.
+//! A file starts with the line `postern journal 2` and the commit number (8 bytes, big-endian) since which the journal
+//! is contiguous. Each commit then has two length-prefixed frames (4 bytes, big-endian): an [`Entry`] as MessagePack,
+//! and the running SHA-256 hash of the file, encrypted with the master key. The last entry may be truncated.
 //!
-//! A separate thread writes the files, so that a slow disk delays no request. If the process is killed or the machine
-//! fails, the last changes can be missing. Such a gap is noticed by the numbers of the commits, and a new backup is
-//! made.
+//! A background thread writes the files, so that a slow disk does not delay requests. A crash can lose the latest
+//! changes; the resulting gap in the commit numbers triggers a new backup.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _, Write as _};
@@ -29,13 +27,13 @@ use crate::store::{Change, ChangeLog, JoinOnDrop};
 
 const MAGIC: &[u8] = b"postern journal 2\n";
 
-/// The length of a sealed hash in bytes: 32, and 45 that sealing adds.
-const SEALED_HASH_LENGTH: u32 = 77;
+/// Length of an encrypted hash: 32 bytes, plus 45 bytes of encryption overhead.
+const ENCRYPTED_HASH_LEN: u32 = 77;
 
-/// The time after which a new file is started, so that old ones can be copied elsewhere and removed.
+/// How often the journal file is rotated, so that old files can be uploaded and pruned.
 const ROTATION_INTERVAL: Duration = Duration::from_hours(1);
 
-/// How many commits may wait to be written. Further ones are dropped, which leaves a gap.
+/// Maximum number of queued commits. Excess commits are dropped, leaving a gap in the journal.
 const QUEUE_CAPACITY: usize = 1_024;
 
 /// The changes of one commit.
@@ -46,23 +44,23 @@ pub(super) struct Entry {
     pub(super) changes: Vec<Change>,
 }
 
-/// Passes changes to the thread that writes the journal. Dropping it waits until all are written.
+/// Handle to the journal writer thread. Dropping it flushes the queued changes.
 pub struct Journal {
-    // Declared before the thread, which exits when this is dropped.
+    // Drop order matters: closing this channel stops the thread before it is joined.
     entries: SyncSender<Entry>,
     _thread: JoinOnDrop,
 }
 
 impl Journal {
-    /// Continues the journal in a folder, which may not exist yet. `last` is the number of the store's last commit.
-    pub fn start(folder: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, JournalCoverage)> {
-        let since = coverage_start(folder, last).unwrap_or_else(|error| {
+    /// Starts or resumes the journal in `dir`. `last` is the store's latest commit number.
+    pub fn start(dir: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, JournalCoverage)> {
+        let since = coverage_start(dir, last).unwrap_or_else(|error| {
             tracing::warn!(%error, "the journal cannot be read; it restarts with the next backup");
             None
         });
         let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since: since.unwrap_or(last), last })));
         let (sender, entries) = sync_channel(QUEUE_CAPACITY);
-        let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, coverage: coverage.clone() };
+        let writer = JournalWriter { dir: dir.to_owned(), sealer, file: None, coverage: coverage.clone() };
         let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
         Ok((Self { entries: sender, _thread: thread }, coverage))
     }
@@ -75,11 +73,11 @@ impl ChangeLog for Journal {
     }
 }
 
-/// Which changes are in the journal. Shared with the schedule of backups.
+/// The range of journaled commits, shared with the backup scheduler.
 #[derive(Clone)]
 pub struct JournalCoverage(Arc<Mutex<CommitRange>>);
 
-/// The commits that are in the journal without a gap.
+/// A contiguous range of journaled commits.
 struct CommitRange {
     /// The exclusive lower bound.
     since: u64,
@@ -88,13 +86,13 @@ struct CommitRange {
 
 impl JournalCoverage {
     /// Returns whether the journal has all changes since a backup.
-    pub fn continues(&self, backup: &Header) -> bool {
+    pub fn covers_changes_since(&self, backup: &Header) -> bool {
         let since = self.0.lock().unwrap_or_else(PoisonError::into_inner).since;
         // The last commit of the backup may not be in the journal yet.
         backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
     }
 
-    /// Returns the commit since which the journal has no gap, given that `number` comes next.
+    /// Returns the start of the contiguous range after appending commit `number`.
     fn since(&self, number: u64) -> u64 {
         let commits = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if commits.last + 1 == number { commits.since } else { number - 1 }
@@ -107,7 +105,7 @@ impl JournalCoverage {
 }
 
 struct JournalWriter {
-    folder: PathBuf,
+    dir: PathBuf,
     sealer: BackupSealer,
     file: Option<JournalFile>,
     coverage: JournalCoverage,
@@ -118,7 +116,7 @@ struct JournalFile {
     path: PathBuf,
     created_at: Timestamp,
     hash: Sha256,
-    /// The header, until it is written with the first entry.
+    /// The pending file header, which is written together with the first entry.
     header: Vec<u8>,
 }
 
@@ -130,8 +128,8 @@ impl JournalWriter {
             if let Err(error) = &result {
                 self.abandon_file();
                 if !is_failing {
-                    let folder = self.folder.display();
-                    tracing::error!(%error, "the journal in {folder} (backup.dir) cannot be written: changes are saved, \
+                    let dir = self.dir.display();
+                    tracing::error!(%error, "the journal in {dir} (backup.dir) cannot be written: changes are saved, \
                                              but only the next backup will contain them");
                 }
             }
@@ -141,8 +139,8 @@ impl JournalWriter {
 
     fn append(&mut self, entry: &Entry) -> io::Result<()> {
         if self.file.as_ref().is_none_or(|file| file.created_at.until(entry.at) >= ROTATION_INTERVAL) {
-            files::create_folder(&self.folder)?;
-            let (path, file) = files::new_journal(&self.folder, entry.at, entry.number)?;
+            files::create_private_dir(&self.dir)?;
+            let (path, file) = files::new_journal(&self.dir, entry.at, entry.number)?;
             let header = [MAGIC, &self.coverage.since(entry.number).to_be_bytes()].concat();
             let hash = Sha256::new_with_prefix(&header);
             self.file = Some(JournalFile { file, path, created_at: entry.at, hash, header });
@@ -150,16 +148,16 @@ impl JournalWriter {
         let Some(JournalFile { file, hash, header, .. }) = &mut self.file else { return Ok(()) };
         let bytes = frame(&encode(entry));
         hash.update(&bytes);
-        let sealed = frame(&self.sealer.seal(&hash.clone().finalize().into()));
-        hash.update(&sealed);
-        file.write_all(&[&header[..], &bytes, &sealed].concat())?;
+        let encrypted_hash = frame(&self.sealer.seal(&hash.clone().finalize().into()));
+        hash.update(&encrypted_hash);
+        file.write_all(&[&header[..], &bytes, &encrypted_hash].concat())?;
         header.clear();
         self.coverage.add(entry.number);
         Ok(())
     }
 
-    /// Closes a file that may end in a partial entry. One without a complete entry is removed, since on a full disk
-    /// each commit would leave one.
+    /// Closes the file after a write error. Deletes it if it has no complete entry, so that a full disk does not
+    /// accumulate a file per commit.
     fn abandon_file(&mut self) {
         if let Some(file) = self.file.take().filter(|file| !file.header.is_empty()) {
             // The file may have been removed already.
@@ -168,7 +166,7 @@ impl JournalWriter {
     }
 }
 
-/// Reads the entries of a file, and verifies them.
+/// Reads and verifies the entries of a journal file.
 pub(super) struct JournalReader {
     input: BufReader<File>,
     hash: Sha256,
@@ -194,7 +192,7 @@ impl JournalReader {
     }
 
     /// Returns the next entry, or `None` at the end or where an entry is truncated. `verify_hash` receives the computed
-    /// hash and the sealed hash.
+    /// hash and the encrypted hash.
     pub(super) fn next(
         &mut self,
         verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
@@ -208,30 +206,30 @@ impl JournalReader {
     }
 
     /// Returns `None` if the file ends inside the entry. A corrupt length also points past the end of the file, so both
-    /// lengths are checked: MessagePack delimits itself, and a sealed hash has a fixed size.
+    /// lengths are checked: MessagePack delimits itself, and an encrypted hash has a fixed size.
     fn read_entry(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
         let Some(length) = self.read_length()? else { return Ok(None) };
         let bytes = self.read_up_to(length)?;
-        let (is_short, mut rest) = (bytes.len() < length as usize, bytes.as_slice());
+        let (is_incomplete, mut rest) = (bytes.len() < length as usize, bytes.as_slice());
         let decoded = rmp_serde::from_read::<_, Entry>(&mut rest);
-        let entry = match (decoded, is_short, rest.is_empty()) {
+        let entry = match (decoded, is_incomplete, rest.is_empty()) {
             (Ok(entry), false, true) => entry,
             (Err(_), true, true) => return Ok(None),
             _ => return Err(FormatError::Corrupt),
         };
-        let sealed = match self.read_length()? {
-            Some(SEALED_HASH_LENGTH) => self.read_up_to(SEALED_HASH_LENGTH)?,
+        let encrypted_hash = match self.read_length()? {
+            Some(ENCRYPTED_HASH_LEN) => self.read_up_to(ENCRYPTED_HASH_LEN)?,
             Some(_) => return Err(FormatError::Corrupt),
             None => return Ok(None),
         };
-        if sealed.len() < SEALED_HASH_LENGTH as usize {
+        if encrypted_hash.len() < ENCRYPTED_HASH_LEN as usize {
             return Ok(None);
         }
         self.hash.update(frame(&bytes));
-        if !verify_hash(&self.hash.clone().finalize().into(), &sealed) {
+        if !verify_hash(&self.hash.clone().finalize().into(), &encrypted_hash) {
             return Err(FormatError::Corrupt);
         }
-        self.hash.update(frame(&sealed));
+        self.hash.update(frame(&encrypted_hash));
         Ok(Some(entry))
     }
 
@@ -248,8 +246,8 @@ impl JournalReader {
 
 /// Returns the commit after which the journal has no gap, or `None` if it does not end with commit `last`. Entries are
 /// not verified.
-fn coverage_start(folder: &Path, last: u64) -> Result<Option<u64>, FormatError> {
-    let journals = if folder.exists() { files::journals_in(folder)? } else { Vec::new() };
+fn coverage_start(dir: &Path, last: u64) -> Result<Option<u64>, FormatError> {
+    let journals = if dir.exists() { files::list_journals(dir)? } else { Vec::new() };
     let Some((_, path)) = journals.iter().rfind(|(first, _)| *first <= last) else { return Ok(None) };
     let Some(mut reader) = JournalReader::open(path)? else { return Ok(None) };
     let mut last_number = None;
@@ -283,19 +281,19 @@ mod tests {
         (bytes, end_offsets)
     }
 
-    /// Returns the number of entries, and whether a further one is truncated.
+    /// Returns the number of complete entries, and whether the file is truncated.
     fn read(bytes: &[u8]) -> Result<(usize, bool), FormatError> {
         let mut file = tempfile::NamedTempFile::new()?;
         file.write_all(bytes)?;
         let (mut reader, mut count) = (JournalReader::open(file.path())?.expect("a header"), 0);
-        while reader.next(|hash, sealed| seal(hash) == sealed)?.is_some() {
+        while reader.next(|hash, encrypted_hash| seal(hash) == encrypted_hash)?.is_some() {
             count += 1;
         }
         Ok((count, reader.is_truncated))
     }
 
     #[test]
-    fn every_flipped_bit_is_an_error() {
+    fn journal_with_any_flipped_bit_is_rejected() {
         let (bytes, _) = journal();
         for bit in 0..bytes.len() * 8 {
             let mut changed = bytes.clone();

@@ -12,15 +12,15 @@ use super::format::{FormatError, Header};
 use super::journal::JournalReader;
 use crate::store::Change;
 
-/// The records and logs that changed between a backup and a later time, as they were at that time.
+/// The accumulated journal changes to apply on top of a backup.
 pub struct Replay {
     /// The time of the last replayed change, or of the backup.
     pub as_of: Timestamp,
     /// The number of the last commit. `None` if the store has no journal.
     pub position: Option<u64>,
-    /// Whether the journal ends inside an entry.
+    /// Whether the last journal entry is incomplete.
     pub is_truncated: bool,
-    /// `None`: deleted.
+    /// Changed records; `None` marks a deletion.
     records: HashMap<Key, Option<Content>>,
     logs: HashMap<Key, Log>,
 }
@@ -30,11 +30,11 @@ struct Log {
     newest_first: Vec<Vec<u8>>,
     capacity: usize,
     expires_at: Option<Timestamp>,
-    /// Whether the entries in the backup were dropped.
-    is_complete: bool,
+    /// Whether the replayed entries supersede all of this log's entries in the backup.
+    supersedes_backup: bool,
 }
 
-/// Error returned when a time cannot be restored.
+/// Error returned when the journal cannot be replayed to the requested time.
 #[derive(Debug, thiserror::Error)]
 pub enum ReplayError {
     #[error("the journal lacks changes between {0} and {1}, which only a later backup contains")]
@@ -50,11 +50,11 @@ impl Replay {
         Self { as_of: backup.created_at, position: backup.position, is_truncated: false, records, logs }
     }
 
-    /// Reads the journal in a folder, up to `until` or to its end. `verify_hash` receives the computed and the sealed
+    /// Reads the journal in `dir`, up to `until` or to its end. `verify_hash` receives the computed and the encrypted
     /// hash of each entry. After an error, the changes before it can still be applied.
     pub fn read(
         &mut self,
-        folder: &Path,
+        dir: &Path,
         until: Option<Timestamp>,
         verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
     ) -> Result<(), ReplayError> {
@@ -64,8 +64,8 @@ impl Replay {
             let path = path.display().to_string();
             move |error| ReplayError::File(path, error)
         };
-        let mut journals = files::journals_in(folder).map_err(|error| file_error(folder)(error.into()))?;
-        // Earlier files, and those of other stores, may be sealed with a master key that is not needed any more.
+        let mut journals = files::list_journals(dir).map_err(|error| file_error(dir)(error.into()))?;
+        // Skip older files and other stores' files, which may be encrypted with a retired master key.
         journals.retain(|(first, _)| first.abs_diff(next) < MAX_COMMIT_DISTANCE);
         let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
         for (_, path) in &journals[first..] {
@@ -73,7 +73,7 @@ impl Replay {
             self.is_truncated = reader.is_none();
             let Some(mut reader) = reader else { continue };
             while let Some(entry) = reader.next(&verify_hash).map_err(file_error(path))? {
-                // Such entries are from before the backup, or from before the store's file was rolled back.
+                // Skip entries that predate the backup or a rollback of the store file.
                 if entry.at < created_at || entry.number < next {
                     continue;
                 }
@@ -113,21 +113,21 @@ impl Replay {
                 let log = self.logs.entry(log).or_default();
                 if log.expires_at.is_some_and(|expiry| expiry <= at) {
                     log.newest_first.clear();
-                    log.is_complete = true;
+                    log.supersedes_backup = true;
                 }
                 log.newest_first.insert(0, value);
                 log.newest_first.truncate(capacity);
-                log.is_complete |= log.newest_first.len() == capacity;
+                log.supersedes_backup |= log.newest_first.len() == capacity;
                 (log.capacity, log.expires_at) = (capacity, expires_at);
             }
         }
     }
 
-    /// Adds the entries that logs have in the backup. Must be called once with all of its values.
+    /// Merges the backup's log entries into the replayed logs. Must be called once, with the entire backup.
     fn merge_backup_logs(&mut self, values: &[StoredValue]) {
         for value in values {
             if let Content::Log(older, _) = &value.content
-                && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.is_complete)
+                && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.supersedes_backup)
             {
                 let missing = log.capacity.saturating_sub(log.newest_first.len());
                 log.newest_first.extend(older.iter().take(missing).cloned());
@@ -135,7 +135,7 @@ impl Replay {
         }
     }
 
-    /// Returns whether a value of the backup was the same at the later time.
+    /// Returns whether a backed-up value should be restored unmodified.
     fn is_unchanged(&self, value: &StoredValue) -> bool {
         let is_replaced = match value.content {
             Content::Record(..) => self.records.contains_key(&value.key),
@@ -145,12 +145,12 @@ impl Replay {
         !is_replaced && self.should_restore(value)
     }
 
-    /// The deletion of a value that was about to expire is not recorded, but deleted accounts have a log of their own.
+    /// Skips short-lived values, whose deletion is not journaled. Account deletions are logged separately.
     fn should_restore(&self, value: &StoredValue) -> bool {
         value.is_long_lived(self.as_of) || is_account_key(&value.key)
     }
 
-    /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
+    /// Returns the replayed values, excluding short-lived values.
     fn values(&self) -> impl Iterator<Item = StoredValue> {
         let records = self.records.iter().filter_map(|(key, record)| Some((key, record.clone()?)));
         let logs = self.logs.iter().map(|(key, log)| (key, Content::Log(log.newest_first.clone(), log.expires_at)));
@@ -169,7 +169,7 @@ mod tests {
     }
 
     /// Replays changes, one a second, over a log of two entries.
-    fn log_after(changes: Vec<Change>) -> Vec<u8> {
+    fn replay_log(changes: Vec<Change>) -> Vec<u8> {
         let mut replay = Replay {
             as_of: Timestamp::from_secs(50),
             records: HashMap::new(),
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn account_that_expires_soon_is_kept() {
+    fn replay_restores_account_close_to_expiry() {
         let (records, logs, as_of) = (HashMap::new(), HashMap::new(), Timestamp::from_secs(0));
         let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
         let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
@@ -202,9 +202,9 @@ mod tests {
 
     #[test]
     fn replayed_log_keeps_backup_entries_unless_trimmed_or_expired() {
-        assert_eq!(log_after(vec![entry(3, 9, 100), entry(4, 9, 100)]), [4, 3, 2, 1]);
-        assert_eq!(log_after(vec![entry(3, 9, 100), entry(4, 3, 100)]), [4, 3, 2]);
-        assert_eq!(log_after(vec![entry(3, 1, 100), entry(4, 9, 100)]), [4, 3], "replaced");
-        assert_eq!(log_after(vec![entry(3, 1, 0), entry(4, 9, 100)]), [4], "deleted");
+        assert_eq!(replay_log(vec![entry(3, 9, 100), entry(4, 9, 100)]), [4, 3, 2, 1]);
+        assert_eq!(replay_log(vec![entry(3, 9, 100), entry(4, 3, 100)]), [4, 3, 2]);
+        assert_eq!(replay_log(vec![entry(3, 1, 100), entry(4, 9, 100)]), [4, 3], "replaced");
+        assert_eq!(replay_log(vec![entry(3, 1, 0), entry(4, 9, 100)]), [4], "deleted");
     }
 }

@@ -1,4 +1,4 @@
-//! Regular backups of the running portal into a folder, and the journal between them.
+//! Scheduled online backups and journaling.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -10,30 +10,30 @@ use postern_core::port::Clock as _;
 use url::Url;
 
 use super::bucket::Bucket;
-use super::files::{BackupFile, create_folder, newest_in, prune};
+use super::files::{BackupFile, create_private_dir, newest_backup, prune};
 use super::format::read_header;
 use super::journal::{Journal, JournalCoverage};
 use crate::config::BackupSettings;
 use crate::platform::SystemClock;
 use crate::store::OpenStore;
-use crate::telemetry::{metrics, with_causes};
+use crate::telemetry::{format_error_chain, metrics};
 
 /// How often to check whether a backup is due, and to retry a failed one.
 const POLL_INTERVAL: Duration = Duration::from_mins(10);
 
-/// Makes backups of a portal, if that is configured.
+/// Runs scheduled backups, if enabled.
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
     services: Arc<Services>,
-    /// What the journal contains. Only the embedded store has one.
+    /// The range of journaled commits; `None` with Redis, which has no journal.
     coverage: Option<JournalCoverage>,
 }
 
 impl BackupSchedule {
-    /// Begins to record the changes of the store, if backups are configured.
+    /// Creates the scheduler and, if backups are enabled, starts the journal.
     pub fn new(settings: Option<BackupSettings>, store: &OpenStore, services: Arc<Services>) -> io::Result<Self> {
         let coverage = settings.as_ref().zip(store.last_commit()).map(|(settings, last)| {
-            let (journal, coverage) = Journal::start(&settings.folder, services.maintenance.backup_sealer(), last)?;
+            let (journal, coverage) = Journal::start(&settings.dir, services.maintenance.backup_sealer(), last)?;
             store.record_changes(Box::new(journal));
             Ok::<_, io::Error>(coverage)
         });
@@ -41,7 +41,7 @@ impl BackupSchedule {
         Ok(Self { settings, services, coverage })
     }
 
-    /// Makes backups whenever one is due.
+    /// Runs the backup loop until cancelled.
     pub async fn run(self) {
         let Some(settings) = &self.settings else { return };
         loop {
@@ -57,14 +57,14 @@ impl BackupSchedule {
                 POLL_INTERVAL
             });
             if let Some(bucket) = &settings.bucket {
-                Self::upload(bucket, &settings.folder).await;
+                Self::upload(bucket, &settings.dir).await;
             }
             tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
         }
     }
 
-    async fn upload(bucket: &Url, folder: &Path) {
-        let copied = async { Bucket::open(bucket)?.copy(folder).await };
+    async fn upload(bucket: &Url, dir: &Path) {
+        let copied = async { Bucket::open(bucket)?.copy(dir).await };
         match copied.await {
             Ok(files) => {
                 if files > 0 {
@@ -73,38 +73,38 @@ impl BackupSchedule {
                 metrics::set(metrics::LAST_UPLOAD, SystemClock.now().unix_secs());
             }
             Err(error) => {
-                let error = with_causes(&error);
+                let error = format_error_chain(&error);
                 tracing::error!(error, "backups cannot be copied to {bucket} (backup.bucket)");
             }
         }
     }
 
-    /// Returns the time until the next backup is due, and records when the last one was made.
+    /// Returns the time until the next backup is due, and updates the last-backup metric.
     fn time_until_due(&self, settings: &BackupSettings) -> io::Result<Duration> {
-        create_folder(&settings.folder)?;
-        let Some((newest, age)) = newest_in(&settings.folder) else { return Ok(Duration::ZERO) };
+        create_private_dir(&settings.dir)?;
+        let Some((newest, age)) = newest_backup(&settings.dir) else { return Ok(Duration::ZERO) };
         metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
         let header = read_header(&newest).ok();
         if header.as_ref().is_some_and(|header| header.identity != self.services.maintenance.store_identity()) {
             let message = "has backups of another portal; give each portal a folder of its own, or move them away";
-            return Err(io::Error::other(format!("{} {message}", settings.folder.display())));
+            return Err(io::Error::other(format!("{} {message}", settings.dir.display())));
         }
         let covers_backup =
-            |coverage: &JournalCoverage| header.as_ref().is_some_and(|header| coverage.continues(header));
-        // After a gap in the journal, only a new backup makes later moments restorable.
+            |coverage: &JournalCoverage| header.as_ref().is_some_and(|header| coverage.covers_changes_since(header));
+        // After a journal gap, point-in-time recovery requires a new backup.
         let is_due = !self.coverage.as_ref().is_none_or(covers_backup);
         Ok(if is_due { Duration::ZERO } else { settings.interval.saturating_sub(age) })
     }
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
-        let mut file = BackupFile::create(&settings.folder, SystemClock.now())?;
+        let mut file = BackupFile::create(&settings.dir, SystemClock.now())?;
         let contents = super::export::write_file(&self.services, &mut file, false).await?;
         let path = file.finish()?;
         metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
         for (id, count) in contents.by_master_key {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
-        prune(&settings.folder, settings.retention, &path)?;
+        prune(&settings.dir, settings.retention, &path)?;
         Ok(path)
     }
 }

@@ -12,7 +12,7 @@ use super::operator::{Connection, Request};
 use crate::config::{Config, Mail};
 use crate::listener::Certificate;
 use crate::platform::{SystemClock, SystemEntropy};
-use crate::telemetry::with_causes;
+use crate::telemetry::format_error_chain;
 use crate::{mail, store};
 
 pub(super) async fn run(config: &Config) -> Result<()> {
@@ -25,7 +25,7 @@ pub(super) async fn run(config: &Config) -> Result<()> {
     for (subject, result) in &results {
         match result {
             Ok(summary) => println!("{subject}: {summary}"),
-            Err(error) => println!("{subject}: FAILED: {}", with_causes(&**error)),
+            Err(error) => println!("{subject}: FAILED: {}", format_error_chain(&**error)),
         }
     }
     ensure!(results.iter().all(|(_, result)| result.is_ok()), "some checks failed");
@@ -35,13 +35,13 @@ pub(super) async fn run(config: &Config) -> Result<()> {
 /// Checks the store. Returns a summary.
 pub async fn store(config: &Config) -> Result<String> {
     if !store::is_shared(config) {
-        let folder = &config.data_dir;
+        let dir = &config.data_dir;
         if let Some(summary) = check_running_portal(config).await? {
             return Ok(summary);
         }
         if !store::exists(config) {
-            check_writable(folder).with_context(|| format!("cannot create data_dir {}", folder.display()))?;
-            return Ok(format!("not created yet; the first start creates it in {} (data_dir)", folder.display()));
+            check_writable(dir).with_context(|| format!("cannot create data_dir {}", dir.display()))?;
+            return Ok(format!("not created yet; the first start creates it in {} (data_dir)", dir.display()));
         }
     }
     let open_store = store::open(config).await?;
@@ -83,8 +83,8 @@ pub async fn mail(config: &Config) -> Result<String> {
 }
 
 /// Checks that this user could create a store, by creating a file and deleting it at once.
-fn check_writable(folder: &Path) -> io::Result<()> {
-    let existing = folder.ancestors().find(|path| path.exists()).unwrap_or_else(|| Path::new("."));
+fn check_writable(dir: &Path) -> io::Result<()> {
+    let existing = dir.ancestors().find(|path| path.exists()).unwrap_or_else(|| Path::new("."));
     let probe = existing.join(format!(".postern-check-{}", std::process::id()));
     std::fs::OpenOptions::new().write(true).create_new(true).open(&probe)?;
     std::fs::remove_file(probe)

@@ -1,4 +1,4 @@
-//! `postern dev-cert`: a development certificate from a single-use CA.
+//! `postern dev-cert`: creates a development certificate signed by a throwaway CA.
 
 use std::fs::{self, OpenOptions};
 use std::io::Write as _;
@@ -31,7 +31,7 @@ pub struct DevCertArgs {
     pub host: String,
 }
 
-/// Creates a certificate, unless the folder already has a usable one for the host.
+/// Creates a certificate, unless the directory already has a usable one for the host.
 pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
     let [ca_file, certificate, key] = ["ca.pem", "certificate.pem", "key.pem"].map(|name| folder.join(name));
     let files = CertificateFiles { certificate, key };
@@ -39,9 +39,13 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
         println!("{} is still valid.", files.certificate.display());
         return Ok(());
     }
-    if let Some(foreign) = [&files.certificate, &files.key].into_iter().find(|path| path.exists() && !ca_file.exists())
+    if let Some(unknown_file) =
+        [&files.certificate, &files.key].into_iter().find(|path| path.exists() && !ca_file.exists())
     {
-        bail!("{} was not created by this command and would be overwritten; use another folder", foreign.display());
+        bail!(
+            "{} was not created by this command and would be overwritten; use another folder",
+            unknown_file.display()
+        );
     }
     let [ca, certificate, key] = generate(host).context("cannot create the certificate")?;
     for (path, pem, mode) in [(&ca_file, ca, 0o644), (&files.certificate, certificate, 0o644), (&files.key, key, 0o600)]

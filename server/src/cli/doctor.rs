@@ -19,13 +19,13 @@ use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION}
 use crate::listener::{Certificate, parse_hop};
 use crate::middleware::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
 use crate::platform::{SystemClock, SystemEntropy};
-use crate::telemetry::with_causes;
+use crate::telemetry::format_error_chain;
 use crate::{backup, store};
 
 use Severity::{Advice, Good, Problem};
 
 const MAX_CLOCK_SKEW_SECONDS: f64 = 2.0;
-/// A certificate should have been renewed before it has this little time left.
+/// A certificate that expires sooner than this is reported as a problem.
 const MIN_CERTIFICATE_VALIDITY: Duration = Duration::from_hours(7 * 24);
 const MAX_RELEASE_AGE_DAYS: u64 = 180;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
@@ -77,9 +77,9 @@ pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
     Ok(())
 }
 
-/// Returns the findings with their subjects.
+/// Runs all checks and returns `(check name, finding)` pairs.
 async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Finding)> {
-    let problem = |error: anyhow::Error| (Problem, with_causes(&*error));
+    let problem = |error: anyhow::Error| (Problem, format_error_chain(&*error));
     let mut findings = vec![
         ("store", check::store(config).await.map_or_else(problem, |text| (Good, text))),
         ("mail", check::mail(config).await.map_or_else(problem, |text| (Good, text))),
@@ -97,7 +97,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.extend(check_version().map(|finding| ("version", finding)));
     if let Some(files) = config.certificate_files() {
         findings.push(("certificate", check_certificate(files, config.public_origin.host()).unwrap_or_else(problem)));
-    } else if config.tls.is_some() && health::awaits_certificate(config).await {
+    } else if config.tls.is_some() && health::is_awaiting_certificate(config).await {
         findings.push(("certificate", (Problem, "not issued yet; see the portal's log".into())));
     }
     if args.from_proxy {
@@ -134,11 +134,11 @@ fn check_backups(config: &Config) -> Finding {
     let Some(settings) = &config.backup else {
         return (Advice, "not scheduled; set backup.dir, or run `postern backup` from cron".into());
     };
-    let folder = settings.folder.display();
-    let Some((_, age)) = backup::newest_in(&settings.folder) else {
-        return (Advice, format!("none in {folder} yet; the portal makes the first at startup"));
+    let dir = settings.dir.display();
+    let Some((_, age)) = backup::newest_backup(&settings.dir) else {
+        return (Advice, format!("none in {dir} yet; the portal makes the first at startup"));
     };
-    let text = format!("the latest in {folder} is {} h old", age.as_secs() / 3_600);
+    let text = format!("the latest in {dir} is {} h old", age.as_secs() / 3_600);
     if age <= 2 * settings.interval { (Good, text) } else { (Problem, text + "; search the log for \"backup failed\"") }
 }
 
@@ -162,7 +162,7 @@ fn check_certificate(files: &CertificateFiles, host: &str) -> Result<Finding> {
     Ok((severity, format!("expires in {} days, at {not_after}", remaining.as_secs() / 86_400)))
 }
 
-/// Returns `None` unless this is a release build, which knows its commit time.
+/// Checks the age of this release. Returns `None` for debug builds, which have no commit time.
 fn check_version() -> Option<Finding> {
     let committed_at = Timestamp::from_secs(env!("BUILD_COMMITTED").parse().ok()?);
     let days = committed_at.until(SystemClock.now()).as_secs() / 86_400;
@@ -190,7 +190,7 @@ fn check_forwarding(
     ProxyReport { peer, is_trusted, client, forwarded_for }: &ProxyReport,
     origin: &PublicOrigin,
 ) -> Finding {
-    // The request was sent without the header, so the first entry is this machine as the outermost proxy sees it.
+    // We sent no `X-Forwarded-For`, so its first entry is our address as seen by the outermost proxy.
     let sender = forwarded_for.first().and_then(|line| line.split(',').next()).map(str::trim);
     let is_client = |hop: &str| parse_hop(hop.as_bytes()).is_some_and(|ip| Network::from(ip).to_string() == *client);
     let problem = |cause: String| (Problem, cause + ", so all clients behind it share one rate limit");

@@ -14,14 +14,14 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(super) async fn run(config: &Config) -> anyhow::Result<()> {
     match probe(config).await {
-        // A restart would only interrupt the ACME order.
+        // Report healthy, because a restart would interrupt the pending ACME order.
         Err(error) if is_missing_certificate(&error) => Ok(()),
         result => result.with_context(|| format!("the portal at {} does not respond", config.address)),
     }
 }
 
 /// Returns whether the portal is running, but has no certificate yet.
-pub(super) async fn awaits_certificate(config: &Config) -> bool {
+pub(super) async fn is_awaiting_certificate(config: &Config) -> bool {
     probe(config).await.is_err_and(|error| is_missing_certificate(&error))
 }
 
@@ -33,7 +33,7 @@ async fn probe(config: &Config) -> reqwest::Result<()> {
         _ => {}
     }
     let scheme = if config.tls.is_some() { "https" } else { "http" };
-    // The certificate is for the public origin, and this request never leaves the machine.
+    // Skip certificate verification: the request is local, and the certificate names the public host.
     let client = reqwest::Client::builder().no_proxy().timeout(TIMEOUT).tls_danger_accept_invalid_certs(true);
     client.build()?.get(format!("{scheme}://{address}/healthz")).send().await?.error_for_status().map(drop)
 }

@@ -23,7 +23,7 @@ use postern_core::port::Clock as _;
 
 use crate::config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
 use crate::platform::{self, SystemClock, SystemEntropy};
-use crate::telemetry::{Logger, with_causes};
+use crate::telemetry::{Logger, format_error_chain};
 use crate::{mail, process};
 
 use dev_cert::DevCertArgs;
@@ -122,14 +122,14 @@ pub struct Invocation {
     pub sources: ConfigSources,
 }
 
-/// Runs the command line of this process.
+/// Parses the process arguments and runs the selected command.
 pub fn main() -> ExitCode {
-    // Before anything else, because every command may hold secrets in memory.
+    // Do this first, because any command may hold secrets in memory.
     if let Err(error) = process::disable_core_dumps() {
         eprintln!("postern: warning: cannot disable core dumps: {error}");
     }
     if let Err(error) = run(parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
-        eprintln!("postern: {}", with_causes(&*error));
+        eprintln!("postern: {}", format_error_chain(&*error));
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
@@ -150,7 +150,7 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
         }
         command => {
             let config = Config::load(&sources)?;
-            // Other commands print their results to stdout.
+            // Only `serve` logs to stdout; other commands use it for their output.
             let (logger, _flush) = match command {
                 Command::Serve => Logger::install(&config, io::stdout())?,
                 _ => Logger::install(&config, io::stderr())?,
@@ -206,7 +206,7 @@ pub fn parse(args: impl IntoIterator<Item = impl Into<OsString> + Clone>) -> Res
     Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
 }
 
-/// Adds the flags of the settings. Every command accepts them, but only the help of `serve` lists them.
+/// Builds the clap command with a global flag per setting. Only `serve --help` lists these flags.
 fn definition() -> clap::Command {
     let flags = || SETTINGS.iter().filter_map(flag);
     let secrets = SETTINGS.iter().filter(|setting| setting.flag().is_none());

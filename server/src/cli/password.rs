@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn password_keeps_spaces_and_needs_minimum_length() {
+    fn password_input_preserves_spaces_and_enforces_minimum_length() {
         let input = read_line(&mut " correct horse battery \r\n".as_bytes()).expect("a line");
         let hash = PasswordHash::parse(&hash_password(&input).expect("a hash")).expect("a hash");
         assert!(hash.matches(b" correct horse battery "));
@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn two_different_passwords_are_refused() {
+    fn mismatched_password_confirmation_is_rejected() {
         let prompt = |first: &str, second: &str| {
             let mut input = [second.to_owned(), first.to_owned()].to_vec();
             prompt_twice(|_| input.pop().ok_or_else(|| io::ErrorKind::UnexpectedEof.into()))

@@ -18,8 +18,8 @@ use crate::backup::{self, Decoder, Header, Replay};
 use crate::config::Config;
 use crate::store::{self, EmbeddedStore, OpenStore};
 
-/// The folder inside the data folder in which a new embedded store is built.
-const STAGING: &str = "restoring";
+/// Subdirectory of the data directory in which the restored store is built.
+const STAGING_DIR: &str = "restoring";
 
 /// The arguments of `postern restore`.
 #[derive(Debug, Args)]
@@ -104,13 +104,13 @@ struct Restore<'a> {
 impl Restore<'_> {
     /// Reads a backup and replays its journal, up to `at` or to the end.
     fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot> {
-        let path = if path.is_dir() { self.newest_in(path, at)? } else { path.to_owned() };
+        let path = if path.is_dir() { self.newest_backup(path, at)? } else { path.to_owned() };
         let (header, values) =
             self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
         let mut replay = Replay::new(&header);
-        let verify_hash = |hash: &[u8; 32], sealed: &[u8]| self.restorer.verifies(hash, sealed);
-        if let Err(error) = replay.read(backup::folder_of(&path), at, verify_hash) {
-            self.accept_loss(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
+        let verify_hash = |hash: &[u8; 32], encrypted_hash: &[u8]| self.restorer.is_authentic(hash, encrypted_hash);
+        if let Err(error) = replay.read(backup::parent_dir(&path), at, verify_hash) {
+            self.require_partial_flag(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
         }
         let Header { created, version, .. } = &header;
         println!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
@@ -136,28 +136,28 @@ impl Restore<'_> {
         while let Some(page) = decoder.next_values()? {
             values.extend(page);
         }
-        let (hash, sealed) = decoder.end()?;
-        let is_authentic = self.restorer.verifies(&hash, &sealed);
+        let (hash, encrypted_hash) = decoder.end()?;
+        let is_authentic = self.restorer.is_authentic(&hash, &encrypted_hash);
         ensure!(is_authentic, "it was changed, or was made with another master key than the one given (master_key)");
         Ok((header, values))
     }
 
-    /// Returns the newest backup in a folder that was not made after `at`.
-    fn newest_in(&self, folder: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
-        // After a failed upgrade, the folder also has backups of the newer version.
+    /// Returns the latest backup in `dir` created at or before `at`.
+    fn newest_backup(&self, dir: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
+        // After a failed upgrade, the directory also has backups of the newer version.
         let is_usable = |header: Header| {
             header.store_version == Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
         };
-        let mut backups = backup::backups_in(folder)?.into_iter();
+        let mut backups = backup::list_backups(dir)?.into_iter();
         let newest = backups.rfind(|path| self.args.at.is_none() || backup::read_header(path).is_ok_and(is_usable));
         newest.ok_or_else(|| {
             let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
-            anyhow!("{} has no backup{before}", folder.display())
+            anyhow!("{} has no backup{before}", dir.display())
         })
     }
 
     /// Fails unless the operator accepts losses with `--partial`.
-    fn accept_loss(&self, problem: &str) -> Result<()> {
+    fn require_partial_flag(&self, problem: &str) -> Result<()> {
         ensure!(self.args.partial, "{problem}. Nothing was changed; use --partial to restore the rest");
         eprintln!("postern: left out: {problem}");
         Ok(())
@@ -172,7 +172,7 @@ impl Restore<'_> {
                  another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
             );
         }
-        plan.report.problems.iter().try_for_each(|problem| self.accept_loss(problem))?;
+        plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;
         if old_store.is_some() && !plan.report.used_newer_store {
             println!(
                 "the existing store does not continue this backup, or has a newer format: only its deletions of \
@@ -195,20 +195,20 @@ impl Restore<'_> {
         self.write(plan, &open_store, as_of).await
     }
 
-    /// Builds a new embedded store and renames it last, so that an interruption leaves the existing one as it was.
+    /// Builds a new embedded store and renames it into place, so that an interruption leaves the old store intact.
     async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String)> {
-        let (folder, as_of) = (&self.config.data_dir, snapshot.as_of);
+        let (dir, as_of) = (&self.config.data_dir, snapshot.as_of);
         let mut existing = None;
         if store::exists(self.config) {
-            ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", folder.display());
+            ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
-            drop(EmbeddedStore::lock(folder)?);
-            existing = EmbeddedStore::open(folder).inspect_err(|error| eprintln!("postern: {error}")).ok();
+            drop(EmbeddedStore::lock(dir)?);
+            existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
             snapshot.is_move &= existing.is_some();
         }
         let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await?;
         drop(existing);
-        let lock = (self.args.replace && store::exists(self.config)).then(|| EmbeddedStore::lock(folder));
+        let lock = (self.args.replace && store::exists(self.config)).then(|| EmbeddedStore::lock(dir));
         let lock = lock.transpose()?;
 
         let staging = self.staging_config();
@@ -219,24 +219,24 @@ impl Restore<'_> {
         let result = async {
             let outcome = self.write(plan, &store::open(&staging).await?, as_of).await?;
             if lock.is_some() {
-                println!("the previous store is kept as {}", EmbeddedStore::preserve(folder, self.now)?.display());
+                println!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
             } else if store::exists(self.config) {
                 bail!("a portal was started during the restore: stop it, and use --replace");
             }
-            std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(folder))?;
-            File::open(folder)?.sync_all()?;
+            std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;
+            File::open(dir)?.sync_all()?;
             Ok(outcome)
         }
         .await;
-        // If this fails, the next restore removes the folder.
+        // If this fails, the next restore removes the directory.
         let _ = std::fs::remove_dir_all(&staging.data_dir);
         result
     }
 
-    /// Returns the configuration with a data folder that has no identity marker of the replaced store.
+    /// Returns a configuration that uses the staging directory, which lacks the old store's ID file.
     fn staging_config(&self) -> Config {
         let mut config = self.config.clone();
-        config.data_dir.push(STAGING);
+        config.data_dir.push(STAGING_DIR);
         config
     }
 
@@ -267,7 +267,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         }
         println!("Missing or unreadable in the newer store, and taken from the backup:");
         for address in &report.accounts_from_backup {
-            println!("  account {}", address.lookup_form());
+            println!("  account {}", address.normalized());
         }
         for (kind, count) in &report.records_from_backup {
             println!("  {kind} records: {count}");

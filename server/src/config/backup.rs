@@ -12,7 +12,7 @@ use super::schema::{Field, optional, setting, settings};
 settings! {
     struct BackupSection {
         /// Directory for scheduled backups, preferably on another disk. If unset, none are made.
-        folder: Option<PathBuf> = optional("backup.dir", parse::directory),
+        dir: Option<PathBuf> = optional("backup.dir", parse::directory),
         /// Interval between backups: 1h to 720h.
         interval: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
         /// Number of backups to keep. `14,8,12` also keeps 8 weekly and 12 monthly ones.
@@ -24,7 +24,7 @@ settings! {
 
 #[derive(Clone, Debug)]
 pub struct BackupSettings {
-    pub folder: PathBuf,
+    pub dir: PathBuf,
     pub interval: Duration,
     pub retention: Retention,
     pub bucket: Option<Url>,
@@ -39,9 +39,9 @@ pub struct Retention {
 }
 
 pub(super) fn section() -> Field<Option<BackupSettings>> {
-    BackupSection::section().validate(|BackupSection { folder, interval, retention, bucket }, reader| {
+    BackupSection::section().validate(|BackupSection { dir, interval, retention, bucket }, reader| {
         reader.require_with("backup.dir", "backup.bucket");
-        Some(folder.map(|folder| BackupSettings { folder, interval, retention, bucket }))
+        Some(dir.map(|dir| BackupSettings { dir, interval, retention, bucket }))
     })
 }
 
@@ -56,11 +56,11 @@ fn parse_retention(text: &str) -> ParseResult<Retention> {
     Ok(Retention { newest, weeks, months })
 }
 
-/// The error does not quote the URL, which may contain a password.
+/// Parses an `s3://` URL. Errors omit the URL, which may contain a password.
 fn bucket(text: &str) -> ParseResult<Url> {
     let url = Url::parse(text).ok().filter(|url| {
-        let is_plain = url.username().is_empty() && url.password().is_none() && url.port().is_none();
-        url.scheme() == "s3" && url.host_str().is_some() && is_plain && url.query().is_none()
+        let is_host_only = url.username().is_empty() && url.password().is_none() && url.port().is_none();
+        url.scheme() == "s3" && url.host_str().is_some() && is_host_only && url.query().is_none()
     });
     url.ok_or_else(|| "expected s3://bucket/folder; set credentials and endpoint in AWS_* variables".to_owned())
 }

@@ -1,4 +1,4 @@
-//! Forward auth: the gate's settings and its rules file.
+//! Forward auth settings and the access rules file.
 
 use std::fmt::Display;
 use std::time::Duration;
@@ -98,7 +98,7 @@ impl RulesParser<'_> {
 
     fn rule(&mut self, table: &DeTable<'_>, offset: usize) -> Option<Rule> {
         let mut rule = Rule { hosts: Vec::new(), paths: Vec::new(), methods: Vec::new(), access: Access::Public };
-        let (mut is_public, mut level, mut fresh, mut who) = (false, None, None, Vec::new());
+        let (mut is_public, mut level, mut fresh, mut allowed_members) = (false, None, None, Vec::new());
         for (key, value) in table {
             let key = key.get_ref().as_ref();
             match key {
@@ -108,25 +108,25 @@ impl RulesParser<'_> {
                 "allow" => is_public = self.scalar(key, value, parse::one_of([("public", ())])).is_some(),
                 "level" => level = self.scalar(key, value, parse::integer(1..=3)),
                 "fresh" => fresh = self.scalar(key, value, max_age),
-                "who" => who = self.list(key, value, member),
+                "who" => allowed_members = self.list(key, value, member),
                 _ => {
                     let message = "unknown key; expected hosts, paths, methods, allow, level, fresh or who";
                     self.error(key, value.span().start, message);
                 }
             }
         }
-        let has = |name: &str| table.keys().any(|key| key.get_ref() == name);
-        if !has("hosts") {
+        let has_key = |name: &str| table.keys().any(|key| key.get_ref() == name);
+        if !has_key("hosts") {
             self.error("hosts", offset, "required");
         }
-        match (has("allow"), has("level") || has("fresh") || has("who")) {
+        match (has_key("allow"), has_key("level") || has_key("fresh") || has_key("who")) {
             (true, true) => self.error("allow", offset, "conflicts with level, fresh and who"),
             (false, false) => self.error("allow", offset, "either allow = \"public\" or level is required"),
-            (false, true) if !has("level") => self.error("level", offset, "required with fresh and who"),
+            (false, true) if !has_key("level") => self.error("level", offset, "required with fresh and who"),
             _ => {}
         }
         if !is_public {
-            rule.access = Access::Restricted(Requirement { level: level?, max_age: fresh, members: who });
+            rule.access = Access::Restricted(Requirement { level: level?, max_age: fresh, members: allowed_members });
         }
         Some(rule)
     }
@@ -174,7 +174,7 @@ fn member(text: &str) -> ParseResult<Member> {
     member.ok_or_else(|| expected("an email address, @domain or group:name", text))
 }
 
-/// Parses `fresh`, which needs a unit and cannot exceed the lifetime of a session.
+/// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.
 fn max_age(text: &str) -> ParseResult<Duration> {
     let range = Duration::from_secs(30)..=Duration::from_hours(12);
     let age = humantime::parse_duration(text).ok().filter(|age| range.contains(age));

@@ -27,7 +27,7 @@ settings! {
 /// How emails are delivered.
 #[derive(Clone, Debug)]
 pub enum Mail {
-    /// To the demo outbox. Requires a loopback origin and a loopback listen address.
+    /// Emails go to the demo outbox. Requires a loopback origin and a loopback listen address.
     Demo,
     Smtp(Box<SmtpSettings>),
 }
@@ -57,7 +57,7 @@ pub enum SmtpEncryption {
     Tls,
     /// Mandatory STARTTLS.
     StartTls,
-    /// Allowed for localhost only.
+    /// Plaintext; allowed for localhost only.
     None,
 }
 
@@ -125,7 +125,7 @@ fn is_loopback(host: &str) -> bool {
 fn parse_sender(text: &str) -> ParseResult<Mailbox> {
     let sender = text.parse().ok().and_then(|Mailbox { name, email }| {
         let address: EmailAddress = email.to_string().parse().ok()?;
-        Some(Mailbox::new(name, address.wire_form().parse().ok()?))
+        Some(Mailbox::new(name, address.to_punycode().parse().ok()?))
     });
     sender.ok_or_else(|| expected("name@example.org or Name <name@example.org>", text))
 }

@@ -13,12 +13,12 @@ use postern_core::seal::MasterBytes;
 use super::error::ParseResult;
 use super::schema::Reader;
 
-const HINT: &str = "generate a key with `openssl rand -base64 32`";
+const KEYGEN_HINT: &str = "generate a key with `openssl rand -base64 32`";
 
 /// The source of the master keys.
 #[derive(Clone, Debug)]
 pub enum MasterKeys {
-    /// Newest first, at least one.
+    /// A non-empty list of keys, newest first.
     Configured(Vec<MasterBytes>),
     /// Generated at the first start. Allowed on localhost only.
     Generated,
@@ -36,12 +36,12 @@ pub struct MasterKeyError {
 pub(super) fn parse(text: &str) -> ParseResult<Vec<MasterBytes>> {
     let mut keys = Vec::new();
     for (text, number) in text.split([',', '\n']).map(str::trim).filter(|item| !item.is_empty()).zip(1..) {
-        let invalid = |reason: &str| format!("key {number} {reason}; {HINT}");
+        let invalid = |reason: &str| format!("key {number} {reason}; {KEYGEN_HINT}");
         let bytes = BASE64.decode(text.as_bytes()).map(Secret::new).map_err(|_| invalid("is not base64"))?;
         let bytes = bytes.expose().as_slice();
         keys.push(Secret::new(bytes.try_into().map_err(|_| invalid(&format!("has {} bytes, not 32", bytes.len())))?));
     }
-    if keys.is_empty() { Err(format!("expected at least one key; {HINT}")) } else { Ok(keys) }
+    if keys.is_empty() { Err(format!("expected at least one key; {KEYGEN_HINT}")) } else { Ok(keys) }
 }
 
 pub(super) fn validate(keys: Option<Vec<MasterBytes>>, reader: &mut Reader) -> Option<MasterKeys> {
@@ -52,11 +52,11 @@ pub(super) fn validate(keys: Option<Vec<MasterBytes>>, reader: &mut Reader) -> O
         return Some(MasterKeys::Generated);
     }
     let advice = "store a copy separately from your backups";
-    reader.error("master_key", format!("required unless the public origin is localhost; {HINT} and {advice}"));
+    reader.error("master_key", format!("required unless the public origin is localhost; {KEYGEN_HINT} and {advice}"));
     None
 }
 
-/// Reads a key file. Returns `None` only if it certainly does not exist: an unreadable directory may contain one.
+/// Reads a master key file. Returns `None` if it does not exist; an unreadable directory is an error.
 pub(super) fn read(path: &Path) -> io::Result<Option<Vec<MasterBytes>>> {
     match fs::read_to_string(path).map(Secret::new) {
         Ok(text) => parse(text.expose()).map(Some).map_err(io::Error::other),
@@ -72,13 +72,13 @@ pub(super) fn generate(directory: &Path, path: &Path, entropy: &dyn Entropy) -> 
     entropy.fill(&mut key);
     entropy.fill(&mut suffix);
     let encoded = Secret::new(BASE64.encode(Secret::new(key).expose()));
-    let temporary = directory.join(format!("master.key.{}", HEXLOWER.encode(&suffix)));
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temporary)?;
+    let temp_path = directory.join(format!("master.key.{}", HEXLOWER.encode(&suffix)));
+    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temp_path)?;
     file.write_all(encoded.expose().as_bytes())?;
     file.sync_all()?;
-    let linked = fs::hard_link(&temporary, path);
-    fs::remove_file(&temporary)?;
-    match linked {
+    let link_result = fs::hard_link(&temp_path, path);
+    fs::remove_file(&temp_path)?;
+    match link_result {
         Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
         _ => File::open(directory)?.sync_all(),
     }

@@ -300,7 +300,7 @@ impl Config {
         }
     }
 
-    /// Returns the error for a sealed store without a master key.
+    /// Returns the error for an encrypted store whose master key is missing.
     pub(crate) fn missing_master_key_error(&self) -> MasterKeyError {
         let message = "not found; set master_key to the store's key, or data_dir to the directory that contains it";
         MasterKeyError { path: self.master_key_path(), error: io::Error::other(message) }
@@ -310,10 +310,10 @@ impl Config {
         self.data_dir.join("master.key")
     }
 
-    /// Returns the files with secrets that their group or other users can read or write.
+    /// Returns the secret files that are group- or world-accessible.
     pub fn exposed_secret_files(&self) -> BTreeSet<PathBuf> {
         let configured = SETTINGS.iter().filter_map(|setting| match self.raw.get(setting.name.as_str())? {
-            (path, _) if setting.file_of.is_some() => Some(PathBuf::from(path.expose().trim())),
+            (path, _) if setting.file_for.is_some() => Some(PathBuf::from(path.expose().trim())),
             (_, Source::File { path, .. }) if setting.secrecy != Secrecy::Public => Some(path.clone()),
             _ => None,
         });

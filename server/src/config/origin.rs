@@ -15,7 +15,7 @@ pub struct PublicOrigin {
 }
 
 impl PublicOrigin {
-    /// Parses an origin at which browsers offer WebAuthn.
+    /// Parses an origin and checks that it is valid for WebAuthn.
     ///
     /// # Errors
     ///
@@ -43,12 +43,12 @@ impl PublicOrigin {
         &self.ascii
     }
 
-    /// Returns the host in lower case and A-labels, without the port: the relying party id.
+    /// Returns the lowercase Punycode host name, which is also the WebAuthn RP ID.
     pub fn host(&self) -> &str {
         &self.host
     }
 
-    /// Returns host and port as a `Host` header has them.
+    /// Returns `host[:port]`, as sent in the `Host` header.
     pub fn authority(&self) -> &str {
         self.ascii.split_once("://").map_or("", |(_, authority)| authority)
     }
@@ -61,7 +61,7 @@ impl PublicOrigin {
         self.is_https
     }
 
-    /// Whether the host is `localhost` or a name below it, which never leave the machine (RFC 6761 §6.3).
+    /// Returns whether the host is `localhost` or one of its subdomains (RFC 6761 §6.3).
     pub fn is_loopback(&self) -> bool {
         self.host == "localhost" || self.host.ends_with(".localhost")
     }

@@ -1,4 +1,4 @@
-//! Parsers for the values of settings. Their input is already trimmed.
+//! Parsers for setting values. Input is already trimmed.
 
 use std::fmt::Display;
 use std::net::{IpAddr, SocketAddr};
@@ -54,13 +54,13 @@ pub(super) fn duration(range: RangeInclusive<u32>, unit: &'static str) -> impl F
     }
 }
 
-/// Parses a duration of whole days, which is how pages and emails show it.
+/// Parses a duration that must be a whole number of days.
 pub(super) fn days(range: RangeInclusive<u32>) -> impl Fn(&str) -> ParseResult<Duration> {
     let parse = duration(range, "d");
     move |text| {
         let duration = parse(text)?;
-        let is_whole = duration.as_nanos().is_multiple_of(Duration::from_hours(24).as_nanos());
-        if is_whole { Ok(duration) } else { Err(expected("a whole number of days", text)) }
+        let is_whole_days = duration.as_nanos().is_multiple_of(Duration::from_hours(24).as_nanos());
+        if is_whole_days { Ok(duration) } else { Err(expected("a whole number of days", text)) }
     }
 }
 
@@ -101,8 +101,8 @@ pub(super) fn redis_url(text: &str) -> ParseResult<Secret<String>> {
 
 /// Braces are rejected because they would change the hash slots of keys in a cluster.
 pub(super) fn redis_prefix(text: &str) -> ParseResult<String> {
-    let is_plain = text.bytes().all(|byte| byte.is_ascii_graphic() && !b"{}".contains(&byte));
-    if !is_plain || text.len() > 64 || !text.ends_with(':') {
+    let has_valid_chars = text.bytes().all(|byte| byte.is_ascii_graphic() && !b"{}".contains(&byte));
+    if !has_valid_chars || text.len() > 64 || !text.ends_with(':') {
         return Err(expected("up to 64 ASCII characters without braces, ending in a colon", text));
     }
     Ok(text.to_owned())
@@ -169,7 +169,7 @@ pub(super) fn password_hash(text: &str) -> ParseResult<PasswordHash> {
         .map_err(|error| format!("{error}; use the output of `postern hash-password`, single-quoted in a shell"))
 }
 
-/// Parses an [`EnvFilter`], or a level as Python's `logging` spells it.
+/// Parses an [`EnvFilter`] directive or a Python `logging` level name.
 pub(crate) fn log_filter(text: &str) -> Result<String, String> {
     let filter = match text.trim() {
         "CRITICAL" | "ERROR" => "error",

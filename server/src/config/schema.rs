@@ -48,21 +48,21 @@ pub enum Secrecy {
     Public,
     /// May contain a password.
     Sensitive,
-    /// Has no flag, because every user of a machine can read command lines.
+    /// Cannot be set with a flag, because command lines are visible to other users.
     Secret,
 }
 
-/// The description of a setting.
+/// Metadata for a configuration setting.
 #[derive(Debug, Default)]
 pub struct Setting {
     /// The dotted path in the configuration file.
     pub name: String,
     pub help: String,
-    /// Parsed like any other value.
+    /// The default value, as unparsed text.
     pub default: Option<&'static str>,
     pub secrecy: Secrecy,
     /// For `x_file`, the name of the confidential setting `x`.
-    pub(super) file_of: Option<String>,
+    pub(super) file_for: Option<String>,
     /// Whether the value is a comma-separated list, or an array in the file.
     pub(super) is_list: bool,
 }
@@ -81,7 +81,7 @@ impl Setting {
 
 type ReadFn<T> = Box<dyn Fn(&mut Reader) -> Option<T>>;
 
-/// The settings behind one field, and the function that parses them.
+/// A configuration struct field: the settings it reads, and their parser.
 pub(super) struct Field<T> {
     pub settings: Vec<Setting>,
     read: ReadFn<T>,
@@ -94,7 +94,7 @@ pub(super) fn setting<T: 'static>(
     parse: impl Fn(&str) -> ParseResult<T> + 'static,
 ) -> Field<T> {
     let setting = Setting { name: name.to_owned(), default: Some(default), ..Setting::default() };
-    // After an error the default stands in, so that the rest of the section is still validated.
+    // Fall back to the default on error, so that the rest of the section is still validated.
     Field::new(vec![setting], move |reader| reader.parse(name, &parse).or_else(|| parse(default).ok()))
 }
 
@@ -139,19 +139,19 @@ impl<T: 'static> Field<T> {
         self.settings.push(Setting {
             name: format!("{name}_file"),
             help: format!("File to read `{name}` from."),
-            file_of: Some(name),
+            file_for: Some(name),
             ..Setting::default()
         });
         self
     }
 
-    /// Adds rules that involve several settings. `validate` may return `None` only if an error was recorded.
+    /// Adds cross-field validation. `validate` may return `None` only if an error was recorded.
     pub fn validate<U: 'static>(self, validate: fn(T, &mut Reader) -> Option<U>) -> Field<U> {
         let Self { settings, read } = self;
         Field::new(settings, move |reader| validate(read(reader)?, reader))
     }
 
-    /// Moves the settings to those of the enclosing struct, with `help` for one that has no help text yet.
+    /// Appends this field's settings to `all`, assigning `help` to the first setting without help text.
     pub fn register(mut self, help: &str, all: &mut Vec<Setting>) -> Self {
         if let Some(setting) = self.settings.iter_mut().find(|setting| setting.help.is_empty()) {
             help.trim().clone_into(&mut setting.help);

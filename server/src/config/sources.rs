@@ -13,7 +13,7 @@ use toml::de::{DeInteger, DeTable, DeValue};
 use super::error::{ConfigErrors, ParseResult, Source};
 use super::schema::{Reader, Secrecy, Setting, VARIABLE_PREFIX};
 
-/// Read from the working directory if no other file is named.
+/// Default configuration file, relative to the working directory.
 pub(crate) const DEFAULT_FILE: &str = "postern.toml";
 pub(crate) const FILE_VARIABLE: &str = "POSTERN_CONFIG";
 const MAX_SECRET_BYTES: u64 = 64 * 1024;
@@ -26,26 +26,26 @@ pub struct ConfigSources {
     /// Environment variables. Only those that begin with `POSTERN_` are read.
     pub variables: Vec<(String, String)>,
     /// Names of `POSTERN_` variables whose value is not UTF-8.
-    pub not_utf8: Vec<String>,
+    pub non_utf8_variables: Vec<String>,
     /// Settings that were given as flags, by name.
     pub flags: Vec<(&'static str, String)>,
 }
 
 impl ConfigSources {
-    /// Combines the environment of this process with the arguments of its command line.
+    /// Collects the process environment and combines it with the parsed CLI arguments.
     pub(crate) fn from_process(file: Option<PathBuf>, flags: Vec<(&'static str, String)>) -> Self {
-        let (mut variables, mut not_utf8) = (Vec::new(), Vec::new());
+        let (mut variables, mut non_utf8_variables) = (Vec::new(), Vec::new());
         let environment = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
         for (name, value) in environment.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
             match value.into_string() {
                 Ok(value) => variables.push((name, value)),
-                Err(_) => not_utf8.push(name),
+                Err(_) => non_utf8_variables.push(name),
             }
         }
-        Self { file, variables, not_utf8, flags }
+        Self { file, variables, non_utf8_variables, flags }
     }
 
-    /// Returns the configuration file: named by the flag, else by the variable, else the default one if it exists.
+    /// Returns the configuration file path: `--config`, then `POSTERN_CONFIG`, then `postern.toml` if it exists.
     fn file(&self) -> Option<(PathBuf, Source)> {
         if let Some(path) = &self.file {
             return Some((path.clone(), Source::Flag("config".into())));
@@ -87,7 +87,7 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> Re
     merger.read_secret_files();
 
     let mut reader = merger.reader;
-    for name in &sources.not_utf8 {
+    for name in &sources.non_utf8_variables {
         reader.errors.add(name, &Source::Variable(name.clone()), "value is not UTF-8");
     }
     // The default origin follows the port of the listen address.
@@ -108,7 +108,7 @@ impl Merger {
     /// undefined variable. An empty secret, or an empty scalar in the file, is probably an unfilled placeholder.
     fn set(&mut self, setting: &'static Setting, text: &str, source: Source) {
         let (is_empty, is_in_file) = (text.trim().is_empty(), matches!(source, Source::File { .. }));
-        let is_secret = setting.secrecy == Secrecy::Secret || setting.file_of.is_some();
+        let is_secret = setting.secrecy == Secrecy::Secret || setting.file_for.is_some();
         if is_empty && (is_secret || (is_in_file && !setting.is_list)) {
             self.reader.errors.add(&setting.name, &source, "value is empty; set one or remove the setting");
         } else if !is_empty || is_in_file {
@@ -154,8 +154,9 @@ impl Merger {
 
     /// Sets each confidential setting `x` to the contents of the file that `x_file` names.
     fn read_secret_files(&mut self) {
-        for Setting { name, file_of, .. } in self.settings {
-            let (Some(secret), Some((path, source))) = (file_of, self.reader.values.get(name.as_str()).cloned()) else {
+        for Setting { name, file_for, .. } in self.settings {
+            let (Some(secret), Some((path, source))) = (file_for, self.reader.values.get(name.as_str()).cloned())
+            else {
                 continue;
             };
             if self.reader.is_set(secret) {
@@ -171,7 +172,7 @@ impl Merger {
 }
 
 fn read_secret(path: &str) -> io::Result<Secret<String>> {
-    // Opening a pipe without a writer would block for ever.
+    // Opening a pipe without a writer would block forever.
     let file = OpenOptions::new().read(true).custom_flags(OFlag::O_NONBLOCK.bits()).open(path)?;
     if !file.metadata()?.is_file() {
         return Err(io::Error::other("not a regular file"));
@@ -239,7 +240,7 @@ impl TomlFile {
         if syntax_errors.is_empty() { table.into_inner() } else { DeTable::default() }
     }
 
-    /// Returns the line of a byte offset.
+    /// Converts a byte offset to a file and line location.
     pub fn source(&self, offset: usize) -> Source {
         let line = 1 + self.text.get(..offset).unwrap_or_default().matches('\n').count();
         Source::File { path: self.path.clone(), line }
@@ -283,7 +284,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_only_share_the_prefix_are_not_suggested() {
+    fn typo_suggestion_ignores_common_variable_prefix() {
         let message = |name| unknown_setting(name, ["POSTERN_SMTP_URL", "POSTERN_LOG"].map(String::from).into_iter());
         assert!(message("POSTERN_SMPT_URL").contains("POSTERN_SMTP_URL?"));
         assert!(!message("POSTERN_PORT").contains("did you mean"));

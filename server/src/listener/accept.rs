@@ -16,7 +16,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::activity::{Activity, CloseReason};
 use super::connection::{Protocol, Server};
-use super::limits::{Admission, Bounds, Registry, RequestQuota};
+use super::limits::{Admission, ConnectionCaps, Registry, RequestQuota};
 use super::proxies::TrustedProxies;
 use super::tls::TlsAcceptor;
 use crate::config::ConnectionLimits;
@@ -42,13 +42,13 @@ pub async fn bind(setting: &str, address: SocketAddr) -> anyhow::Result<TcpListe
     })
 }
 
-/// The options of a listener.
+/// Listener configuration.
 pub struct Listener {
-    pub bounds: Bounds,
+    pub caps: ConnectionCaps,
     pub limits: ConnectionLimits,
-    /// Exempt from the connection limit per network. The requests of their clients are limited instead.
+    /// Trusted proxies are exempt from the per-network connection limit; their clients' requests are limited.
     pub proxies: TrustedProxies,
-    /// Added to the responses that bypass the router.
+    /// Headers for responses that bypass the router.
     pub headers: HeaderMap,
     pub tls: Option<TlsAcceptor>,
     /// Whether this is the main listener, the only one that records connection metrics.
@@ -57,18 +57,18 @@ pub struct Listener {
 
 impl Listener {
     /// Returns the options of a plain HTTP listener for metrics or redirects.
-    pub fn auxiliary(bounds: Bounds) -> Self {
+    pub fn auxiliary(caps: ConnectionCaps) -> Self {
         let (limits, proxies) = (ConnectionLimits::default(), TrustedProxies::new(&[]));
-        Self { bounds, limits, proxies, headers: HeaderMap::new(), tls: None, is_main: false }
+        Self { caps, limits, proxies, headers: HeaderMap::new(), tls: None, is_main: false }
     }
 
     /// Serves until `shutdown`, then waits for requests in flight.
     pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
-        let Self { bounds, limits, proxies, headers, tls, is_main } = self;
-        let requests = RequestQuota::new(bounds.per_network);
+        let Self { caps, limits, proxies, headers, tls, is_main } = self;
+        let requests = RequestQuota::new(caps.per_network);
         let mut acceptor = Acceptor {
             server: Arc::new(Server { router, limits, proxies, requests, headers, shutdown: shutdown.clone() }),
-            registry: Registry::new(bounds),
+            registry: Registry::new(caps),
             tls,
             is_main,
             connections: JoinSet::new(),
@@ -134,7 +134,7 @@ impl Acceptor {
         if self.registry.is_near_limit()
             && let Some(suppressed) = self.near_limit_log.permit()
         {
-            let (open, limit) = (self.registry.count(), self.registry.bounds().total);
+            let (open, limit) = (self.registry.count(), self.registry.caps().total);
             tracing::warn!(open, limit, suppressed, "connections are near their limit (limits.connections)");
         }
         // Nagle's algorithm would delay small writes such as server-sent events.
@@ -162,7 +162,7 @@ impl Acceptor {
             let _ = stream.try_write(TOO_MANY_CONNECTIONS);
         }
         if let Some(suppressed) = self.rejection_log.permit() {
-            let (open, Bounds { total: limit, per_network }) = (self.registry.count(), self.registry.bounds());
+            let (open, ConnectionCaps { total: limit, per_network }) = (self.registry.count(), self.registry.caps());
             tracing::warn!(%network, open, limit, per_network, suppressed, "connection rejected: limit reached");
         }
     }

@@ -1,6 +1,6 @@
 //! Automatic certificates (ACME, RFC 8555), and the plain HTTP listener that serves HTTP-01 and redirects to HTTPS.
 //!
-//! The certificate and pending challenges are in the store, so one instance orders and any instance can respond.
+//! The certificate and challenges are kept in the store, so any instance can answer a challenge for another's order.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, NewAccount, NewOrder, Order,
     OrderStatus, RetryPolicy, SuggestedWindow,
 };
-use postern_app::maintenance::{AuthorityAccount, Certificates, OrderedCertificate};
+use postern_app::maintenance::{AcmeAccount, Certificates, IssuedCertificate};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
@@ -46,7 +46,7 @@ const RENEWAL_INFO_TTL: Duration = Duration::from_hours(6);
 const RENEWAL_INFO_TIMEOUT: Duration = Duration::from_secs(30);
 /// The store key of a TLS-ALPN-01 challenge, whose handshake does not contain the token.
 const TLS_ALPN_KEY: &str = "handshake";
-/// RFC 8555 §6.7.
+/// ACME error type for an unknown account (RFC 8555 §6.7).
 const UNKNOWN_ACCOUNT: &str = "urn:ietf:params:acme:error:accountDoesNotExist";
 
 /// Orders and renews the certificate.
@@ -65,7 +65,7 @@ struct RenewalPlan {
 }
 
 impl AcmeClient {
-    /// Keeps the certificate valid.
+    /// Runs the certificate renewal loop.
     pub async fn run(self: Arc<Self>) {
         let (mut plan, log_limit) = (None, RateLimit::default());
         loop {
@@ -90,7 +90,7 @@ impl AcmeClient {
             if is_valid {
                 interval = reorder_interval(&certificate);
             }
-            // Before contacting the CA, so that connections do not wait for it after a restart.
+            // Install the stored certificate first, so that handshakes after a restart need not wait for the CA.
             self.resolver.update(certificate.clone());
             let renew_at = match *plan {
                 Some(plan) if plan.not_after == certificate.not_after && now < plan.refresh_at => plan.renew_at,
@@ -135,7 +135,7 @@ impl AcmeClient {
         Ok((renew_at, ttl.clamp(RETRY_DELAY, RENEWAL_INFO_TTL)))
     }
 
-    async fn order(&self, host: &str) -> Result<OrderedCertificate> {
+    async fn order(&self, host: &str) -> Result<IssuedCertificate> {
         let identifier = [Identifier::Dns(host.to_owned())];
         let request = NewOrder::new(&identifier);
         let mut order = match self.account(false).await?.new_order(&request).await {
@@ -164,7 +164,7 @@ impl AcmeClient {
         }
         let key = Secret::new(order.finalize().await?);
         let chain = order.poll_certificate(&ORDER_POLLING).await?;
-        Ok(OrderedCertificate { host: host.to_owned(), directory: self.settings.directory.clone(), chain, key })
+        Ok(IssuedCertificate { host: host.to_owned(), directory: self.settings.directory.clone(), chain, key })
     }
 
     /// Returns the ACME account. Registers one if none is stored or `force_new` is set.
@@ -182,7 +182,7 @@ impl AcmeClient {
         let request = NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };
         let (account, credentials) = builder.create(&request, directory.clone(), None).await?;
         let credentials = Secret::new(serde_json::to_string(&credentials)?);
-        let stored = AuthorityAccount { directory: directory.clone(), credentials };
+        let stored = AcmeAccount { directory: directory.clone(), credentials };
         self.store.save_authority_account(&stored).await?;
         Ok(account)
     }
@@ -199,12 +199,12 @@ async fn challenge_errors(order: &mut Order) -> String {
     reasons.join("; ")
 }
 
-fn parse(ordered: &OrderedCertificate) -> Result<Certificate> {
+fn parse(ordered: &IssuedCertificate) -> Result<Certificate> {
     Certificate::parse(ordered.chain.as_bytes(), ordered.key.expose().as_bytes())
         .context("invalid certificate from the CA")
 }
 
-/// Returns the time after which another certificate may be ordered.
+/// Returns the minimum interval between certificate orders.
 fn reorder_interval(certificate: &Certificate) -> Duration {
     (certificate.not_before.until(certificate.not_after) / 3).min(MAX_REORDER_INTERVAL)
 }
@@ -243,12 +243,12 @@ pub fn http_router(origin: PublicOrigin, store: Certificates) -> Router {
     Router::new().route("/.well-known/acme-challenge/{token}", challenge).fallback(redirect).with_state(origin)
 }
 
-/// RFC 8555 §8.3.
+/// Responds to an HTTP-01 challenge (RFC 8555 §8.3).
 async fn http_challenge(State(store): State<Certificates>, Path(token): Path<String>) -> Result<String, StatusCode> {
     store.challenge(&token).await.map_err(|_| StatusCode::SERVICE_UNAVAILABLE)?.ok_or(StatusCode::NOT_FOUND)
 }
 
-/// Redirects only `GET` and `HEAD`: a form has already been sent in clear text and must not be repeated.
+/// Redirects `GET` and `HEAD` to HTTPS. Other methods are rejected, because their body was already sent unencrypted.
 async fn redirect(
     State(origin): State<PublicOrigin>,
     method: Method,
@@ -268,7 +268,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn renewal_is_within_the_suggested_period() {
+    fn renewal_time_is_within_ca_suggested_window() {
         let window = SuggestedWindow { start: datetime!(2027-01-01 0:00 UTC), end: datetime!(2027-01-03 0:00 UTC) };
         let times = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).rfc3339());
         assert_eq!(times.each_ref().map(|time| &time[..13]), ["2027-01-01T00", "2027-01-02T00", "2027-01-03T00"]);

@@ -1,4 +1,4 @@
-//! The state of one connection. Its stream and its service update it; timeouts and eviction depend on it.
+//! Per-connection state, used for timeouts and idle eviction.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -12,7 +12,7 @@ use crate::config::ConnectionLimits;
 use crate::telemetry::metrics::CONNECTIONS_CLOSED;
 
 /// A connection whose handshake and headers take longer than this can be evicted.
-const SLOW_HEADER: Duration = Duration::from_secs(1);
+const SLOW_HEADER_THRESHOLD: Duration = Duration::from_secs(1);
 /// How long an evicted idle connection may take to respond to a request that has just arrived.
 const EVICTION_GRACE: Duration = Duration::from_secs(2);
 
@@ -29,11 +29,11 @@ pub(super) enum CloseReason {
 }
 
 impl CloseReason {
-    /// In the order of the variants.
+    /// Metric labels, indexed by variant.
     const LABELS: [&str; 7] =
         ["header_timeout", "idle_timeout", "write_timeout", "evicted", "rejected", "malformed", "handshake_failed"];
 
-    /// Exports every series from zero, so that Prometheus sees its first increase.
+    /// Initialises every counter to zero, so that Prometheus sees the first increment.
     pub fn register_metrics() {
         drop(Self::LABELS.map(Self::counter));
     }
@@ -90,7 +90,7 @@ impl Activity {
         }
     }
 
-    /// With HTTP/2, bytes between requests are control frames and do not change the phase.
+    /// Marks the connection as HTTP/2, so that control frames do not reset the idle timeout.
     pub(super) fn set_http2(&self) {
         self.lock().is_http2 = true;
     }
@@ -111,7 +111,7 @@ impl Activity {
         }
     }
 
-    /// An HTTP/1 write without a request in flight is hyper rejecting a request that it has not read to the end.
+    /// Records a write. On HTTP/1, a write with no request in flight means that hyper rejected a malformed request.
     pub(super) fn on_write(&self) {
         let mut state = self.lock();
         if matches!(state.phase, Phase::Header(_) | Phase::Idle(_)) && !state.is_http2 && !state.needs_linger {
@@ -161,7 +161,7 @@ impl Activity {
         match state.phase {
             Phase::Header(since) => Some((since + limits.header, CloseReason::HeaderTimeout)),
             Phase::Idle(since) => Some((since + limits.idle, CloseReason::IdleTimeout)),
-            // With HTTP/1, the stream enforces the write timeout.
+            // For HTTP/1, `TimeoutStream` enforces the write timeout.
             Phase::Responding(_) | Phase::Flushing => {
                 state.transfers.values().min().map(|since| (*since + limits.write, CloseReason::WriteTimeout))
             }
@@ -172,13 +172,13 @@ impl Activity {
     pub(super) fn idle_since(&self, now: Instant) -> Option<Instant> {
         match self.lock().phase {
             Phase::Idle(since) => Some(since),
-            Phase::Header(since) if now >= since + SLOW_HEADER => Some(since),
+            Phase::Header(since) if now >= since + SLOW_HEADER_THRESHOLD => Some(since),
             _ => None,
         }
     }
 
-    /// Closes the connection in favour of a new one. One with slow headers gets no grace period, because its peer could
-    /// otherwise hold a file descriptor beyond the limit.
+    /// Evicts the connection. There is no grace period while headers are being read, so that slow peers cannot hold
+    /// file descriptors beyond the limit.
     pub(super) fn evict(&self) {
         let is_stalled = matches!(self.lock().phase, Phase::Header(_));
         self.close(if is_stalled { Duration::ZERO } else { EVICTION_GRACE });
@@ -210,8 +210,8 @@ mod tests {
         let (activity, since) = (Activity::new(), Instant::now());
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
-        assert_eq!(activity.idle_since(since + SLOW_HEADER), Some(since));
+        assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));
         activity.begin_response();
-        assert!(activity.idle_since(since + SLOW_HEADER).is_none());
+        assert!(activity.idle_since(since + SLOW_HEADER_THRESHOLD).is_none());
     }
 }

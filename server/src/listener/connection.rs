@@ -31,9 +31,9 @@ use super::proxies::TrustedProxies;
 use super::stream::{MIN_WRITE_PROGRESS, TimeoutStream};
 use crate::config::ConnectionLimits;
 
-/// Includes the request line.
+/// Maximum size of the request line and headers.
 const MAX_HEADER_BYTES: u16 = 32 * 1024;
-/// HTTP/2 responses are split into chunks, because hyper polling for the next one is the only sign of progress.
+/// HTTP/2 response chunk size. Each poll for a chunk counts as progress for the write timeout.
 const CHUNK_BYTES: usize = 16 * 1024;
 /// How long a connection may stay open after its last allowed request.
 const LAST_REQUEST_GRACE: Duration = Duration::from_mins(10);
@@ -122,12 +122,12 @@ impl Server {
     async fn drive(&self, connection: impl GracefulConnection, activity: &Activity) {
         let mut connection = pin!(connection);
         let mut timer = pin!(sleep(Duration::MAX));
-        // Polling a token locks it, so connections must not share one.
+        // Use a child token to avoid lock contention between connections.
         let shutdown = self.shutdown.child_token();
         let mut is_closing = false;
         loop {
             tokio::select! {
-                // An error is either the peer's fault or a timeout that the stream has counted.
+                // Errors are ignored: they are either peer errors or timeouts already recorded in metrics.
                 _ = connection.as_mut() => break,
                 () = timer.as_mut() => break,
                 grace = activity.closed() => {
@@ -143,7 +143,7 @@ impl Server {
     }
 }
 
-/// Joins the lines into which HTTP/2 may split cookies (RFC 9113 8.2.3).
+/// Merges multiple HTTP/2 `Cookie` headers into one (RFC 9113 §8.2.3).
 fn join_cookies(headers: &mut HeaderMap) {
     if headers.get_all(header::COOKIE).iter().nth(1).is_none() {
         return;
@@ -176,7 +176,7 @@ impl Drop for InFlight {
     }
 }
 
-/// A response body that keeps its request in flight.
+/// A response body that holds the [`InFlight`] guard until it is dropped.
 struct TrackedBody {
     body: Body,
     in_flight: InFlight,
@@ -188,9 +188,9 @@ struct TrackedBody {
 #[derive(Default)]
 struct Transfer {
     /// Bytes sent since the write timeout started.
-    sent: usize,
+    bytes_sent: usize,
     /// The unsent part of the current frame.
-    rest: Bytes,
+    unsent_data: Bytes,
 }
 
 impl Transfer {
@@ -200,26 +200,26 @@ impl Transfer {
         InFlight { activity, number, .. }: &InFlight,
         cx: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
-        if self.rest.is_empty() {
+        if self.unsent_data.is_empty() {
             let Poll::Ready(frame) = Pin::new(body).poll_frame(cx) else {
                 // The peer is waiting for the server, so no timeout applies.
-                self.sent = 0;
+                self.bytes_sent = 0;
                 activity.end_transfer(*number);
                 return Poll::Pending;
             };
             match frame.map(|frame| frame.map(Frame::into_data)) {
-                Some(Ok(Ok(data))) => self.rest = data,
+                Some(Ok(Ok(data))) => self.unsent_data = data,
                 Some(Ok(Err(other))) => return Poll::Ready(Some(Ok(other))),
                 Some(Err(error)) => return Poll::Ready(Some(Err(error))),
                 None => return Poll::Ready(None),
             }
         }
-        if self.sent == 0 || self.sent >= MIN_WRITE_PROGRESS {
-            self.sent = 0;
+        if self.bytes_sent == 0 || self.bytes_sent >= MIN_WRITE_PROGRESS {
+            self.bytes_sent = 0;
             activity.begin_transfer(*number);
         }
-        let chunk = self.rest.split_to(self.rest.len().min(CHUNK_BYTES));
-        self.sent += chunk.len();
+        let chunk = self.unsent_data.split_to(self.unsent_data.len().min(CHUNK_BYTES));
+        self.bytes_sent += chunk.len();
         Poll::Ready(Some(Ok(Frame::data(chunk))))
     }
 }
@@ -240,7 +240,7 @@ impl HttpBody for TrackedBody {
     }
 
     fn is_end_stream(&self) -> bool {
-        self.transfer.as_ref().is_none_or(|transfer| transfer.rest.is_empty()) && self.body.is_end_stream()
+        self.transfer.as_ref().is_none_or(|transfer| transfer.unsent_data.is_empty()) && self.body.is_end_stream()
     }
 
     fn size_hint(&self) -> SizeHint {

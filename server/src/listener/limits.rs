@@ -17,20 +17,20 @@ use crate::telemetry::RateLimit;
 /// One network may use an eighth of the connections, but at least enough for a few browsers.
 const NETWORK_DIVISOR: usize = 8;
 const MIN_PER_NETWORK: usize = 16;
-/// An IPv6 /48 contains 65,536 networks but may belong to one person, so it counts as only this many.
-const SITE_FACTOR: usize = 4;
+/// Limit per IPv6 /48, as a multiple of the per-network limit. A single user may control an entire /48.
+const IPV6_48_MULTIPLIER: usize = 4;
 const WARNING_PERCENT: usize = 90;
 
-/// Limits of open connections.
+/// Connection limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bounds {
+pub struct ConnectionCaps {
     pub total: usize,
-    /// For each network. Trusted proxies are exempt.
+    /// Maximum connections per client network. Trusted proxies are exempt.
     pub per_network: usize,
 }
 
-impl Bounds {
-    /// Returns the limits for a total number of connections.
+impl ConnectionCaps {
+    /// Derives the per-network limit from the total.
     pub fn from_total(total: usize) -> Self {
         Self { total, per_network: (total / NETWORK_DIVISOR).max(MIN_PER_NETWORK).min(total) }
     }
@@ -51,9 +51,9 @@ impl Bounds {
     }
 }
 
-/// All connections of one listener.
+/// Tracks a listener's open connections.
 pub(super) struct Registry {
-    bounds: Bounds,
+    caps: ConnectionCaps,
     quota: Quota,
     table: Arc<Mutex<Table>>,
 }
@@ -78,7 +78,7 @@ pub(super) struct Registration {
     table: Arc<Mutex<Table>>,
 }
 
-/// The decision about a new connection.
+/// The result of admission control for a new connection.
 #[derive(Debug)]
 pub(super) enum Admission {
     Admitted(Registration),
@@ -88,13 +88,13 @@ pub(super) enum Admission {
 }
 
 impl Registry {
-    pub fn new(bounds: Bounds) -> Self {
-        let quota = Quota::new(bounds.total, bounds.per_network).with_site_factor(SITE_FACTOR);
-        Self { bounds, quota, table: Arc::default() }
+    pub fn new(caps: ConnectionCaps) -> Self {
+        let quota = Quota::new(caps.total, caps.per_network).with_site_factor(IPV6_48_MULTIPLIER);
+        Self { caps, quota, table: Arc::default() }
     }
 
-    pub fn bounds(&self) -> Bounds {
-        self.bounds
+    pub fn caps(&self) -> ConnectionCaps {
+        self.caps
     }
 
     pub fn count(&self) -> usize {
@@ -102,10 +102,10 @@ impl Registry {
     }
 
     pub fn is_near_limit(&self) -> bool {
-        self.count() * 100 >= self.bounds.total * WARNING_PERCENT
+        self.count() * 100 >= self.caps.total * WARNING_PERCENT
     }
 
-    /// Admits or refuses a connection. It counts for `network`, which is `None` for trusted proxies.
+    /// Admits or rejects a connection from `network`, which is `None` for trusted proxies.
     pub fn admit(&self, network: Option<Network>, activity: &Arc<Activity>) -> Admission {
         let mut table = lock(&self.table);
         let permit = self.quota.acquire(network);
@@ -128,7 +128,7 @@ fn lock(table: &Mutex<Table>) -> MutexGuard<'_, Table> {
 }
 
 impl Table {
-    /// Closes the longest-idle connection among those that count against the limit which `network` has reached.
+    /// Evicts the longest-idle connection within the scope of the exceeded limit.
     fn evict_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
         let site = network.and_then(|network| network.site());
         let is_in_scope = |entry: &Entry| match exceeded {
@@ -163,7 +163,7 @@ pub(super) struct RequestQuota {
 
 impl RequestQuota {
     pub fn new(per_network: usize) -> Self {
-        let quota = Quota::new(usize::MAX, per_network).with_site_factor(SITE_FACTOR);
+        let quota = Quota::new(usize::MAX, per_network).with_site_factor(IPV6_48_MULTIPLIER);
         Self { quota, log_limit: RateLimit::default(), per_network }
     }
 
@@ -202,8 +202,8 @@ mod tests {
     }
 
     #[test]
-    fn one_network_cannot_take_all_connections() {
-        let registry = Registry::new(Bounds { total: 5, per_network: 3 });
+    fn per_network_connection_limit_is_enforced() {
+        let registry = Registry::new(ConnectionCaps { total: 5, per_network: 3 });
         let permits: Vec<_> = (0..3).map(|_| admit(&registry, Some(network(1)))).collect();
         assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
         assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected));
@@ -215,8 +215,8 @@ mod tests {
     }
 
     #[test]
-    fn networks_of_one_ipv6_site_cannot_take_all_connections() {
-        let registry = Registry::new(Bounds { total: 10, per_network: 2 });
+    fn ipv6_48_prefix_has_shared_connection_limit() {
+        let registry = Registry::new(ConnectionCaps { total: 10, per_network: 2 });
         let network = |site: u16, number: u16| IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into();
         let permits: Vec<_> = (0..8).map(|number| admit(&registry, Some(network(1, number)))).collect();
         assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
@@ -228,15 +228,15 @@ mod tests {
 
     #[test]
     fn trusted_proxies_are_subject_only_to_total_limit() {
-        let registry = Registry::new(Bounds { total: 3, per_network: 1 });
+        let registry = Registry::new(ConnectionCaps { total: 3, per_network: 1 });
         let permits: Vec<_> = (0..3).map(|_| admit(&registry, None)).collect();
         assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
         assert!(matches!(admit(&registry, None).0, Admission::Rejected));
     }
 
     #[test]
-    fn new_connection_evicts_idle_one_of_same_network() {
-        let registry = Registry::new(Bounds { total: 10, per_network: 2 });
+    fn connection_over_limit_evicts_idle_connection_from_same_network() {
+        let registry = Registry::new(ConnectionCaps { total: 10, per_network: 2 });
         let (_busy, _) = admit(&registry, Some(network(1)));
         let (idle, activity) = admit(&registry, Some(network(1)));
         let (_other_network, other) = admit(&registry, Some(network(2)));
@@ -252,10 +252,10 @@ mod tests {
 
     #[test]
     fn network_limit_and_warning_threshold_derive_from_total() {
-        assert_eq!(Bounds::from_total(2048), Bounds { total: 2048, per_network: 256 });
-        assert_eq!(Bounds::from_total(64), Bounds { total: 64, per_network: 16 });
-        assert_eq!(Bounds::from_total(8), Bounds { total: 8, per_network: 8 });
-        let registry = Registry::new(Bounds::from_total(10));
+        assert_eq!(ConnectionCaps::from_total(2048), ConnectionCaps { total: 2048, per_network: 256 });
+        assert_eq!(ConnectionCaps::from_total(64), ConnectionCaps { total: 64, per_network: 16 });
+        assert_eq!(ConnectionCaps::from_total(8), ConnectionCaps { total: 8, per_network: 8 });
+        let registry = Registry::new(ConnectionCaps::from_total(10));
         let mut permits: Vec<_> = (0..8).map(|last_octet| admit(&registry, Some(network(last_octet)))).collect();
         assert!(!registry.is_near_limit());
         permits.push(admit(&registry, Some(network(9))));
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn request_quota_applies_only_to_requests_with_network() {
+    fn request_without_client_network_is_exempt_from_quota() {
         let quota = RequestQuota::new(2);
         let begin = || quota.begin(Some(Network::LOCAL));
         let permits = [begin(), begin()];
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn networks_of_one_ipv6_site_share_request_quota() {
+    fn ipv6_48_prefix_has_shared_request_quota() {
         let quota = RequestQuota::new(2);
         let begin =
             |site: u16, number: u16| quota.begin(Some(IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()));

@@ -11,6 +11,6 @@ mod tls;
 
 pub(crate) use accept::{Listener, bind};
 pub(crate) use activity::Activity;
-pub(crate) use limits::Bounds;
+pub(crate) use limits::ConnectionCaps;
 pub(crate) use proxies::{Client, FORWARD_AUTH_PATHS, FORWARDED_FOR, TrustedProxies, parse_hop};
 pub(crate) use tls::{Certificate, CertificateResolver, TlsAcceptor};

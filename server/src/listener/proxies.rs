@@ -1,7 +1,7 @@
-//! The reverse proxies that an operator trusts (`trusted_proxies`), and how they report the client of a request.
+//! Resolves client IP addresses behind trusted reverse proxies (`trusted_proxies`).
 //!
-//! Only `X-Forwarded-For` is read, from its end, one entry for each trusted proxy. If an entry is unreadable or
-//! missing, the request counts for the nearest trusted proxy.
+//! `X-Forwarded-For` is read from right to left, one entry per trusted proxy. If an entry is invalid or missing, the
+//! request is attributed to the last trusted proxy reached.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -21,11 +21,11 @@ pub const FORWARD_AUTH_PATHS: [&str; 2] = [FORWARD_AUTH, AUTH_REQUEST];
 #[derive(Clone, Debug)]
 pub struct TrustedProxies(Arc<[IpNet]>);
 
-/// The client of a request.
+/// A request's resolved client address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
     pub address: IpAddr,
-    /// Why `address` is the proxy's and not the client's.
+    /// Set if `X-Forwarded-For` was unusable, in which case `address` is the proxy's address.
     pub header_error: Option<ForwardedForError>,
 }
 
@@ -33,12 +33,12 @@ pub struct Client {
 pub enum ForwardedForError {
     /// There is no `X-Forwarded-For`.
     Missing,
-    /// The relevant entry is not an address.
+    /// An `X-Forwarded-For` entry is not a valid IP address.
     Unreadable,
 }
 
 impl ForwardedForError {
-    /// Returns the name in logs and metrics.
+    /// Returns the label used in logs and metrics.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Missing => "missing",
@@ -58,11 +58,11 @@ impl TrustedProxies {
         self.0.iter().any(|network| network.contains(&address))
     }
 
-    /// Follows the chain of addresses from the peer through trusted proxies to the first address that is not trusted.
+    /// Resolves the client address: the peer or the rightmost `X-Forwarded-For` entry that is not a trusted proxy.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> Client {
-        let known = |address| Client { address, header_error: None };
+        let resolved_client = |address| Client { address, header_error: None };
         if !self.contains(peer) {
-            return known(peer);
+            return resolved_client(peer);
         }
         let lines = headers.get_all(FORWARDED_FOR).iter();
         let hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).collect::<Vec<_>>();
@@ -79,7 +79,7 @@ impl TrustedProxies {
                 break;
             }
         }
-        known(proxy)
+        resolved_client(proxy)
     }
 
     /// Returns the network whose request limit applies, or `None` for a trusted proxy's own requests and its forward
@@ -93,7 +93,7 @@ impl TrustedProxies {
     }
 }
 
-/// Parses an entry of `X-Forwarded-For`: an address, alone, in brackets or quotes, with a port or a zone.
+/// Parses an `X-Forwarded-For` entry: an IP address with optional brackets, quotes, port and zone ID.
 pub fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
     let hop = std::str::from_utf8(hop).ok()?.trim().trim_matches('"');
     if let Ok(address) = hop.parse::<IpAddr>() {
@@ -111,7 +111,7 @@ pub fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
     if port.is_some_and(|port| port.parse::<u16>().is_err()) {
         return None;
     }
-    // A zone (RFC 4007 §11) names an interface of the proxy.
+    // Strip the IPv6 zone ID (RFC 4007 §11), which is local to the proxy.
     let (address, _zone) = address.split_once('%').unwrap_or((address, ""));
     address.parse().ok()
 }
@@ -134,25 +134,31 @@ mod tests {
         (address.to_string(), header_error)
     }
 
-    fn known(address: &str) -> (String, Option<ForwardedForError>) {
+    fn resolved_client(address: &str) -> (String, Option<ForwardedForError>) {
         (address.to_owned(), None)
     }
 
     #[test]
-    fn only_last_entry_from_trusted_proxy_is_used() {
-        assert_eq!(client("", "192.0.2.1", &["203.0.113.9"]), known("192.0.2.1"));
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["203.0.113.9"]), known("203.0.113.9"));
-        // Entries that the client wrote are ignored.
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["198.51.100.7, 203.0.113.9"]), known("203.0.113.9"));
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["198.51.100.7", "203.0.113.9"]), known("203.0.113.9"));
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["not an address, 203.0.113.9"]), known("203.0.113.9"));
+    fn client_ip_is_rightmost_untrusted_hop() {
+        assert_eq!(client("", "192.0.2.1", &["203.0.113.9"]), resolved_client("192.0.2.1"));
+        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["203.0.113.9"]), resolved_client("203.0.113.9"));
+        // Client-supplied entries are ignored.
+        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &["198.51.100.7, 203.0.113.9"]), resolved_client("203.0.113.9"));
+        assert_eq!(
+            client("192.0.2.1/32", "192.0.2.1", &["198.51.100.7", "203.0.113.9"]),
+            resolved_client("203.0.113.9")
+        );
+        assert_eq!(
+            client("192.0.2.1/32", "192.0.2.1", &["not an address, 203.0.113.9"]),
+            resolved_client("203.0.113.9")
+        );
         // Two trusted proxies in a row.
-        assert_eq!(client("192.0.2.0/24", "192.0.2.1", &["203.0.113.9, 192.0.2.2"]), known("203.0.113.9"));
-        assert_eq!(client("192.0.2.1/32", "::ffff:192.0.2.1", &["2001:db8::1"]), known("2001:db8::1"));
+        assert_eq!(client("192.0.2.0/24", "192.0.2.1", &["203.0.113.9, 192.0.2.2"]), resolved_client("203.0.113.9"));
+        assert_eq!(client("192.0.2.1/32", "::ffff:192.0.2.1", &["2001:db8::1"]), resolved_client("2001:db8::1"));
     }
 
     #[test]
-    fn entries_with_ports_brackets_quotes_and_zones_are_read() {
+    fn forwarded_for_parser_accepts_ports_brackets_quotes_and_zones() {
         for (entry, address) in [
             ("203.0.113.9:5000", "203.0.113.9"),
             ("[2001:db8::1]:443", "2001:db8::1"),
@@ -165,7 +171,7 @@ mod tests {
             ("198.51.100.7:1, 203.0.113.9:5000", "203.0.113.9"),
             ("203.0.113.9:5000, 192.0.2.2:4000", "203.0.113.9"),
         ] {
-            assert_eq!(client("192.0.2.0/24", "192.0.2.1", &[entry]), known(address), "{entry}");
+            assert_eq!(client("192.0.2.0/24", "192.0.2.1", &[entry]), resolved_client(address), "{entry}");
         }
     }
 
@@ -195,25 +201,25 @@ mod tests {
     }
 
     #[test]
-    fn clients_of_trusted_proxies_are_limited_and_the_proxies_are_not() {
+    fn request_limit_applies_to_clients_but_not_trusted_proxies() {
         let proxies = TrustedProxies::new(&["192.0.2.0/24".parse().expect("a network")]);
-        let limited_at = |path: &str, body: &'static str, peer: &str, forwarded: Option<&'static str>| {
+        let limited_network_at = |path: &str, body: &'static str, peer: &str, forwarded: Option<&'static str>| {
             let mut request = Request::new(axum::body::Body::from(body));
             *request.uri_mut() = path.parse().expect("a path");
             request.headers_mut().extend(forwarded.map(|entry| (FORWARDED_FOR, HeaderValue::from_static(entry))));
             proxies.limited_network(peer.parse().expect("an address"), &request).map(|network| network.to_string())
         };
-        let limited = |peer: &str, forwarded| limited_at("/", "", peer, forwarded);
+        let limited = |peer: &str, forwarded| limited_network_at("/", "", peer, forwarded);
         assert_eq!(limited("203.0.113.9", None).as_deref(), Some("203.0.113.9"));
         assert_eq!(limited("192.0.2.1", Some("203.0.113.9")).as_deref(), Some("203.0.113.9"));
         for forwarded_for in [None, Some("unknown"), Some("192.0.2.2")] {
             assert_eq!(limited("192.0.2.1", forwarded_for), None, "{forwarded_for:?}");
         }
         for path in FORWARD_AUTH_PATHS {
-            assert_eq!(limited_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
-            assert!(limited_at(path, "", "203.0.113.9", None).is_some(), "untrusted peers are limited");
+            assert_eq!(limited_network_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
+            assert!(limited_network_at(path, "", "203.0.113.9", None).is_some(), "untrusted peers are limited");
             assert!(
-                limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(),
+                limited_network_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(),
                 "requests with a body are limited"
             );
         }
@@ -221,7 +227,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn forged_entries_before_the_proxys_own_are_ignored(
+        fn spoofed_forwarded_for_entries_are_ignored(
             (address, entry) in (any::<IpAddr>(), any::<u16>())
                 .prop_flat_map(|(address, port)| (Just(address), address_notations(address, port))),
             forged in proptest::collection::vec("[ -~]{0,30}", 0..4),

@@ -22,7 +22,7 @@ pub(super) struct TimeoutStream<S> {
     read_timer: Option<Pin<Box<Sleep>>>,
     write_timer: Option<Pin<Box<Sleep>>>,
     /// Bytes sent since the write timer started.
-    sent: usize,
+    bytes_sent: usize,
     linger: Option<Linger>,
 }
 
@@ -33,10 +33,10 @@ struct Linger {
 
 impl<S: AsyncRead + AsyncWrite + Unpin> TimeoutStream<S> {
     pub fn new(inner: S, activity: Arc<Activity>, limits: ConnectionLimits) -> Self {
-        Self { inner, activity, limits, read_timer: None, write_timer: None, sent: 0, linger: None }
+        Self { inner, activity, limits, read_timer: None, write_timer: None, bytes_sent: 0, linger: None }
     }
 
-    /// Is pending until the peer misses its deadline, then fails.
+    /// Returns `Pending` until the read deadline passes, then a timeout error.
     fn poll_read_timeout(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let Some((deadline, reason)) = self.activity.deadline(&self.limits) else { return Poll::Pending };
         ready!(poll_until(&mut self.read_timer, deadline, cx));
@@ -114,9 +114,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
         let this = self.get_mut();
         this.activity.on_write();
         let written = ready!(this.poll_with_write_timeout(cx, |inner, cx| inner.poll_write_vectored(cx, slices)))?;
-        this.sent += written;
-        if this.sent >= MIN_WRITE_PROGRESS || written >= slices.iter().map(|slice| slice.len()).sum::<usize>() {
-            this.sent = 0;
+        this.bytes_sent += written;
+        if this.bytes_sent >= MIN_WRITE_PROGRESS || written >= slices.iter().map(|slice| slice.len()).sum::<usize>() {
+            this.bytes_sent = 0;
             this.write_timer = None;
         }
         Poll::Ready(Ok(written))
@@ -132,8 +132,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
         ready!(this.poll_with_write_timeout(cx, S::poll_flush))?;
         this.write_timer = None;
         this.activity.flush();
-        // The connection may not be polled again until something wakes it. This timer does, and the next read checks
-        // the limit.
+        // Arm the read timer, so that an idle connection is woken to check its deadline.
         if let Some((deadline, _)) = this.activity.deadline(&this.limits) {
             let _ = poll_until(&mut this.read_timer, deadline, cx);
         }
@@ -160,16 +159,16 @@ mod tests {
 
     use super::*;
 
-    /// Takes all bytes into a buffer that the peer never empties, as TLS does.
-    struct Buffer;
+    /// A stream that accepts writes but never finishes flushing, like TLS with a stalled peer.
+    struct StalledStream;
 
-    impl AsyncRead for Buffer {
+    impl AsyncRead for StalledStream {
         fn poll_read(self: Pin<&mut Self>, _: &mut Context<'_>, _: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
             Poll::Pending
         }
     }
 
-    impl AsyncWrite for Buffer {
+    impl AsyncWrite for StalledStream {
         fn poll_write(self: Pin<&mut Self>, _: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
             Poll::Ready(Ok(bytes.len()))
         }
@@ -186,7 +185,7 @@ mod tests {
     #[tokio::test]
     async fn stalled_flush_and_shutdown_time_out() {
         let limits = ConnectionLimits { write: Duration::from_millis(1), ..ConnectionLimits::default() };
-        let mut stream = TimeoutStream::new(Buffer, Arc::new(Activity::new()), limits);
+        let mut stream = TimeoutStream::new(StalledStream, Arc::new(Activity::new()), limits);
         stream.write_all(b"an answer").await.expect("write is buffered");
         assert_eq!(stream.flush().await.expect_err("too slow").kind(), ErrorKind::TimedOut);
         assert_eq!(stream.shutdown().await.expect_err("too slow").kind(), ErrorKind::TimedOut);

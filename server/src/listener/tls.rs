@@ -28,10 +28,10 @@ use crate::platform::SystemClock;
 use crate::telemetry::metrics;
 
 const RELOAD_INTERVAL: Duration = Duration::from_mins(1);
-/// Short, because some certificates are valid for only six days.
+/// How long before expiry a warning is logged. Some certificates are valid for only six days.
 const EXPIRY_WARNING: Duration = Duration::from_hours(24);
 const ALPN_HTTP2: &[u8] = b"h2";
-/// RFC 8737 §6.2.
+/// ALPN protocol ID for TLS-ALPN-01 challenges (RFC 8737 §6.2).
 pub(super) const ALPN_ACME: &[u8] = b"acme-tls/1";
 
 /// A certificate chain with its private key and validity period.
@@ -43,7 +43,7 @@ pub struct Certificate {
 }
 
 impl Certificate {
-    /// Reads the files, and checks that they match each other and `host`.
+    /// Loads the certificate and private key, and checks that they match and are valid for `host`.
     pub fn read(files: &CertificateFiles, host: &str) -> Result<Self> {
         let chain_name = format!("{} (tls.certificate_file)", files.certificate.display());
         let key_name = format!("{} (tls.key_file)", files.key.display());
@@ -72,7 +72,7 @@ impl Certificate {
 
 fn read_file(path: &Path, name: &str) -> Result<Vec<u8>> {
     std::fs::read(path).map_err(|error| {
-        // certbot's files belong to root.
+        // A common cause is that certbot's files are readable only by root.
         let hint = if error.kind() == ErrorKind::PermissionDenied { "; with systemd, use LoadCredential=" } else { "" };
         anyhow!("cannot read {name}: {error}{hint}")
     })
@@ -83,7 +83,7 @@ fn read_file(path: &Path, name: &str) -> Result<Vec<u8>> {
 pub struct CertificateResolver {
     pub(super) host: String,
     client_hosts: Vec<String>,
-    /// `None` with ACME.
+    /// The PEM files to reload; `None` when using ACME.
     files: Option<CertificateFiles>,
     current: RwLock<Option<Certificate>>,
 }
@@ -124,7 +124,7 @@ impl CertificateResolver {
         let Some(files) = &self.files else { return };
         match Certificate::read(files, &self.host) {
             Ok(certificate) => self.update(certificate),
-            // One file may have been replaced before the other.
+            // The certificate and key files may be mid-update.
             Err(error) => {
                 tracing::error!(error = format!("{error:#}"), "cannot reload certificate; keeping the old one");
             }
@@ -203,8 +203,8 @@ mod tests {
 
     #[test]
     fn certificate_is_reloaded_only_with_matching_key() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let [certificate, key] = ["certificate.pem", "key.pem"].map(|name| folder.path().join(name));
+        let dir = tempfile::tempdir().expect("a directory");
+        let [certificate, key] = ["certificate.pem", "key.pem"].map(|name| dir.path().join(name));
         let files = CertificateFiles { certificate: certificate.clone(), key: key.clone() };
         let generate_pair = || {
             let CertifiedKey { cert, signing_key } =

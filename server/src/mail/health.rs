@@ -4,7 +4,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use postern_core::model::Timestamp;
 
-/// The state of the mail server. Only the worker of the queue changes it.
+/// Mail server health, updated by the queue worker.
 #[derive(Debug, Default)]
 pub struct MailHealth(Mutex<MailState>);
 
@@ -15,7 +15,7 @@ pub struct MailState {
     /// The time and message of the last failure.
     pub last_failure: Option<(Timestamp, String)>,
     /// The event that marks the server as up again; `None` while it is up.
-    down_until: Option<Recovery>,
+    awaited_recovery: Option<Recovery>,
 }
 
 /// The event that shows that mail works again after a failure.
@@ -23,15 +23,14 @@ pub struct MailState {
 pub(super) enum Recovery {
     /// The mail server accepts connections.
     Probe,
-    /// An email was delivered. Needed after the server refused the sender address, since a successful connection proves
-    /// nothing then.
+    /// An email was delivered. Required after a sender rejection, which a connection probe may not detect.
     Delivery,
 }
 
 impl MailState {
     /// Returns whether mail works. It counts as working until the first failure.
     pub const fn is_up(&self) -> bool {
-        self.down_until.is_none()
+        self.awaited_recovery.is_none()
     }
 }
 
@@ -47,19 +46,19 @@ impl MailHealth {
     pub(super) fn record_success(&self, now: Timestamp) {
         let mut state = self.lock();
         state.last_success = Some(now);
-        if state.down_until.take().is_some() {
+        if state.awaited_recovery.take().is_some() {
             tracing::info!("mail delivery works again");
         }
     }
 
-    /// Whether a connection without an email is enough to show that mail works again.
+    /// Returns whether delivery is down and a successful probe would mark it as up.
     pub(super) fn needs_probe(&self) -> bool {
-        self.lock().down_until == Some(Recovery::Probe)
+        self.lock().awaited_recovery == Some(Recovery::Probe)
     }
 
     pub(super) fn record_failure(&self, now: Timestamp, error: String, until: Recovery) {
         let mut state = self.lock();
-        if state.down_until.replace(until).is_none() {
+        if state.awaited_recovery.replace(until).is_none() {
             tracing::warn!(%error, "mail delivery fails; emails are retried until they expire");
         }
         state.last_failure = Some((now, error));

@@ -1,5 +1,4 @@
-//! The worker of the mail queue. It leases an email, delivers it, and removes it from the queue or retries until it
-//! expires.
+//! The mail queue worker. Leases and delivers emails, retrying failures until the email expires.
 //!
 //! Delivery is *at least once*: if the process dies between the mail server's reply and [`Store::finish`], the lease
 //! expires and the email is sent again. Duplicates are accepted, since a lost email could lock a person out.
@@ -31,18 +30,18 @@ use crate::telemetry::metrics::EMAILS;
 /// Decrypts queued emails.
 #[async_trait]
 pub trait EmailSource: Send + Sync + 'static {
-    /// Returns the email of a job, or `None` if it is obsolete.
+    /// Decrypts the job's email. Returns `None` if the email is obsolete.
     ///
     /// # Errors
     ///
-    /// Fails if the job is corrupt or has to wait.
+    /// Fails if the job is corrupt or rate-limited, or if the store is unavailable.
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError>;
 
     /// Called after each delivery.
     async fn on_sent(&self, job: &LeasedJob);
 }
 
-/// Why a job has no email that can be sent now.
+/// Error returned by [`EmailSource::open`].
 #[derive(Debug)]
 pub enum OpenEmailError {
     Transient(String),
@@ -81,25 +80,24 @@ impl EmailSource for EmailQueue {
     }
 }
 
-/// Intervals and limits of the worker.
+/// Timing and concurrency options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueOptions {
-    /// How often the queue is checked for emails of other instances and for retries.
+    /// How often to poll for retries and for emails queued by other instances.
     pub poll_interval: Duration,
-    /// The wait after the first failure. It doubles with each further one.
+    /// Initial retry delay, doubled after each failure.
     pub initial_backoff: Duration,
-    /// The maximum wait of urgent emails. Short, since most of them expire after 5 minutes.
+    /// Maximum retry delay for urgent emails, most of which expire after 5 minutes.
     pub max_backoff: Duration,
-    /// The maximum wait of bulk emails.
+    /// Maximum retry delay for bulk emails.
     pub max_bulk_backoff: Duration,
-    /// The duration of a lease. Leases are renewed during a delivery, so this is how long an email waits if its process
-    /// dies.
+    /// Job lease duration. Leases are renewed during delivery, so this bounds the retry delay after a crash.
     pub lease: Duration,
     /// How often a lease is renewed.
     pub renew_interval: Duration,
     /// The maximum number of parallel deliveries.
     pub concurrency: usize,
-    /// The maximum number of bulk emails among them.
+    /// The maximum number of parallel bulk email deliveries.
     pub bulk_concurrency: usize,
     /// How long to retry recording a delivery's result while the store fails.
     pub ack_timeout: Duration,
@@ -128,7 +126,7 @@ impl Default for QueueOptions {
 }
 
 impl QueueOptions {
-    /// Returns the wait before the next attempt. It doubles with each lease of the job.
+    /// Returns the exponential backoff delay for the job's next attempt.
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
             Lane::Urgent => self.max_backoff,
@@ -139,7 +137,7 @@ impl QueueOptions {
     }
 }
 
-/// The worker with its ports and limits. Cheap to clone, so that each delivery has its own.
+/// The mail queue worker. Cheap to clone.
 #[derive(Clone)]
 pub struct Queue {
     store: Arc<dyn Store>,
@@ -162,7 +160,7 @@ impl Queue {
         wake: Arc<Notify>,
         options: QueueOptions,
     ) -> Self {
-        // Exports every series from zero, so that Prometheus sees its first increase.
+        // Initialise every counter to zero, so that Prometheus sees the first increment.
         drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
         let bulk_permits = Arc::new(Semaphore::new(options.bulk_concurrency));
         Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options, bulk_permits }
@@ -257,7 +255,7 @@ impl Queue {
             result_counter("expired").increment(1);
             return self.finish(job.id).await;
         }
-        let result = self.while_leased(&job, self.transport.deliver(&email, &message_id(&job))).await;
+        let result = self.with_lease_renewal(&job, self.transport.deliver(&email, &message_id(&job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
         match result {
@@ -289,7 +287,7 @@ impl Queue {
 
     /// Renews the lease until `work` is done, so that leases can be short. If the store is unavailable, the lease
     /// expires, and another process may deliver the same email.
-    async fn while_leased<T>(&self, job: &LeasedJob, work: impl Future<Output = T>) -> T {
+    async fn with_lease_renewal<T>(&self, job: &LeasedJob, work: impl Future<Output = T>) -> T {
         let mut work = pin!(work);
         loop {
             tokio::select! {
@@ -319,8 +317,7 @@ impl Queue {
         self.retry_store_call(|| self.store.finish(job)).await;
     }
 
-    /// Reports the result to the store, and retries for a limited time: without the result, the email would be sent
-    /// again.
+    /// Retries a store update for up to `ack_timeout`, because losing it could cause a duplicate delivery.
     async fn retry_store_call<F: Future<Output = Result<(), StoreError>>>(&self, call: impl Fn() -> F) {
         let retries = async {
             while call().await.is_err() {
@@ -356,7 +353,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn backoff_doubles_up_to_lane_maximum() {
+    fn backoff_doubles_up_to_per_priority_maximum() {
         let options = QueueOptions::default();
         let backoff_secs = |lane, lease| {
             let id = JobId { lane, number: 1 };

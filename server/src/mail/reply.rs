@@ -1,4 +1,4 @@
-//! Decides whether a failed delivery concerns one email or all emails, and whether to retry it.
+//! Classifies SMTP errors by scope and retryability.
 //!
 //! A 5xx reply is final (RFC 5321 §4.2.1) if it concerns the email or its recipient. An operator may correct other
 //! causes before the email expires: a sender address that this portal may not use, wrong credentials (RFC 4954 §6), or
@@ -25,7 +25,7 @@ pub(super) enum Step {
 /// The step that failed, and its error.
 pub(super) type FailedStep = (Step, Error);
 
-/// Converts an SMTP error. `server` names the server and its setting.
+/// Converts an SMTP error to a [`DeliveryError`]. `server` is used as the message prefix.
 pub(super) fn delivery_error((step, error): FailedStep, server: &str) -> DeliveryError {
     // The source has the text without lettre's generic prefix.
     let detail = error.source().map(ToString::to_string);
@@ -42,16 +42,16 @@ pub(super) fn delivery_error((step, error): FailedStep, server: &str) -> Deliver
     }
 }
 
-/// What a negative reply applies to.
+/// The scope of an SMTP error reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Scope {
     /// The mail server or the connection to it.
     Server,
     /// This portal's sender address or credentials.
     Sender,
-    /// This recipient, temporarily.
+    /// A temporary failure for this recipient.
     Recipient,
-    /// This email or its recipient, permanently.
+    /// A permanent failure for this email or recipient.
     Email,
 }
 
@@ -63,7 +63,7 @@ fn classify(step: Step, code: &str, reply: &str) -> Scope {
         (Step::Greeting, _) if !is_permanent => Scope::Server,
         (Step::Greeting, _) | (_, "530" | "534" | "535" | "538") => Scope::Sender,
         (Step::Sender, _) if is_permanent => Scope::Sender,
-        _ if is_permanent && concerns_sender(subject, detail, reply) => Scope::Sender,
+        _ if is_permanent && is_sender_error(subject, detail, reply) => Scope::Sender,
         _ if is_permanent => Scope::Email,
         // Postfix denies relaying with a 4xx reply.
         (Step::Recipient, _) if reply.to_ascii_lowercase().contains("relay access denied") => Scope::Sender,
@@ -74,11 +74,11 @@ fn classify(step: Step, code: &str, reply: &str) -> Scope {
     }
 }
 
-/// Whether a final refusal concerns the sender, according to its status code (sender address: RFC 3463 §3.2;
+/// Whether a permanent rejection concerns the sender, according to its status code (sender address: RFC 3463 §3.2;
 /// authentication and permission to send: RFC 3463 §3.8, RFC 7372; 5.7.60: Microsoft Exchange) or to phrases that mail
 /// services use.
-fn concerns_sender(subject: u16, detail: u16, reply: &str) -> bool {
-    let by_status = match subject {
+fn is_sender_error(subject: u16, detail: u16, reply: &str) -> bool {
+    let has_sender_status = match subject {
         1 => matches!(detail, 7 | 8),
         7 => matches!(detail, 8 | 9 | 20..=27 | 57 | 60 | 64),
         _ => false,
@@ -94,7 +94,7 @@ fn concerns_sender(subject: u16, detail: u16, reply: &str) -> bool {
         "not authorized",
         "not permitted to send",
     ];
-    by_status || phrases.iter().any(|phrase| reply.contains(phrase))
+    has_sender_status || phrases.iter().any(|phrase| reply.contains(phrase))
 }
 
 /// Returns subject and detail of the enhanced status code (RFC 3463) at the beginning of a reply.
@@ -107,7 +107,7 @@ fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
 /// Returns the part of a reply that may be logged. Replies quote addresses and may quote more, so only plain words and
 /// an enhanced status code (RFC 3463) are kept.
 fn redact(reply: &str) -> String {
-    let is_plain_word = |word: &&str| {
+    let is_safe_to_log = |word: &&str| {
         let letters = word.trim_matches(['.', ',', ':', ';', '(', ')', '\'', '"']);
         letters.len() <= 20 && letters.chars().all(|c| c.is_ascii_alphabetic() || c == '-')
     };
@@ -115,7 +115,7 @@ fn redact(reply: &str) -> String {
         let mut parts = word.split('.');
         parts.clone().count() == 3 && parts.all(|part| part.len() <= 3 && part.parse::<u16>().is_ok())
     });
-    status.chain(reply.split_whitespace().filter(is_plain_word).take(20)).collect::<Vec<_>>().join(" ")
+    status.chain(reply.split_whitespace().filter(is_safe_to_log).take(20)).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

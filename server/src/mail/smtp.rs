@@ -29,7 +29,7 @@ use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 const MAX_CONNECTIONS: usize = 4;
 const MAX_IDLE_CONNECTIONS: usize = 2;
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
-/// For one email, including the wait for a connection.
+/// Timeout for sending one email, including acquiring a connection.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A pool of connections to an SMTP server.
@@ -154,9 +154,9 @@ impl Transport for Smtp {
     }
 }
 
-/// Returns a message with text and HTML. `id` must be unique; the message id is `id` at the sender's domain.
+/// Builds a multipart text and HTML message. `id` is the unique local part of the Message-ID.
 fn compose(email: &Email, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
-    let to = Mailbox::new(None, email.to.wire_form().parse()?);
+    let to = Mailbox::new(None, email.to.to_punycode().parse()?);
     // Asks recipients' systems not to send automatic replies (RFC 3834 §5).
     let auto_submitted = HeaderName::new_from_ascii_str("Auto-Submitted");
     let body = MultiPart::alternative_plain_html(email.text.expose().clone(), email.html.expose().clone());

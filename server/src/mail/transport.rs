@@ -20,7 +20,7 @@ pub trait Transport: Mailer {
     }
 }
 
-/// Shows each email at `/outbox`, only to the session that caused it.
+/// Demo transport that shows each email at `/outbox` to the session that requested it.
 pub struct Outbox(pub Demo);
 
 impl Transport for Outbox {}
@@ -36,7 +36,7 @@ impl Mailer for Outbox {
     }
 }
 
-/// Passes each email to the current transport.
+/// A transport that can be swapped when the configuration is reloaded.
 pub struct ReloadableTransport(RwLock<Arc<dyn Transport>>);
 
 impl ReloadableTransport {

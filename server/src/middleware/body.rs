@@ -20,10 +20,10 @@ use tokio::sync::Semaphore;
 
 use crate::config::ConnectionLimits;
 
-/// Total and per network, in bytes. A network can send two vaults of the maximum size, and receive ten.
+/// Memory quotas in bytes, as (total, per network). A network can upload two full vaults and download ten at once.
 const REQUEST_QUOTA: (usize, usize) = (32 << 20, 9 << 20);
 const RESPONSE_QUOTA: (usize, usize) = (128 << 20, 48 << 20);
-/// Each may produce a whole vault. Further requests wait, usually for milliseconds.
+/// Maximum number of concurrent vault requests, each of which may load an entire vault. Excess requests wait.
 const MAX_LARGE_REQUESTS: usize = 8;
 
 /// The maximum size of a body, in bytes.
@@ -34,8 +34,8 @@ pub async fn layer(State(limit): State<BodyLimit>, request: Request, next: Next)
     Ok(next.run(buffer(request, limit, |_| true).await?).await)
 }
 
-/// Reads the body into memory, whatever length it declares. `reserve` is called with the new length before each chunk
-/// is stored, and can reject it.
+/// Reads the body into memory, without trusting `Content-Length`. `reserve` is called with the new length before each
+/// chunk is stored, and can reject it.
 async fn buffer(
     request: Request,
     BodyLimit(limit): BodyLimit,
@@ -58,7 +58,7 @@ async fn buffer(
                 return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
             }
             if !reserve(length) {
-                return Err(busy());
+                return Err(busy_response());
             }
             bytes.extend_from_slice(&chunk);
         }
@@ -69,24 +69,24 @@ async fn buffer(
 
 #[derive(Clone, Debug)]
 pub struct LargeBodyLimiter {
-    /// For requests that add or delete entries. No response is larger.
-    large: BodyLimit,
-    /// For other requests. Bodies up to this size do not count against the quotas.
-    small: BodyLimit,
+    /// Body limit for requests that add or delete vault entries; also bounds the response size.
+    large_limit: BodyLimit,
+    /// Body limit for all other requests. Bodies up to this size do not count against the quotas.
+    small_limit: BodyLimit,
     requests: Quota,
     responses: Quota,
     in_flight: Arc<Semaphore>,
 }
 
 impl LargeBodyLimiter {
-    pub fn new(large: BodyLimit, small: BodyLimit) -> Self {
+    pub fn new(large_limit: BodyLimit, small_limit: BodyLimit) -> Self {
         let [requests, responses] =
             [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
-        Self { large, small, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
+        Self { large_limit, small_limit, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
     }
 
     fn cost(&self, length: usize) -> usize {
-        if length > self.small.0 { length } else { 0 }
+        if length > self.small_limit.0 { length } else { 0 }
     }
 }
 
@@ -97,7 +97,11 @@ pub async fn large_layer(
     request: Request,
     next: Next,
 ) -> Result<Response, Response> {
-    let limit = if matches!(*request.method(), Method::POST | Method::DELETE) { limiter.large } else { limiter.small };
+    let limit = if matches!(*request.method(), Method::POST | Method::DELETE) {
+        limiter.large_limit
+    } else {
+        limiter.small_limit
+    };
     let mut request_permit = limiter.requests.permit(network);
     let request = buffer(request, limit, |length| request_permit.resize(limiter.cost(length)).is_ok()).await?;
     let _slot = limiter.in_flight.acquire().await;
@@ -105,20 +109,20 @@ pub async fn large_layer(
     // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be
     // rejected.
     if request.method() == Method::POST {
-        permit.resize(limiter.large.0).map_err(|_| busy())?;
+        permit.resize(limiter.large_limit.0).map_err(|_| busy_response())?;
     }
     let (parts, body) = next.run(request).await.into_parts();
     let bytes = to_bytes(body, usize::MAX).await.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())?;
-    permit.resize(limiter.cost(bytes.len())).map_err(|_| busy())?;
+    permit.resize(limiter.cost(bytes.len())).map_err(|_| busy_response())?;
     Ok(Response::from_parts(parts, Bytes::from_owner(CountedBytes { bytes, _permit: permit }).into()))
 }
 
-fn busy() -> Response {
+fn busy_response() -> Response {
     let detail = "Other large bodies are being read or sent. Try again in a moment.";
     Problem::new(problem_kind::BUSY, detail).retry_after(1).into_response()
 }
 
-/// Holds its quota until the last byte has been written to the socket.
+/// Response bytes that hold a memory quota permit until they have been written.
 struct CountedBytes {
     bytes: Bytes,
     _permit: Permit,
@@ -144,11 +148,11 @@ mod tests {
 
     use super::*;
 
-    /// Limits of one request at a time, two of the largest bodies and two of the largest responses for each network.
+    /// Allows one concurrent request, and two maximum-size requests and responses per network.
     fn test_limiter() -> LargeBodyLimiter {
         LargeBodyLimiter {
-            large: BodyLimit(10),
-            small: BodyLimit(5),
+            large_limit: BodyLimit(10),
+            small_limit: BodyLimit(5),
             requests: Quota::new(40, 20),
             responses: Quota::new(40, 20),
             in_flight: Arc::new(Semaphore::new(1)),
@@ -225,7 +229,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn requests_above_the_parallel_limit_wait_and_succeed() {
+    async fn requests_over_concurrency_limit_are_queued() {
         static IN_FLIGHT: AtomicUsize = AtomicUsize::new(0);
         let work = post(async || {
             let others = IN_FLIGHT.fetch_add(1, Ordering::SeqCst);

@@ -22,13 +22,13 @@ use crate::listener::Activity;
 const MAX_DRAIN_BYTES: u64 = 8 << 20;
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Must run outside every layer that can reject a request.
+/// Drains unread request bodies. Must wrap every layer that can reject a request.
 pub async fn layer(mut request: Request, next: Next) -> Response {
     if request.body().is_end_stream() {
         return next.run(request).await;
     }
     let activity = request.extensions_mut().remove::<Arc<Activity>>();
-    // Such a client sends nothing until the body is read (RFC 9110 §10.1.1).
+    // With `Expect: 100-continue`, the client sends no body until we start reading it (RFC 9110 §10.1.1).
     let expects_continue = request.headers().contains_key(header::EXPECT);
     let (sender, mut dropped) = oneshot::channel();
     let request =
@@ -37,7 +37,7 @@ pub async fn layer(mut request: Request, next: Next) -> Response {
     let Ok((body, state)) = dropped.try_recv() else { return response };
     let can_keep_alive = match state {
         ReadState::Complete => true,
-        // It is unknown where the next request begins.
+        // After a read error, the start of the next request is unknown.
         ReadState::Failed => false,
         _ if body.is_end_stream() => true,
         ReadState::Unread if expects_continue => false,

@@ -14,7 +14,7 @@ use crate::listener::FORWARD_AUTH_PATHS;
 use crate::telemetry::RateLimit;
 use crate::{assets, health};
 
-/// For path and query, as RFC 9110 §4.1 recommends.
+/// Maximum length of the request path and query (RFC 9110 §4.1).
 const MAX_TARGET_BYTES: usize = 8_000;
 const MAX_LOGGED_HOST_BYTES: usize = 100;
 /// The APIs that are also served under `clients.hosts`.
@@ -40,7 +40,7 @@ pub async fn layer(
     }
     let host = requested_host(&request);
     if !guard.allows_host(host, request.uri().path()) {
-        return guard.misdirected(host, request.method(), target);
+        return guard.misdirected_response(host, request.method(), target);
     }
     if !request.method().is_safe() && !is_same_origin(request.headers(), &guard.origin, format == ErrorFormat::Problem)
     {
@@ -61,17 +61,18 @@ impl Guard {
         let Some(host) = host else { return false };
         let is_internal = self.is_local_address(host)
             || self.internal_hosts.iter().any(|name| name.eq_ignore_ascii_case(without_port(host)));
-        let is_below = |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-        matches_origin(host, &self.origin) || (is_internal && SERVICE_APIS.into_iter().any(is_below))
+        let has_prefix =
+            |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+        matches_origin(host, &self.origin) || (is_internal && SERVICE_APIS.into_iter().any(has_prefix))
     }
 
-    /// Returns whether `host` is the IP address of a portal on localhost.
+    /// Returns whether `host` is a loopback IP address and the public origin is localhost.
     fn is_local_address(&self, host: &str) -> bool {
         self.origin.is_loopback() && matches!(without_port(host), "127.0.0.1" | "[::1]")
     }
 
-    fn misdirected(&self, host: Option<&str>, method: &Method, target: &str) -> Response {
-        // An IP address cannot be a relying party, so browsers are sent to `localhost`.
+    fn misdirected_response(&self, host: Option<&str>, method: &Method, target: &str) -> Response {
+        // WebAuthn does not allow an IP address as RP ID, so redirect to `localhost`.
         if matches!(*method, Method::GET | Method::HEAD) && host.is_some_and(|host| self.is_local_address(host)) {
             return Redirect::temporary(&format!("{}{target}", self.origin)).into_response();
         }

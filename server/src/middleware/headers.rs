@@ -12,20 +12,20 @@ use crate::listener::FORWARD_AUTH_PATHS;
 const DEFAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
-/// The policy of pages with scripts that send requests to this portal.
+/// Content Security Policy for pages that make same-origin `fetch` requests.
 const FETCH_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
-/// The policy of the vault, which can be installed and used without a network.
+/// Content Security Policy for the vault, an installable web app with offline support.
 const VAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
 
-/// The pages and the worker with [`FETCH_CSP`].
+/// Paths served with [`FETCH_CSP`].
 const FETCH_PATHS: [&str; 5] =
     [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, API_REFERENCE];
 
-/// The path prefix of quorum sessions, whose pages update themselves and have [`FETCH_CSP`] too.
+/// Path prefix for quorum session pages, which need [`FETCH_CSP`] for live updates.
 const QUORUM_PREFIX: &str = "/quorum/";
 
 /// A `Permissions-Policy` that denies every unused feature. `$camera` is the allowlist of the camera.
@@ -48,7 +48,7 @@ const VAULT_PERMISSIONS: &str = permissions!("(self)");
 /// Two years, in seconds. The preload lists of browsers require at least one year.
 const HSTS: &str = "max-age=63072000";
 
-/// Deletes the encrypted copies of vaults, and everything else that pages stored in the browser.
+/// Header that clears the browser's site storage, including offline vault copies.
 const CLEAR_STORAGE: (HeaderName, HeaderValue) =
     (HeaderName::from_static("clear-site-data"), HeaderValue::from_static("\"storage\""));
 
@@ -59,7 +59,7 @@ pub struct Https(pub bool);
 pub async fn layer(State(Https(https)): State<Https>, request: Request, next: Next) -> Response {
     let path = request.uri().path();
     let (policy, may_sign_out) = (csp_for(path), [SIGN_OUT, DELETE_ACCOUNT].contains(&path));
-    // Proxies pass the responses of the gate on to clients of other hosts, which have policies of their own.
+    // Omit HSTS from forward auth responses, which proxies relay under other host names.
     let https = https && !FORWARD_AUTH_PATHS.contains(&path);
     let mut response = next.run(request).await;
     add_common(response.headers_mut(), https, policy);
@@ -80,7 +80,7 @@ fn csp_for(path: &str) -> &'static str {
     }
 }
 
-/// Returns the headers that the listener adds to its own responses.
+/// Returns the security headers for responses that bypass the router.
 pub fn common(https: bool) -> HeaderMap {
     let mut headers = HeaderMap::new();
     add_common(&mut headers, https, DEFAULT_CSP);

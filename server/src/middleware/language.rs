@@ -1,5 +1,4 @@
-//! Chooses the language of a response: that of the account, otherwise that of the browser's cookie, otherwise the best
-//! match for `Accept-Language`, otherwise English.
+//! Selects the response language. Precedence: account setting, cookie, `Accept-Language`, English.
 
 use axum::extract::{Request, State};
 use axum::middleware::Next;
@@ -18,7 +17,7 @@ pub async fn layer(State(site): State<Site>, request: Request, next: Next) -> Re
     i18n::scope(Locale { language, page }, next.run(request)).await
 }
 
-/// Returns path and query, or only the path if no page reads the query.
+/// Returns the URL to return to after a language switch. Unrecognised query strings are dropped.
 fn return_path(uri: &Uri) -> Option<String> {
     let name = uri.query().and_then(|query| query.split_once('=')).map(|(name, _)| name);
     let with_query = name

@@ -1,4 +1,4 @@
-//! Counts and times requests by route. Paths are not used as labels, since clients can invent any number of them.
+//! Records request counts and latency, labelled by route template to bound cardinality.
 
 use std::time::Instant;
 
@@ -27,7 +27,7 @@ pub fn route_label(request: &Request) -> String {
     request.extensions().get::<MatchedPath>().map_or(NO_ROUTE, MatchedPath::as_str).to_owned()
 }
 
-/// Returns the name of a standard method, and `other` for the rest, which clients can invent.
+/// Returns the method's metric label. Non-standard methods map to `other` to bound cardinality.
 pub fn method_label(method: &Method) -> &'static str {
     let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
     known.into_iter().find(|name| *name == method.as_str()).unwrap_or("other")

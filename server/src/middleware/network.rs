@@ -1,5 +1,5 @@
-//! Determines the client's network. Requests whose client a trusted proxy does not report count for the proxy. All its
-//! clients then share one rate limit, so such requests are counted, and logged once a minute.
+//! Determines the client's network. If a trusted proxy omits the client address, all its clients share one rate limit;
+//! this is recorded in a metric and logged once a minute.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -54,7 +54,7 @@ impl Proxies {
         {
             tracing::warn!(%peer, suppressed, "ignored X-Forwarded-For: its sender is not in trusted_proxies");
         }
-        // Load balancers request the health routes themselves, without a client.
+        // Health checks originate at the load balancer, so they have no `X-Forwarded-For`.
         let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri().path())) else {
             return;
         };

@@ -61,7 +61,7 @@ fn milliseconds(duration: Duration) -> f64 {
     (duration.as_secs_f64() * 1e6).round() / 1e3
 }
 
-/// Gives an error response a page or a problem document, unless it already has one.
+/// Renders an HTML error page or RFC 9457 problem document, unless the response is already rendered.
 fn render_error(response: Response, site: &Site, path: &str, format: ErrorFormat) -> Response {
     let (status, page) = (response.status(), response.extensions().get::<ErrorPage>().cloned());
     let content_type = header_text(&response, header::CONTENT_TYPE).unwrap_or_default();
@@ -106,7 +106,7 @@ fn error_page(response: &Response) -> ErrorPage {
     }
 }
 
-/// Returns the log reference of an internal error. Logs the error if it has none yet.
+/// Returns an internal error's correlation ID, generating and logging one if necessary.
 fn reference(response: &Response) -> String {
     if let Some(reference) = header_text(response, REFERENCE) {
         return reference.to_owned();

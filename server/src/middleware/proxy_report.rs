@@ -15,7 +15,7 @@ use crate::listener::{FORWARDED_FOR, TrustedProxies};
 
 pub const PATH: &str = "/.well-known/postern-doctor";
 
-/// The header with the proof that its sender has the master key, in base64url.
+/// Header carrying a base64url token that proves possession of the master key.
 pub const PROOF_HEADER: HeaderName = HeaderName::from_static("x-postern-doctor");
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

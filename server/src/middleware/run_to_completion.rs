@@ -1,5 +1,4 @@
-//! Completes requests that may change something even if the client disconnects, so that every change is logged and its
-//! owner notified.
+//! Runs state-changing requests to completion after a client disconnect, so that auditing and notifications still run.
 
 use std::panic::resume_unwind;
 

@@ -1,4 +1,4 @@
-//! Loads the session of a request, or begins one if the browser has none.
+//! Loads the request's session, or creates a new session.
 
 use std::sync::Arc;
 
@@ -20,13 +20,13 @@ use postern_app::i18n;
 use postern_app::i18n::Locale;
 
 /// Forms that are authorised by a link token, and so work even if the session has expired.
-const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
+const LINK_TOKEN_PATHS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 
-/// The state of [`require`].
+/// State for the [`require`] middleware.
 #[derive(Clone)]
 pub struct RequireSession {
     pub site: Site,
-    /// Whether a request by this method begins a session if the browser has none.
+    /// Returns whether requests with this HTTP method may create a session.
     pub starts_session: fn(&Method) -> bool,
 }
 
@@ -53,7 +53,7 @@ pub async fn layer(
     response.await.unwrap_or_else(|error| error_response(format, &error, &site, uri.path()))
 }
 
-/// Provides the `Visit` of a valid session to handlers. Without one, it begins a session or responds with 401.
+/// Provides the session context (`Visit`) to handlers. If there is no valid session, creates one or returns 401.
 pub async fn require(
     State(RequireSession { site, starts_session }): State<RequireSession>,
     Extension(format): Extension<ErrorFormat>,
@@ -63,7 +63,7 @@ pub async fn require(
 ) -> Response {
     let (may_start, path) = (starts_session(request.method()), request.uri().path());
     let replaces_expired =
-        format == ErrorFormat::Page && (may_start && !needs_account(path) || LINK_FORMS.contains(&path));
+        format == ErrorFormat::Page && (may_start && !requires_sign_in(path) || LINK_TOKEN_PATHS.contains(&path));
     let should_start =
         replaces_expired || may_start && !cookies::contains(request.headers(), cookies::session_name(site.is_https()));
     let resumed = match session.resume().await {
@@ -88,9 +88,8 @@ pub async fn require(
     }
 }
 
-/// Returns whether a page is about the signed-in account. Such a page explains that the session has ended; every other
-/// page replaces it, so that a stale cookie blocks nothing.
-fn needs_account(path: &str) -> bool {
+/// Returns whether the page requires sign-in. These pages report an expired session; others silently start a new one.
+fn requires_sign_in(path: &str) -> bool {
     path.starts_with(Page::Account.path()) || path == Page::StepUp.path()
 }
 

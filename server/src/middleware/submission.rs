@@ -1,9 +1,7 @@
-//! Processes each form with a submission token only once. A repeated submission (double click, reload, lost connection)
-//! gets the stored response of the first one, including its session cookie. Parallel submissions wait for the first
-//! one.
+//! Makes form submissions idempotent using a submission token. A retry (double click, reload, lost connection) receives
+//! the stored original response, including its session cookie. Concurrent duplicates wait for that response.
 //!
-//! The layer runs outside of the session layer, since the cookie of a repeated submission may have a session id that
-//! the first submission replaced.
+//! Runs before the session layer, because a retry may carry a session ID that the original request rotated.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,16 +22,16 @@ use serde::{Deserialize, Serialize};
 /// The body limit rejects larger forms before they reach this layer.
 const MAX_FORM_BYTES: usize = 64 * 1024;
 
-/// A parallel submission polls for the response of the first one for up to 30 seconds.
+/// A concurrent duplicate polls for the original response for up to 30 seconds.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_POLLS: u32 = 600;
 
-/// The state of the layer.
+/// State for the idempotency middleware.
 #[derive(Clone)]
 pub struct Submissions {
     pub site: Site,
     pub sessions: Arc<Sessions>,
-    /// Whether submissions are identified by session. Otherwise they are identified by network.
+    /// Whether submission tokens are scoped to the session rather than the client network.
     pub is_per_session: bool,
 }
 
@@ -55,7 +53,7 @@ impl Submissions {
             None => None,
             Some(token) if token.is_too_old(self.site.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
             Some(_) if self.is_per_session => self.sessions.submitter(&parts.headers).await?,
-            // Only the page that sends the form knows its token. Cookies may change between two submissions.
+            // Scope by network, because cookies may change between retries. The token itself is secret.
             Some(_) => parts.extensions.get().copied().map(Submitter::Network),
         };
         let submission = submitter.map(|submitter| self.sessions.submissions.identify(submitter, path, &body));
@@ -71,7 +69,7 @@ impl Submissions {
                 SubmissionState::Done(stored) => {
                     let response = stored.as_deref().and_then(StoredResponse::decode);
                     let Some(mut response) = response else { return Ok(conflict(ErrorPage::AlreadySubmitted)) };
-                    // A browser with a session has newer cookies than the stored ones.
+                    // Do not overwrite a valid session cookie with the stored, older cookie.
                     if self.is_per_session && self.sessions.exists(&request.into_parts().0.headers).await {
                         response.headers_mut().remove(header::SET_COOKIE);
                     }
@@ -82,7 +80,7 @@ impl Submissions {
         Err(InternalError::Contended.into())
     }
 
-    /// Stores the response of a submission. After an error response, the form can be submitted again.
+    /// Stores the response for replay. Error responses are not stored, so the form can be resubmitted.
     async fn store(&self, submission: &Submission, lease: Lease, response: Response) -> Response {
         let (submissions, (parts, mut body)) = (&self.sessions.submissions, response.into_parts());
         let stored = if !(parts.status.is_success() || parts.status.is_redirection()) {

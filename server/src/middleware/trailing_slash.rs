@@ -1,27 +1,27 @@
-//! Redirects paths with a trailing slash, which no route has.
+//! Redirects paths with a trailing slash to their canonical form.
 
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, Uri, header};
 
-/// Answers requests that match no route.
+/// Fallback handler: strips trailing slashes with a redirect, or returns 404.
 pub async fn redirect(uri: Uri) -> Response {
-    match without_slash(&uri) {
+    match strip_trailing_slashes(&uri) {
         // 308 keeps method and body (RFC 9110 §15.4.9), so it suits every method.
         Some(location) => (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
 }
 
-/// Returns the location without trailing slashes. `None` where there are none, and for paths that a browser could take
-/// for another host (`//host`, `/\host`) or for a parent folder (`..`).
-fn without_slash(uri: &Uri) -> Option<HeaderValue> {
+/// Strips trailing slashes. Returns `None` if there are none, or if the path could cause an open redirect (`//host`,
+/// `/\host`) or path traversal (`..`).
+fn strip_trailing_slashes(uri: &Uri) -> Option<HeaderValue> {
     let path = uri.path();
     let trimmed = path.trim_end_matches('/');
-    let is_plain = |name: &str| {
+    let is_safe_segment = |name: &str| {
         let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
         !name.trim_matches('.').is_empty() && name.bytes().all(is_unreserved)
     };
-    let is_local = trimmed.strip_prefix('/').is_some_and(|names| names.split('/').all(is_plain));
+    let is_local = trimmed.strip_prefix('/').is_some_and(|segments| segments.split('/').all(is_safe_segment));
     if trimmed.len() == path.len() || !is_local {
         return None;
     }
@@ -50,7 +50,7 @@ mod tests {
             ("/a//b/", None),
         ] {
             let uri: Uri = requested.parse().expect(requested);
-            assert_eq!(without_slash(&uri).as_ref().and_then(|to| to.to_str().ok()), location, "{requested}");
+            assert_eq!(strip_trailing_slashes(&uri).as_ref().and_then(|to| to.to_str().ok()), location, "{requested}");
         }
     }
 }

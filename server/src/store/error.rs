@@ -1,4 +1,4 @@
-//! Errors of both stores, and the reporting of corrupt values, which never block other values.
+//! Store error types and corruption reporting.
 
 use std::fmt::Display;
 

@@ -1,8 +1,7 @@
-//! Repeats writes that a fail-over of Redis has lost, so that a code that this process accepted is not accepted again.
-//! The process remembers which revisions it replaced or deleted. If one of them reappears, the lost write is repeated
-//! before the caller gets a result.
+//! Replays writes lost in a Redis failover, so that one-time codes stay single-use. The process tracks the revisions
+//! that it replaced or deleted. If a read returns such a revision, the lost write is replayed first.
 //!
-//! Writes of other processes are unknown here; `redis.wait_replicas` protects them.
+//! Writes by other instances are not tracked; use `redis.wait_replicas` to protect them.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -15,31 +14,30 @@ use postern_core::rules::throttle::{Attempt, Policy};
 use super::error::Result;
 use crate::telemetry::metrics::LOST_WRITES;
 
-/// How long a write is remembered: longer than a fail-over takes, and than any code, challenge or pending sign-in is
-/// valid.
+/// Retention of the write history. Exceeds the failover time and the lifetime of codes, challenges and sign-ins.
 const HISTORY_TTL: Duration = Duration::from_hours(1);
-/// The maximum number of remembered writes, a few hundred bytes each; the oldest are dropped first.
+/// Maximum number of history entries (a few hundred bytes each). The oldest are evicted first.
 const MAX_WRITES: usize = 200_000;
-/// The maximum size of all remembered values, in bytes. Beyond it, only the revisions of the oldest writes are kept: if
-/// one of these writes is lost, the caller gets an error, and nothing is accepted twice.
+/// Memory budget for cached write values. Beyond it, the oldest values are evicted but their revisions are kept, so
+/// losing those writes causes an error rather than a stale read.
 const MAX_TOTAL_BYTES: usize = 64 << 20;
-/// How often a lost write is repeated before the caller gets an error. Other requests may be repeating it too.
+/// Maximum number of attempts to replay a lost write, which may race with other requests.
 const MAX_REPLAYS: u32 = 4;
-/// The maximum size of a value that is remembered, in bytes.
+/// Larger values are not cached for replay.
 const MAX_VALUE_BYTES: usize = 64 << 10;
 
-/// A store that preserves the acknowledged writes of this process across a fail-over.
+/// A store that preserves the acknowledged writes of this process across a failover.
 pub struct FailOverStore {
     inner: Arc<dyn Store>,
     history: Mutex<History>,
 }
 
-/// What replaced a revision of a record.
+/// The operation that superseded a record revision.
 #[derive(Clone)]
 enum Successor {
-    /// Replaced by this write, which created this revision.
+    /// The superseding write and the revision that it created.
     ReplacedBy(Arc<Write>, Revision),
-    /// Replaced by a write whose value was not remembered.
+    /// Superseded by a write whose value is not cached.
     Evicted,
     Removed,
 }
@@ -48,20 +46,20 @@ enum Successor {
 struct History {
     /// The successor of each replaced revision, with its sequence number.
     successors: HashMap<Version, (Successor, u64)>,
-    /// The number of writes remembered so far.
+    /// Sequence number of the most recently tracked write.
     sequence: u64,
-    /// All remembered revisions, oldest first.
+    /// All tracked revisions, oldest first.
     order: VecDeque<(Timestamp, Version)>,
-    /// The revisions with a remembered value, oldest first, and the size of the value in bytes.
+    /// Revisions with a cached value, and that value's size in bytes, oldest first.
     cached: VecDeque<(Version, usize)>,
     bytes: usize,
 }
 
-/// A revision of a record.
+/// A record's store key and revision number.
 type Version = (Key, u64);
 
 impl History {
-    fn remember(&mut self, version: Version, successor: Successor, now: Timestamp) {
+    fn track(&mut self, version: Version, successor: Successor, now: Timestamp) {
         if let Successor::ReplacedBy(write, _) = &successor {
             let bytes = size(write);
             self.bytes += bytes;
@@ -91,9 +89,9 @@ impl History {
 }
 
 fn size(write: &Write) -> usize {
-    let others = write.effects.records.iter().filter_map(|(_, value)| value.as_ref()).map(Vec::len);
+    let side_effect_sizes = write.effects.records.iter().filter_map(|(_, value)| value.as_ref()).map(Vec::len);
     let event = write.effects.event.as_ref().map_or(0, |event| event.value.len());
-    write.value.len() + event + others.sum::<usize>()
+    write.value.len() + event + side_effect_sizes.sum::<usize>()
 }
 
 impl FailOverStore {
@@ -110,20 +108,20 @@ impl FailOverStore {
         self.history().successors.get(&version).map(|(successor, _)| successor.clone())
     }
 
-    /// Returns the number of writes remembered so far. It must be read before the store is.
+    /// Returns the current history sequence number. Call this before reading from the store.
     fn sequence(&self) -> u64 {
         self.history().sequence
     }
 
-    /// Whether a loaded record is outdated because a write was lost: this process had replaced or deleted it before the
-    /// store was read, when `sequence` writes were known. A record that was replaced after that is not a loss.
+    /// Returns whether `record` had already been superseded at `sequence`, which indicates a lost write. Writes that
+    /// raced with the read are ignored.
     fn is_stale(&self, key: &Key, record: Option<&LoadedRecord>, sequence: u64) -> bool {
         let Some(stored) = record else { return false };
         let version = (key.clone(), stored.revision.0);
         self.history().successors.get(&version).is_some_and(|(_, at)| *at <= sequence)
     }
 
-    /// Returns the current record. Repeats lost writes first if `record` is outdated.
+    /// Returns the up-to-date record, first replaying lost writes if `record` is stale.
     async fn current(
         &self,
         key: &Key,
@@ -145,8 +143,8 @@ impl FailOverStore {
         Ok(record)
     }
 
-    /// Repeats the writes that came after `stale_revision`, each with its original revision. Another process that loads
-    /// a record in between recognises it as outdated and continues.
+    /// Replays the writes that followed `stale_revision`. Original revision numbers are reused, so that other instances
+    /// can detect and replay their own subsequent writes.
     async fn replay(&self, key: &Key, stale_revision: Revision, now: Timestamp) -> Result<()> {
         tracing::error!("the store lost an acknowledged write, as in a fail-over; repeating it");
         metrics::counter!(LOST_WRITES).increment(1);
@@ -160,8 +158,8 @@ impl FailOverStore {
                 Successor::Evicted => return Ok(()),
                 Successor::ReplacedBy(write, revision) => {
                     let expect = Expect::Revision(current);
-                    let repeated = Write { expect, revision: Some(revision), ..(*write).clone() };
-                    let WriteOutcome::Done(_) = self.inner.write(repeated, now).await? else { return Ok(()) };
+                    let replayed_write = Write { expect, revision: Some(revision), ..(*write).clone() };
+                    let WriteOutcome::Done(_) = self.inner.write(replayed_write, now).await? else { return Ok(()) };
                     current = revision;
                 }
             }
@@ -191,7 +189,7 @@ impl StoreDecorator for FailOverStore {
         let outcome = self.inner.write(write, now).await?;
         if let WriteOutcome::Done(revision) = outcome {
             let successor = cached.map_or(Successor::Evicted, |cached| Successor::ReplacedBy(cached, revision));
-            self.history().remember((key, previous.0), successor, now);
+            self.history().track((key, previous.0), successor, now);
         }
         Ok(outcome)
     }
@@ -203,7 +201,7 @@ impl StoreDecorator for FailOverStore {
         }
         let deleted = self.inner.delete(key, expect, now).await?;
         if deleted {
-            self.history().remember((key.clone(), previous.0), Successor::Removed, now);
+            self.history().track((key.clone(), previous.0), Successor::Removed, now);
         }
         Ok(deleted)
     }
@@ -243,14 +241,15 @@ mod tests {
     async fn overwrite_during_load_is_not_treated_as_lost_write() {
         let inner = Arc::new(MemoryStore::default());
         let (store, key) = (FailOverStore::new(inner.clone()), Key::new("slot", "record"));
-        let port: &dyn Store = &store;
+        let dyn_store: &dyn Store = &store;
         let write = |expect, value: &[u8]| Write::new(key.clone(), expect, value.to_vec(), None);
-        let Ok(WriteOutcome::Done(first)) = port.write(write(Expect::Absent, b"1"), NOW).await else {
+        let Ok(WriteOutcome::Done(first)) = dyn_store.write(write(Expect::Absent, b"1"), NOW).await else {
             panic!("a write")
         };
         let sequence = store.sequence();
         let record = inner.load(&key, NOW).await.expect("store call succeeds");
-        let overwritten = port.write(write(Expect::Revision(first), b"2"), NOW).await.expect("store call succeeds");
+        let overwritten =
+            dyn_store.write(write(Expect::Revision(first), b"2"), NOW).await.expect("store call succeeds");
         let loaded = store.current(&key, record, sequence, NOW).await.expect("load succeeds").expect("a record");
         assert_eq!((loaded.revision, loaded.value), (first, b"1".to_vec()));
         let stored = inner.load(&key, NOW).await.expect("store call succeeds").expect("a record");

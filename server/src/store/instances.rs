@@ -1,4 +1,4 @@
-//! Leases by which commands detect that a portal is running on a shared store.
+//! Instance leases, which let CLI commands detect servers running against a shared store.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -47,12 +47,12 @@ impl InstanceLease {
     async fn renew(&self) {
         let now = SystemClock.now();
         let write = Write::new(self.key.clone(), Expect::Anything, Vec::new(), Some(now + LEASE_TTL));
-        // The health check reports an unavailable store.
+        // Ignore errors: the health check reports store outages.
         let _ = self.store.write(write, now).await;
     }
 }
 
-/// Fails if a portal holds a lease on the store.
+/// Fails if any server instance is running against the store.
 pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreError> {
     if store.slots(RECORD_NAME, SystemClock.now()).await?.is_empty() {
         return Ok(());

@@ -1,5 +1,5 @@
-//! Stores the identity of the store in the data folder, outside of the store, so that an emptied Redis or a deleted
-//! data file is not mistaken for a first start.
+//! Persists the store ID in a marker file, so that a flushed Redis or deleted database is not mistaken for a first
+//! start.
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{ErrorKind, Write as _};
@@ -10,13 +10,13 @@ use super::error::OpenError;
 
 const FILE_NAME: &str = "store-id";
 
-pub fn marker_path(folder: &Path) -> PathBuf {
-    folder.join(FILE_NAME)
+pub fn marker_path(dir: &Path) -> PathBuf {
+    dir.join(FILE_NAME)
 }
 
-/// Returns the identity of the store that was used before, or `None` if there was none.
-pub fn read_marker(folder: &Path) -> Result<Option<String>, OpenError> {
-    let path = marker_path(folder);
+/// Reads the store ID from the marker file, if there is one.
+pub fn read_marker(dir: &Path) -> Result<Option<String>, OpenError> {
+    let path = marker_path(dir);
     match std::fs::read_to_string(&path) {
         Ok(text) => Ok(Some(text.trim().to_owned()).filter(|text| !text.is_empty())),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
@@ -24,11 +24,10 @@ pub fn read_marker(folder: &Path) -> Result<Option<String>, OpenError> {
     }
 }
 
-/// Writes the identity of the store. If the folder cannot be written, logs a warning, and the process continues to
-/// start.
-pub fn write_marker(folder: &Path, identity: &str) {
-    let path = marker_path(folder);
-    if let Err(error) = write_atomically(folder, &path, identity) {
+/// Writes the store ID to the marker file. Failures are logged but not fatal.
+pub fn write_marker(dir: &Path, identity: &str) {
+    let path = marker_path(dir);
+    if let Err(error) = write_atomically(dir, &path, identity) {
         tracing::warn!(
             path = %path.display(),
             %error,
@@ -37,10 +36,10 @@ pub fn write_marker(folder: &Path, identity: &str) {
     }
 }
 
-fn write_atomically(folder: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
+fn write_atomically(dir: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
     let temp_path = path.with_extension("new");
-    // Removes any leftover file, which could be a symlink planted by the folder's owner.
+    // Removes any leftover file, which could be a symlink planted by the directory's owner.
     match std::fs::remove_file(&temp_path) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
@@ -49,7 +48,7 @@ fn write_atomically(folder: &Path, path: &Path, identity: &str) -> std::io::Resu
     file.write_all(format!("{identity}\n").as_bytes())?;
     file.sync_all()?;
     std::fs::rename(&temp_path, path)?;
-    File::open(folder)?.sync_all()
+    File::open(dir)?.sync_all()
 }
 
 #[cfg(test)]
@@ -60,12 +59,12 @@ mod tests {
 
     #[test]
     fn marker_write_does_not_follow_symlinks() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let other = folder.path().join("other");
+        let dir = tempfile::tempdir().expect("a directory");
+        let other = dir.path().join("other");
         std::fs::write(&other, "precious").expect("a file");
-        symlink(&other, marker_path(folder.path()).with_extension("new")).expect("a link");
-        write_marker(folder.path(), "1");
+        symlink(&other, marker_path(dir.path()).with_extension("new")).expect("a link");
+        write_marker(dir.path(), "1");
         assert_eq!(std::fs::read_to_string(&other).expect("a file"), "precious");
-        assert_eq!(read_marker(folder.path()).expect("a file").as_deref(), Some("1"));
+        assert_eq!(read_marker(dir.path()).expect("a file").as_deref(), Some("1"));
     }
 }

@@ -1,4 +1,4 @@
-//! The stores: the embedded one in a file, or Redis. `open_store` chooses one at startup and adds the decorators.
+//! Storage backends: embedded (redb) and Redis. `open_store` selects one at startup and adds the decorators.
 
 mod embedded;
 mod error;

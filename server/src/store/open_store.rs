@@ -1,5 +1,4 @@
-//! The configured store, and what depends on its kind: how sessions are stored, and whether expired rows must be
-//! removed.
+//! Opens the configured storage backend, and provides backend-specific session storage and garbage collection.
 
 use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::sync::Arc;
@@ -29,14 +28,14 @@ const IDLE_SWEEPS: u32 = 5;
 /// The minimum number of sweeps between two compactions.
 const COOLDOWN_SWEEPS: u32 = 6 * 60;
 
-/// How often the embedded store is checked for a lost file.
+/// How often to check whether the database file was deleted or replaced.
 const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// An open store of either kind.
+/// An open embedded or Redis store.
 #[derive(Clone)]
 pub struct OpenStore {
     adapter: Adapter,
-    /// The same store behind its port, with its decorators.
+    /// `adapter` as a trait object, wrapped in its decorators.
     store: Arc<dyn Store>,
 }
 
@@ -46,12 +45,12 @@ enum Adapter {
     Redis(Arc<RedisStore>),
 }
 
-/// Opens the configured store for a command. Fails at once if the store is unavailable.
+/// Opens the configured store without retrying, for CLI commands.
 pub async fn open(config: &Config) -> Result<OpenStore, OpenError> {
     open_with(config, RedisSettings { start_wait: Duration::ZERO, ..config.redis.clone() }).await
 }
 
-/// Opens the configured store for the serving process. Waits for a Redis that is still starting.
+/// Opens the configured store, waiting up to `redis.start_wait` for Redis.
 pub async fn open_with_retry(config: &Config) -> Result<OpenStore, OpenError> {
     open_with(config, config.redis.clone()).await
 }
@@ -70,13 +69,13 @@ pub fn is_shared(config: &Config) -> bool {
     config.redis_url.is_some()
 }
 
-/// Whether the store exists, so that opening it does not create it.
+/// Returns whether the store already exists. Always `true` for Redis.
 pub fn exists(config: &Config) -> bool {
     is_shared(config) || EmbeddedStore::exists_in(&config.data_dir)
 }
 
-/// Changes the owner of the store's files to that of the data folder, after a command ran as root. Does not follow
-/// symlinks, which that owner could point at any file.
+/// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,
+/// to prevent privilege escalation.
 pub fn chown_files(config: &Config) -> std::io::Result<()> {
     let owner = std::fs::metadata(&config.data_dir)?;
     for path in [EmbeddedStore::path_in(&config.data_dir), marker_path(&config.data_dir)] {
@@ -127,7 +126,7 @@ impl OpenStore {
         }
     }
 
-    /// Passes all journaled changes of the embedded store from now on to a change log.
+    /// Registers `log` to receive the embedded store's changes. Does nothing for Redis.
     pub fn record_changes(&self, log: Box<dyn ChangeLog>) {
         if let Adapter::Embedded(store) = &self.adapter {
             store.record_changes(log);
@@ -140,8 +139,7 @@ impl OpenStore {
         EncryptedSessionStore::with_records(TimedSessions::new(records), backend)
     }
 
-    /// Waits until the store is lost and only a restart helps, and returns the reason. Never returns for Redis, which
-    /// reconnects.
+    /// Waits for an unrecoverable store error and returns its message. Never resolves for Redis, which reconnects.
     pub async fn wait_for_fatal_error(self) -> String {
         let Adapter::Embedded(store) = self.adapter else { return std::future::pending().await };
         let mut ticks = tokio::time::interval(FILE_CHECK_INTERVAL);

@@ -1,6 +1,6 @@
 //! Session records in Redis, stored by `tower-sessions-redis-store`.
 //!
-//! That crate uses the bare (hashed) id as key. It cannot collide with our other keys, which all contain a colon.
+//! That crate uses the hashed session ID as the Redis key. Our keys all contain a colon, so they cannot collide.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,10 +20,10 @@ use tower_sessions_redis_store::RedisStore as RedisSessionStore;
 
 use super::redis::RedisStore;
 
-/// How long Redis keeps an expired record, since the clocks of instances may differ.
-const GRACE: Duration = Duration::from_mins(1);
+/// Extra TTL added to session keys to tolerate clock skew between instances.
+const TTL_MARGIN: Duration = Duration::from_mins(1);
 
-/// Session records on the connections of a [`RedisStore`].
+/// Session storage that shares a [`RedisStore`]'s connection pool.
 pub struct RedisSessions {
     store: RedisStore,
     clock: Arc<dyn Clock>,
@@ -40,7 +40,7 @@ impl RedisSessions {
 
     #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
     fn with_ttl(&self, record: Record, expires_at: Timestamp) -> Record {
-        let ttl = (self.clock.now().until(expires_at) + GRACE).try_into().unwrap_or(time::Duration::DAY);
+        let ttl = (self.clock.now().until(expires_at) + TTL_MARGIN).try_into().unwrap_or(time::Duration::DAY);
         Record { expiry_date: OffsetDateTime::now_utc().saturating_add(ttl), ..record }
     }
 }
@@ -50,7 +50,7 @@ impl SessionRecords for RedisSessions {
     async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool> {
         let (id, mut record) = (record.id, self.with_ttl(record, expires_at));
         RedisSessionStore::new(self.pool()?).create(&mut record).await?;
-        // On a collision the crate picks another id, under which the record cannot be decrypted.
+        // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
         if record.id != id {
             self.remove(&record.id).await?;
         }
@@ -65,7 +65,7 @@ impl SessionRecords for RedisSessions {
         RedisSessionStore::new(self.pool()?).load(id).await
     }
 
-    /// Sends `DEL` itself, because the crate discards the reply.
+    /// Sends `DEL` directly, because the library does not report whether the key existed.
     async fn remove(&self, id: &Id) -> Result<bool> {
         let deleted: i64 = self.pool()?.del(id.to_string()).await.map_err(|error| Error::Backend(error.to_string()))?;
         Ok(deleted == 1)

@@ -13,7 +13,7 @@ use tower_sessions::session_store;
 use super::error::Result;
 use crate::telemetry::metrics::Operation;
 
-/// Measures each operation of a store.
+/// A store decorator that records latency and error metrics.
 pub struct TimedStore {
     inner: Arc<dyn Store>,
     operations: HashMap<&'static str, Operation>,
@@ -43,7 +43,7 @@ impl StoreDecorator for TimedStore {
     }
 }
 
-/// Measures each operation of a session store.
+/// A session store decorator that records latency and error metrics.
 pub struct TimedSessions<S> {
     inner: S,
     create: Operation,

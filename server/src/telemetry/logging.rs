@@ -27,7 +27,7 @@ const VERBOSE_CRATES: [&str; 6] = ["fred", "h2", "hyper", "rustls", "server_fn",
 #[derive(Clone, Debug)]
 pub struct Logger {
     filter: Arc<Mutex<String>>,
-    /// `None` for a detached handle.
+    /// `None` if this logger does not own the global subscriber.
     subscriber: Option<(reload::Handle<EnvFilter, Registry>, ErrorCounter)>,
 }
 
@@ -46,7 +46,7 @@ impl Logger {
         Ok((logger, guard))
     }
 
-    /// Returns a handle that only remembers its filter, for a portal that does not own the subscriber.
+    /// Returns a handle without a subscriber, which stores its filter but does not apply it.
     pub(crate) fn detached(filter: &str) -> Self {
         Self { filter: Arc::new(Mutex::new(filter.to_owned())), subscriber: None }
     }
@@ -105,7 +105,7 @@ impl Drop for FlushGuard {
     }
 }
 
-/// Replaces the default panic hook, which would block on a slow reader. The request's panic handler logs the message.
+/// Installs a panic hook that logs the location without blocking. The HTTP panic handler logs the message.
 pub(crate) fn log_panics() {
     std::panic::set_hook(Box::new(|panic| {
         tracing::error!(location = panic.location().map(ToString::to_string), "thread panicked");

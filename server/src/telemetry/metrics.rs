@@ -57,9 +57,9 @@ declare_metrics! {
     }
 }
 
-/// In seconds. A page takes milliseconds, a request that hashes a secret a few hundred.
+/// Request latency buckets in seconds, covering fast pages and slow Argon2 hashing.
 const REQUEST_BUCKETS: [f64; 10] = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5];
-/// In seconds. Calls to Redis time out after 1.5 seconds.
+/// Store latency buckets in seconds, up to the Redis command timeout.
 const STORE_BUCKETS: [f64; 10] = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.5, 1.5];
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -120,7 +120,7 @@ pub fn router(collect: impl Fn() + Clone + Send + Sync + 'static) -> Router {
     Router::new().route("/metrics", get(scrape))
 }
 
-/// The metrics of one store operation.
+/// The latency histogram and error counter for a store operation.
 #[derive(Clone, Debug)]
 pub struct Operation {
     duration: Histogram,

@@ -15,7 +15,7 @@ pub(crate) use logging::log_panics;
 pub(crate) use rate_limit::RateLimit;
 
 /// Formats an error with its chain of causes, except those that its message already includes.
-pub(crate) fn with_causes(error: &dyn Error) -> String {
+pub(crate) fn format_error_chain(error: &dyn Error) -> String {
     let causes = std::iter::successors(error.source(), |&cause| cause.source()).map(ToString::to_string);
     causes.fold(error.to_string(), |text, cause| if text.contains(&cause) { text } else { format!("{text}: {cause}") })
 }

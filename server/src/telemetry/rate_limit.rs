@@ -1,12 +1,12 @@
-//! Limits log lines that clients can cause to one a minute. The next line has the number of suppressed ones.
+//! Rate limiting for log messages that clients can trigger.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-/// The minimum time between two lines of one kind.
+/// Minimum interval between repeated log messages.
 const INTERVAL: Duration = Duration::from_mins(1);
 
-/// Permits one line a minute.
+/// Allows one log message per minute, and counts suppressed messages.
 #[derive(Debug, Default)]
 pub struct RateLimit(Mutex<State>);
 
@@ -17,7 +17,7 @@ struct State {
 }
 
 impl RateLimit {
-    /// Returns how many lines were suppressed since the last one, or `None` if this one has to be suppressed too.
+    /// Returns the suppressed count if a message may be logged now, or `None` if it must be suppressed.
     pub fn permit(&self) -> Option<u64> {
         self.permit_at(Instant::now())
     }

@@ -1,5 +1,5 @@
-//! Request ids. Each is on every log line of a request and in its response. The server always creates them, so that
-//! clients cannot choose them. They authorize nothing, so they need no secure randomness.
+//! Request IDs, included in logs and response headers. They are always server-generated and grant no access, so they
+//! need not be cryptographically random.
 
 use std::fmt;
 use std::hash::{BuildHasher, RandomState};

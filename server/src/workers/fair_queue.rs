@@ -1,7 +1,7 @@
-//! The order in which expensive work is processed. This module uses no threads and no clock.
+//! Fair scheduling of CPU-intensive jobs, as a pure data structure.
 //!
-//! Verification comes before creation. Within each priority, networks take turns, and so do the subjects of one network
-//! (round-robin). The size of the queue is limited in total, for creation, for each network and for each subject.
+//! Verifying a secret takes priority over creating one. Within a priority, scheduling is round-robin across networks,
+//! then across each network's users (subjects). See [`QueueLimits`] for the capacity limits.
 
 use std::collections::VecDeque;
 
@@ -9,21 +9,20 @@ use postern_core::model::Network;
 use postern_core::port::{WorkError, WorkOrder, WorkPriority};
 use postern_core::rules::quota::Counter;
 
-/// The maximum amount of work that is reserved, waiting or running at the same time.
+/// Limits on the number of reserved, queued and running jobs.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueLimits {
     pub total: usize,
-    /// The limit for creation, which leaves room for verification.
+    /// Limit for secret creation jobs; the remaining capacity is reserved for verification.
     pub creation: usize,
     pub per_network: usize,
     pub per_subject: usize,
 }
 
-/// The number of consecutive verifications after which one waiting creation is processed, so that creation never
-/// starves.
+/// After this many consecutive verification jobs, one creation job runs to prevent starvation.
 const MAX_CONSECUTIVE_VERIFICATIONS: u32 = 8;
 
-/// Queued work and reserved slots.
+/// A bounded priority queue that is fair across networks and users.
 pub struct FairQueue<T> {
     limits: QueueLimits,
     total: usize,
@@ -32,14 +31,14 @@ pub struct FairQueue<T> {
     subjects: Counter<String>,
     verifications: RoundRobin<T>,
     creations: RoundRobin<T>,
-    /// The number of verifications processed since the last creation.
+    /// Number of verification jobs dequeued since the last creation job.
     consecutive_verifications: u32,
-    next_ticket: u64,
+    next_job_id: u64,
 }
 
-/// Identifies waiting work.
+/// Identifies a queued job, for cancellation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ticket(u64);
+pub struct JobId(u64);
 
 impl<T> FairQueue<T> {
     pub fn new(limits: QueueLimits) -> Self {
@@ -52,7 +51,7 @@ impl<T> FairQueue<T> {
             verifications: RoundRobin::default(),
             creations: RoundRobin::default(),
             consecutive_verifications: 0,
-            next_ticket: 0,
+            next_job_id: 0,
         }
     }
 
@@ -78,7 +77,7 @@ impl<T> FairQueue<T> {
         Ok(())
     }
 
-    /// Releases a slot after its work was completed or cancelled.
+    /// Releases a completed or cancelled job's slot.
     pub fn release(&mut self, order: &WorkOrder) {
         self.total = self.total.saturating_sub(1);
         self.creation = self.creation.saturating_sub(usize::from(order.priority == WorkPriority::Creation));
@@ -88,22 +87,22 @@ impl<T> FairQueue<T> {
         }
     }
 
-    /// Adds work whose slot was reserved.
-    pub fn push(&mut self, order: WorkOrder, item: T) -> Ticket {
-        let ticket = Ticket(self.next_ticket);
-        self.next_ticket += 1;
-        self.lane(order.priority).push(Entry { ticket, order, item });
-        ticket
+    /// Enqueues a job. The caller must have reserved a slot.
+    pub fn push(&mut self, order: WorkOrder, item: T) -> JobId {
+        let job_id = JobId(self.next_job_id);
+        self.next_job_id += 1;
+        self.queue_for(order.priority).push(Entry { job_id, order, item });
+        job_id
     }
 
-    /// Removes and returns the work that has to be processed next.
+    /// Dequeues the next job.
     pub fn pop(&mut self) -> Option<(WorkOrder, T)> {
         let creation_is_due = self.consecutive_verifications >= MAX_CONSECUTIVE_VERIFICATIONS;
         let first = if creation_is_due { WorkPriority::Creation } else { WorkPriority::Verification };
         let second = if creation_is_due { WorkPriority::Verification } else { WorkPriority::Creation };
-        let entry = match self.lane(first).pop() {
+        let entry = match self.queue_for(first).pop() {
             Some(entry) => entry,
-            None => self.lane(second).pop()?,
+            None => self.queue_for(second).pop()?,
         };
         self.consecutive_verifications = match entry.order.priority {
             WorkPriority::Verification => self.consecutive_verifications.saturating_add(1),
@@ -112,14 +111,14 @@ impl<T> FairQueue<T> {
         Some((entry.order, entry.item))
     }
 
-    /// Cancels work that has not begun, and releases its slot.
-    pub fn cancel(&mut self, ticket: Ticket) -> Option<T> {
-        let entry = self.verifications.remove(ticket).or_else(|| self.creations.remove(ticket))?;
+    /// Cancels a queued job and releases its slot.
+    pub fn cancel(&mut self, job_id: JobId) -> Option<T> {
+        let entry = self.verifications.remove(job_id).or_else(|| self.creations.remove(job_id))?;
         self.release(&entry.order);
         Some(entry.item)
     }
 
-    fn lane(&mut self, priority: WorkPriority) -> &mut RoundRobin<T> {
+    fn queue_for(&mut self, priority: WorkPriority) -> &mut RoundRobin<T> {
         match priority {
             WorkPriority::Verification => &mut self.verifications,
             WorkPriority::Creation => &mut self.creations,
@@ -128,12 +127,12 @@ impl<T> FairQueue<T> {
 }
 
 struct Entry<T> {
-    ticket: Ticket,
+    job_id: JobId,
     order: WorkOrder,
     item: T,
 }
 
-/// Work of one priority. The next item is that of the first network's first subject.
+/// Jobs with equal priority, served round-robin by network and then by user.
 struct RoundRobin<T>(VecDeque<NetworkQueue<T>>);
 
 struct NetworkQueue<T> {
@@ -176,11 +175,11 @@ impl<T> RoundRobin<T> {
         entry
     }
 
-    fn remove(&mut self, ticket: Ticket) -> Option<Entry<T>> {
+    fn remove(&mut self, job_id: JobId) -> Option<Entry<T>> {
         let mut removed = None;
         for network in &mut self.0 {
             for subject in &mut network.subjects {
-                let index = subject.iter().position(|entry| entry.ticket == ticket);
+                let index = subject.iter().position(|entry| entry.job_id == job_id);
                 removed = index.and_then(|index| subject.remove(index)).or(removed);
             }
             network.subjects.retain(|subject| !subject.is_empty());
@@ -205,7 +204,7 @@ mod tests {
         if subject.is_empty() { order } else { order.for_subject(subject) }
     }
 
-    fn add(queue: &mut FairQueue<&'static str>, order: WorkOrder, item: &'static str) -> Ticket {
+    fn add(queue: &mut FairQueue<&'static str>, order: WorkOrder, item: &'static str) -> JobId {
         queue.reserve(&order).expect("a slot");
         queue.push(order, item)
     }
@@ -227,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn subjects_of_one_network_are_served_round_robin_in_fifo_order() {
+    fn users_in_same_network_are_served_round_robin() {
         let mut queue = FairQueue::new(HIGH_LIMITS);
         for item in ["a1", "a2", "a3"] {
             add(&mut queue, order(Creation, 1, "a"), item);
@@ -238,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn verification_is_served_before_creation_that_came_earlier() {
+    fn verification_job_has_priority_over_creation_job() {
         let mut queue = FairQueue::new(HIGH_LIMITS);
         add(&mut queue, order(Creation, 1, ""), "create");
         add(&mut queue, order(Verification, 2, ""), "verify");
@@ -246,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn creation_is_served_once_after_eight_verifications_in_a_row() {
+    fn creation_job_runs_after_eight_consecutive_verification_jobs() {
         let mut queue = FairQueue::new(HIGH_LIMITS);
         add(&mut queue, order(Creation, 1, ""), "create");
         add(&mut queue, order(Creation, 1, ""), "create");
@@ -269,7 +268,7 @@ mod tests {
         add(&mut queue, b.clone(), "b1");
         assert_eq!(queue.reserve(&b), Err(WorkError::ShareExceeded), "network limit");
         assert_eq!(queue.reserve(&order(Creation, 2, "c")), Ok(()));
-        // Running work counts too.
+        // Running jobs also count towards the limits.
         let (running, _) = queue.pop().expect("work");
         assert_eq!(queue.reserve(&running), Err(WorkError::ShareExceeded));
         queue.release(&running);

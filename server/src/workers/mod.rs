@@ -1,4 +1,4 @@
-//! Worker threads for expensive work, one for each core. Each needs 19 MiB for Argon2id, and more threads would not
+//! Worker threads for CPU-intensive jobs, one per core. Each needs 19 MiB for Argon2id, and more threads would not
 //! increase the throughput.
 
 mod fair_queue;
@@ -15,11 +15,10 @@ use tokio::sync::oneshot;
 
 use crate::telemetry::metrics::JOBS_REJECTED;
 
-use fair_queue::{FairQueue, QueueLimits, Ticket};
+use fair_queue::{FairQueue, JobId, QueueLimits};
 
-/// Returns the limits of the queue for a number of workers. A core verifies about 20 secrets a second, or creates two
-/// sets of recovery codes, so the last work in a full queue waits about 16 seconds. A single network can never use all
-/// slots for creation.
+/// Returns the queue limits for a pool size. A core verifies about 20 secrets a second, or creates two sets of recovery
+/// codes, so the last job in a full queue waits about 16 seconds. A single network can never use all creation slots.
 const fn queue_limits(workers: usize) -> QueueLimits {
     let per_network = if workers == 1 { 16 } else { 32 };
     QueueLimits { total: 64 * workers, creation: 32 * workers, per_network, per_subject: 4 }
@@ -40,7 +39,7 @@ struct State {
 
 struct Job {
     work: Work,
-    /// Dropped when the work is done or cancelled.
+    /// Signals completion or cancellation by being dropped.
     done: oneshot::Sender<()>,
 }
 
@@ -86,7 +85,7 @@ impl Pool {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Processes work until the pool stops. Each thread runs this.
+    /// The worker thread's main loop.
     fn work(&self) {
         while let Some((order, Job { work, done })) = self.next() {
             if catch_unwind(AssertUnwindSafe(work)).is_err() {
@@ -98,7 +97,7 @@ impl Pool {
         }
     }
 
-    /// Waits for the next work. Returns `None` when the pool stops, which cancels all waiting work.
+    /// Blocks until a job is available. On shutdown, cancels all queued jobs and returns `None`.
     fn next(&self) -> Option<(WorkOrder, Job)> {
         let mut state = self.lock();
         loop {
@@ -126,7 +125,7 @@ impl BlockingPool for Workers {
     }
 }
 
-/// A reserved slot in the queue. `order` is `None` once the work was added to the queue.
+/// A queue reservation. `order` becomes `None` once the job is enqueued.
 struct Slot {
     pool: Arc<Pool>,
     order: Option<WorkOrder>,
@@ -145,7 +144,7 @@ impl WorkSlot for Slot {
     async fn run(mut self: Box<Self>, work: Work) {
         let Some(order) = self.order.take() else { return };
         let (done, completion) = oneshot::channel();
-        let ticket = {
+        let job_id = {
             let mut state = self.pool.lock();
             if state.stopping {
                 state.queue.release(&order);
@@ -154,8 +153,8 @@ impl WorkSlot for Slot {
             state.queue.push(order, Job { work, done })
         };
         self.pool.job_available.notify_one();
-        // If the caller stops waiting, its work is cancelled, unless it has begun.
-        let _cancel_guard = CancelOnDrop { pool: &self.pool, ticket };
+        // Dropping this future cancels the job, unless it has already started.
+        let _cancel_guard = CancelOnDrop { pool: &self.pool, job_id };
         // The sender is dropped when the work is completed or cancelled, so an error is expected.
         let _ = completion.await;
     }
@@ -163,12 +162,12 @@ impl WorkSlot for Slot {
 
 struct CancelOnDrop<'p> {
     pool: &'p Pool,
-    ticket: Ticket,
+    job_id: JobId,
 }
 
 impl Drop for CancelOnDrop<'_> {
     fn drop(&mut self) {
-        drop(self.pool.lock().queue.cancel(self.ticket));
+        drop(self.pool.lock().queue.cancel(self.job_id));
     }
 }
 
@@ -194,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn default_limits_fit_forty_creations_and_no_network_can_fill_queue() {
+    fn default_limits_allow_burst_but_prevent_one_network_from_filling_queue() {
         let mut queue = FairQueue::<()>::new(queue_limits(2));
         for network in 0..40 {
             queue.reserve(&order(network)).expect("a slot");
@@ -207,12 +206,12 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn jobs_run_off_the_calling_thread_one_per_worker() {
+    async fn jobs_run_on_worker_thread_without_blocking_caller() {
         let workers = one_worker();
         let (release, release_receiver) = mpsc::channel();
         let mut first = std::pin::pin!(workers.execute(order(1), move || release_receiver.recv().is_ok()));
         let mut second = std::pin::pin!(workers.execute(order(2), || 2));
-        // The first work waits for a message that this thread sends later, so it must run on another thread.
+        // The first job blocks until this thread signals it, so it must run on another thread.
         assert!(poll!(&mut first).is_pending());
         assert!(poll!(&mut second).is_pending());
         release.send(()).expect("job is waiting");
@@ -255,7 +254,7 @@ mod tests {
             assert!(poll!(&mut waiting).is_pending());
             start_receiver.recv().expect("job starts");
         }
-        // The waiting work released its slot; the running work did not.
+        // The queued job released its slot; the running job did not.
         drop(workers.reserve(order(1)).expect("one slot is free"));
         let _slot = workers.reserve(order(1)).expect("one slot is free");
         assert_eq!(workers.reserve(order(1)).err(), Some(WorkError::ShareExceeded));
@@ -279,7 +278,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn stopped_pool_cancels_work_that_waits() {
+    async fn pool_shutdown_cancels_pending_job() {
         let workers = one_worker();
         let slot = workers.reserve(order(1)).expect("a slot");
         drop(workers);

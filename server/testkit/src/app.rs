@@ -1,4 +1,4 @@
-//! Runs a portal for one test: on a free port, with either store, a real mail server and a stopped clock.
+//! An in-process test server with either store backend, a real SMTP server and a manual clock.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::process::{MASTER_KEY, Process};
 use crate::redis::RedisServer;
 use crate::smtp::SmtpServer;
 
-/// The store that a portal uses.
+/// The store backend under test.
 pub enum Backend {
     Embedded,
     Redis(RedisServer),
@@ -71,10 +71,10 @@ macro_rules! on_each_store {
 
 /// A running portal, with its mail server, its store and its clock.
 pub struct TestApp {
-    /// The address of the first process.
+    /// The listen address of the first instance.
     pub address: SocketAddr,
     pub origin: String,
-    /// The address of the metrics of the process that was started last.
+    /// The metrics address of the most recently started instance.
     pub metrics: Option<SocketAddr>,
     clock: Arc<ManualClock>,
     pub mail: SmtpServer,
@@ -100,7 +100,7 @@ impl TestApp {
         Self::with(backend, &[]).await
     }
 
-    /// Starts a demo: without a mail server, at a loopback address and origin.
+    /// Starts a portal in demo mode: on localhost, without SMTP.
     pub async fn demo(backend: Backend) -> Self {
         Self::with(backend, &[("POSTERN_SMTP_URL", ""), ("POSTERN_MAIL_FROM", "")]).await
     }
@@ -122,7 +122,7 @@ impl TestApp {
         Box::pin(Self::assemble(backend, &[], None, factors)).await
     }
 
-    /// Starts a portal with additional settings and its own limits of connections.
+    /// Starts a portal with additional settings and custom connection limits.
     pub async fn with_limits(backend: Backend, settings: &[(&str, &str)], limits: ConnectionLimits) -> Self {
         Self::assemble(backend, settings, Some(limits), Vec::new()).await
     }
@@ -136,7 +136,7 @@ impl TestApp {
         // Only the first call in a process has an effect; later ones return an error.
         let _ = any_spawner::Executor::init_tokio();
         let mail = SmtpServer::start().await;
-        let data = tempfile::tempdir().expect("a folder");
+        let data = tempfile::tempdir().expect("a directory");
         let mut variables = vec![
             ("POSTERN_ADDRESS".to_owned(), "127.0.0.1:0".to_owned()),
             ("POSTERN_DATA_DIR".to_owned(), data.path().to_string_lossy().into_owned()),
@@ -214,7 +214,7 @@ impl TestApp {
         self.address = self.start_instance().await;
     }
 
-    /// Restarts as a version that supports only the built-in kinds of factor.
+    /// Restarts with only the built-in factor kinds, to simulate a downgrade.
     pub async fn restart_without_extra_factors(&mut self) {
         self.extra_factors.clear();
         self.restart().await;
@@ -225,7 +225,7 @@ impl TestApp {
         self.browser_at(self.address).in_process(&self.running[0].router)
     }
 
-    /// Returns a browser that connects to an address.
+    /// Returns a browser that connects to `address` over TCP.
     pub fn browser_at(&self, address: SocketAddr) -> Browser {
         Browser::new(address, &self.origin)
     }
@@ -253,17 +253,18 @@ impl TestApp {
         }
     }
 
-    /// Returns everything in the store as raw bytes, as an attacker with a copy of it would see it.
+    /// Returns the store's raw contents, for checking that they contain no plaintext secrets.
     pub fn dump_store(&self) -> Vec<u8> {
         let Backend::Redis(server) = &self.backend else {
-            let files = std::fs::read_dir(self.data.path()).expect("a folder").map(|file| file.expect("a file").path());
+            let files =
+                std::fs::read_dir(self.data.path()).expect("a directory").map(|file| file.expect("a file").path());
             return files.filter_map(|file| std::fs::read(file).ok()).flatten().collect();
         };
         server.dump()
     }
 
     /// Waits until `count` emails have arrived, and returns the code in the newest one.
-    pub async fn code_of_email(&self, count: usize) -> String {
+    pub async fn wait_for_email_code(&self, count: usize) -> String {
         let emails = self.mail.wait_for(count).await;
         let subject = &emails.last().expect("an email").subject;
         subject.split_whitespace().find(|word| word.bytes().all(|b| b.is_ascii_digit())).expect("a code").to_owned()

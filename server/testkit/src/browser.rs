@@ -27,14 +27,14 @@ pub struct Browser {
     /// Whether to send the headers that only browsers send: `Origin`, `Sec-Fetch-Site`, `Referer`.
     sends_browser_headers: bool,
     pub cookies: BTreeMap<String, String>,
-    /// The portal's OpenAPI description, once this browser or a clone has loaded it.
+    /// The cached OpenAPI document, shared between clones.
     openapi: Arc<OnceLock<Arc<OpenApi>>>,
 }
 
 impl Browser {
     pub fn new(address: SocketAddr, origin: &str) -> Self {
         postern::platform::prepare_tls();
-        // Reading the certificates of the system would take longer than most tests.
+        // Skips the system's CA certificates, which take longer to load than most tests take to run.
         let client = reqwest::Client::builder().tls_certs_only([]).no_proxy();
         let client = client.redirect(reqwest::redirect::Policy::none()).build();
         Self {
@@ -80,7 +80,7 @@ impl Browser {
         self.cookies.insert(self.session_cookie().to_owned(), id.to_owned());
     }
 
-    /// Returns the value of the device cookie, by which accounts recognise the browser.
+    /// Returns the value of the device cookie, which identifies a known browser.
     pub fn device(&self) -> Option<&str> {
         self.cookies.get(&format!("{}-device", self.session_cookie())).map(String::as_str)
     }
@@ -97,7 +97,7 @@ impl Browser {
         if cookies.is_empty() { request } else { request.header("cookie", cookies.join("; ")) }
     }
 
-    /// Sends a request and keeps the cookies of the response.
+    /// Sends a request and stores the response's cookies.
     pub async fn send(&mut self, request: RequestBuilder) -> TestResponse {
         self.execute(request.build().expect("a request")).await
     }
@@ -106,7 +106,10 @@ impl Browser {
         self.try_execute(request).await.expect("a response")
     }
 
-    /// Sends a request to a server that may stop before the response is complete.
+    /// Like `execute`, but returns connection errors instead of panicking.
+    ///
+    /// # Errors
+    /// Fails if the connection fails.
     pub async fn try_execute(&mut self, request: reqwest::Request) -> reqwest::Result<TestResponse> {
         let path = request.url().path().to_owned();
         let raw_response = match self.router.upgrade() {
@@ -132,7 +135,7 @@ impl Browser {
         self.send(self.request(Method::GET, path)).await
     }
 
-    /// Returns a response whose body is read in parts.
+    /// Sends a GET request without buffering the response body.
     pub async fn stream(&self, path: &str) -> reqwest::Response {
         self.request(Method::GET, path).send().await.expect("a response")
     }
@@ -151,15 +154,14 @@ impl Browser {
         panic!("redirect loop: {response:?}");
     }
 
-    /// Fills in the form of a page that posts to `action`, sends it, and follows the redirect.
+    /// Submits the form on `page` that posts to `action`, and follows the redirect.
     pub async fn submit(&mut self, page: &TestResponse, action: &str, inputs: &[(&str, &str)]) -> TestResponse {
         let response = self.post(page, action, inputs).await;
         assert_eq!(response.status, 303, "{action}: {}", response.text());
         self.follow(response).await
     }
 
-    /// Fills in the form of a page that posts to `action` and sends it. Fields that are not in `inputs` keep their
-    /// values.
+    /// Submits the form on `page` that posts to `action`. Fields not in `inputs` keep their default values.
     pub async fn post(&mut self, page: &TestResponse, action: &str, inputs: &[(&str, &str)]) -> TestResponse {
         let mut fields = page.form(action);
         for (name, value) in inputs {
@@ -171,7 +173,7 @@ impl Browser {
         self.send(self.with_browser_headers(request, &page.path)).await
     }
 
-    /// Posts exactly these fields, with the headers of a form on the portal's own page.
+    /// Posts exactly `fields` as a same-origin form submission.
     pub async fn post_form(&mut self, path: &str, fields: &[(&str, &str)]) -> TestResponse {
         let request = self.request(Method::POST, path).form(fields);
         self.send(self.with_browser_headers(request, "/")).await
@@ -185,21 +187,21 @@ impl Browser {
         request.header(ORIGIN, &self.origin).header("sec-fetch-site", "same-origin").header(REFERER, referer)
     }
 
-    /// Calls an API route and checks the response against the OpenAPI description. A `null` body sends none.
+    /// Calls an API route and validates the response against the OpenAPI document. Pass `null` for no body.
     pub async fn api(&mut self, method: Method, path: &str, body: Value) -> TestResponse {
         let path = format!("/api/v1{path}");
         let request = self.request(method.clone(), &path);
         let request = if body.is_null() { request } else { request.json(&body) };
         let response = self.send(self.with_browser_headers(request, "/")).await;
-        // A request for another host name gets a response that no route describes.
+        // 421 Misdirected Request is not in the OpenAPI document.
         if response.status != 421 {
-            self.description().await.check(&method, &path, &response);
+            self.openapi_document().await.check(&method, &path, &response);
         }
         response
     }
 
-    /// Returns the portal's OpenAPI description.
-    pub async fn description(&mut self) -> Arc<OpenApi> {
+    /// Returns the OpenAPI document, fetching it on first use.
+    pub async fn openapi_document(&mut self) -> Arc<OpenApi> {
         if self.openapi.get().is_none() {
             let document = self.get("/api/openapi.json").await.expect(200);
             let _ = self.openapi.set(Arc::new(OpenApi(document)));
@@ -220,7 +222,7 @@ impl Browser {
     }
 }
 
-/// Passes a request to the router as the listener would, coming from a loopback address.
+/// Calls the router directly, with a loopback peer address.
 async fn call_router(router: &Router, request: reqwest::Request) -> reqwest::Result<reqwest::Response> {
     let target = request.url()[url::Position::BeforePath..url::Position::AfterQuery].parse().expect("a request target");
     let mut request = http::Request::<reqwest::Body>::try_from(request)?;
@@ -231,11 +233,11 @@ async fn call_router(router: &Router, request: reqwest::Request) -> reqwest::Res
     Ok(http::Response::from_parts(head, to_bytes(body, usize::MAX).await.expect("a complete body")).into())
 }
 
-/// Sends bytes unchanged, and returns the response up to the end of the connection.
+/// Sends raw bytes and reads the response until the connection closes.
 pub async fn raw(address: SocketAddr, bytes: &[u8]) -> String {
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     let mut stream = tokio::net::TcpStream::connect(address).await.expect("a connection");
-    // A server that refuses early may have closed the connection already.
+    // The server may reject the request and close the connection before reading all of it.
     let _ = stream.write_all(bytes).await;
     let mut response = Vec::new();
     let _ = stream.read_to_end(&mut response).await;

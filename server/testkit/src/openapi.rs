@@ -1,5 +1,4 @@
-//! The OpenAPI document as an external program reads it. Checks whether responses match it. Uses none of Postern's own
-//! code.
+//! Validates responses against the OpenAPI document, independently of Postern's own code.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{LazyLock, Mutex, PoisonError};
@@ -14,7 +13,7 @@ use crate::response::TestResponse;
 pub struct OpenApi(pub Value);
 
 impl OpenApi {
-    /// Returns every operation: its method, its path template and its description.
+    /// Returns the method, path template and definition of every operation.
     pub fn operations(&self) -> impl Iterator<Item = (Method, &str, &Value)> {
         self.paths().flat_map(|(path, item)| {
             let methods = item.as_object().expect("an object").iter();
@@ -27,7 +26,7 @@ impl OpenApi {
         self.0["paths"].as_object().expect("paths").iter().map(|(path, item)| (path.as_str(), item))
     }
 
-    /// Returns the description of a route, found by the path of a request.
+    /// Returns the OpenAPI operation that matches a request.
     fn operation(&self, method: &Method, path: &str) -> Option<&Value> {
         let item = self.0["paths"]
             .get(path)
@@ -35,7 +34,7 @@ impl OpenApi {
         item?.get(method.as_str().to_ascii_lowercase())
     }
 
-    /// Follows references until it finds the schema.
+    /// Resolves `$ref` recursively.
     pub fn schema<'d>(&'d self, schema: &'d Value) -> &'d Value {
         match schema["$ref"].as_str() {
             Some(reference) => {
@@ -45,8 +44,8 @@ impl OpenApi {
         }
     }
 
-    /// Returns the members of an object, including those in parts of its schema (`allOf`, `oneOf`).
-    pub fn members<'d>(&'d self, schema: &'d Value) -> BTreeMap<&'d str, &'d Value> {
+    /// Returns a schema's properties, including those from `allOf` and `oneOf` subschemas.
+    pub fn properties<'d>(&'d self, schema: &'d Value) -> BTreeMap<&'d str, &'d Value> {
         let schema = self.schema(schema);
         let properties =
             schema["properties"].as_object().into_iter().flatten().map(|(name, member)| (name.as_str(), member));
@@ -54,10 +53,10 @@ impl OpenApi {
         properties.chain(parts.flat_map(|part| self.members(part))).collect()
     }
 
-    /// Checks that a response is one of those that the route's description lists.
+    /// Asserts that a response conforms to its OpenAPI operation.
     #[track_caller]
     pub fn check(&self, method: &Method, path: &str, response: &TestResponse) {
-        // Unknown paths and methods, and internal errors, get the same response everywhere and are not described.
+        // The generic 404, 405 and 500 responses are not documented per operation.
         if matches!(response.status, 404 | 405) && self.operation(method, path).is_none() || response.status == 500 {
             return;
         }
@@ -81,27 +80,26 @@ impl OpenApi {
         assert!(is_documented, "the OpenAPI operation has no Retry-After: {context}");
     }
 
-    /// Returns why a value does not match a schema (JSON Schema 2020-12, with formats). Members that the schema does not
-    /// list are violations too.
+    /// Validates `value` against JSON Schema 2020-12 and returns the first error. Undeclared properties are errors.
     pub fn schema_violation(&self, schema: &Value, value: &Value) -> Option<String> {
         static VALIDATORS: LazyLock<Mutex<HashMap<Value, Validator>>> = LazyLock::new(Mutex::default);
         let mut validators = VALIDATORS.lock().unwrap_or_else(PoisonError::into_inner);
-        let validator = validators.entry(self.close(schema)).or_insert_with_key(|schema| {
+        let validator = validators.entry(self.strict_schema(schema)).or_insert_with_key(|schema| {
             jsonschema::draft202012::options().should_validate_formats(true).build(schema).expect("a valid schema")
         });
         validator.validate(value).err().map(|error| format!("{}: {error}", error.instance_path()))
     }
 
-    /// Returns a self-contained schema that rejects unlisted members.
-    fn close(&self, schema: &Value) -> Value {
-        let mut closed = self.inline(schema);
-        if !self.members(schema).is_empty() {
-            closed["unevaluatedProperties"] = false.into();
+    /// Returns a self-contained schema that rejects undeclared properties.
+    fn strict_schema(&self, schema: &Value) -> Value {
+        let mut strict = self.inline(schema);
+        if !self.properties(schema).is_empty() {
+            strict["unevaluatedProperties"] = false.into();
         }
-        closed
+        strict
     }
 
-    /// Replaces the references in a schema by their targets, and closes the schemas of nested values.
+    /// Inlines `$ref`s and makes nested schemas reject undeclared properties.
     fn inline(&self, schema: &Value) -> Value {
         let mut schema = self.schema(schema).clone();
         for (keyword, value) in schema.as_object_mut().into_iter().flatten() {
@@ -110,9 +108,9 @@ impl OpenApi {
                     *parts = parts.iter().map(|part| self.inline(part)).collect();
                 }
                 ("properties", Value::Object(members)) => {
-                    members.values_mut().for_each(|member| *member = self.close(member));
+                    members.values_mut().for_each(|member| *member = self.strict_schema(member));
                 }
-                ("items", items) => *items = self.close(items),
+                ("items", items) => *items = self.strict_schema(items),
                 _ => {}
             }
         }

@@ -43,13 +43,13 @@ impl Postern {
         Self { redis: Some(redis), ..postern }
     }
 
-    /// Creates an empty data folder.
+    /// Creates an empty data directory.
     pub fn without_store() -> Self {
         Self { process: Process::new(&[("POSTERN_MASTER_KEY", &BASE64.encode(&MASTER))]), redis: None }
     }
 
     pub fn socket(&self) -> PathBuf {
-        self.process.folder().join("operator.sock")
+        self.process.data_dir().join("operator.sock")
     }
 
     /// Returns the number of keys in Redis.
@@ -115,7 +115,7 @@ impl Postern {
         self
     }
 
-    /// Creates a client with one TOTP user. Also returns its API key and secret.
+    /// Creates an API client with one TOTP user. Also returns its API key and secret.
     pub async fn with_client(self) -> (Self, String, String) {
         let (services, store) = self.services().await;
         let clients = services.clients.clone();
@@ -128,13 +128,13 @@ impl Postern {
         (self, key, secret)
     }
 
-    /// Returns whether a key and secret authenticate. The portal must not have the embedded store open.
+    /// Returns whether an API key and secret are valid. With the embedded store, the server must be stopped.
     pub async fn accepts_credentials(&self, key: &str, secret: &str) -> bool {
         let (services, _store) = self.services().await;
         services.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
     }
 
-    /// Runs a command with variables set or unset. Returns its exit code, and its stdout followed by its stderr.
+    /// Runs a command with environment overrides. Returns its exit code and combined stdout and stderr.
     pub fn run(&self, args: &[&str], set: &[(&str, &str)], unset: &[&str]) -> (i32, String) {
         let mut command = self.process.command(args);
         command.envs(set.iter().copied());
@@ -153,11 +153,17 @@ impl Postern {
     }
 
     /// Runs `postern accounts …` and returns its output: `Err` if the exit code is 1.
+    ///
+    /// # Errors
+    /// Returns standard error if the command fails.
     pub fn accounts(&self, args: &[&str]) -> Result<String, String> {
         self.try_run(&[&["accounts"], args].concat())
     }
 
     /// Like [`accounts`](Self::accounts), for `postern clients …`.
+    ///
+    /// # Errors
+    /// Returns standard error if the command fails.
     pub fn clients(&self, args: &[&str]) -> Result<String, String> {
         self.try_run(&[&["clients"], args].concat())
     }
@@ -183,7 +189,7 @@ impl Postern {
     }
 
     pub fn files(&self) -> Vec<String> {
-        let entries = fs::read_dir(self.process.folder()).expect("a folder");
+        let entries = fs::read_dir(self.process.data_dir()).expect("a directory");
         let mut names: Vec<_> =
             entries.map(|entry| entry.expect("an entry").file_name().to_string_lossy().into_owned()).collect();
         names.sort();

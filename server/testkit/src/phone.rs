@@ -1,9 +1,9 @@
-//! An authenticator app: `oathtool`, set up with the `otpauth:` link that a phone would scan.
+//! A simulated authenticator app, backed by `oathtool`.
 
 use std::collections::HashMap;
 use std::process::Command;
 
-/// One account in the app.
+/// An authenticator app provisioned with one `otpauth:` URI.
 #[derive(Clone, Debug)]
 pub struct Phone {
     pub label: String,
@@ -40,7 +40,7 @@ impl Phone {
         ])
     }
 
-    /// Returns the initial counter in the link.
+    /// Returns the initial HOTP counter from the `otpauth:` URI.
     pub fn counter(&self) -> u64 {
         self.fields["counter"].parse().expect("a number")
     }
@@ -50,7 +50,7 @@ impl Phone {
         self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", &counter.to_string()])
     }
 
-    /// Returns the codes of the first `count` counters, starting with 0.
+    /// Returns the HOTP codes for counters `0..count`.
     pub fn first_codes(&self, count: u64) -> Vec<String> {
         let last = (count - 1).to_string();
         let codes = self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", "0", "-w", &last]);

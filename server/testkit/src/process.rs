@@ -1,4 +1,4 @@
-//! Runs the actual binary in its own folder, as an operator does, and records its output.
+//! Runs the `postern` binary in a temporary directory and captures its output.
 
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, SocketAddr};
@@ -14,16 +14,16 @@ use tempfile::TempDir;
 
 use crate::redis::free_port;
 
-/// A master key, for portals that need one.
+/// A fixed master key for tests.
 pub const MASTER_KEY: &str = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-/// Returns the path of the `postern` binary. Cargo puts it above the `deps` folder that contains the running test.
+/// Returns the path of the `postern` binary. Cargo puts it above the `deps` directory that contains the running test.
 fn binary() -> PathBuf {
     let test = std::env::current_exe().expect("the path of this test");
-    test.ancestors().nth(2).expect("the folder of the build profile").join("postern")
+    test.ancestors().nth(2).expect("the directory of the build profile").join("postern")
 }
 
-/// Gives the current test a process of its own. Tests that assert exact metrics begin with this, because the recorder is
+/// Reruns the current test in a child process. Needed to assert exact metric values, because the metrics recorder is
 /// global and `cargo test` runs all tests in one process.
 #[macro_export]
 macro_rules! own_process {
@@ -61,14 +61,14 @@ pub struct Process {
 struct Running {
     child: Child,
     lines: Receiver<String>,
-    seen: Vec<String>,
+    captured_lines: Vec<String>,
 }
 
 impl Process {
-    /// Creates an empty folder. Nothing is started yet.
+    /// Creates an empty data directory without starting the server.
     pub fn new(settings: &[(&str, &str)]) -> Self {
-        let data = tempfile::tempdir().expect("a folder");
-        let clock = tempfile::tempdir().expect("a folder");
+        let data = tempfile::tempdir().expect("a directory");
+        let clock = tempfile::tempdir().expect("a directory");
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, free_port()));
         let defaults =
             [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
@@ -83,15 +83,14 @@ impl Process {
         process
     }
 
-    /// Starts a process and waits until it prints `text`, without waiting until it is ready.
+    /// Starts the server and waits for an output line containing `text` instead of waiting for readiness.
     pub fn start_until(settings: &[(&str, &str)], text: &str) -> Self {
         let mut process = Self::new(settings);
         process.run_until(text);
         process
     }
 
-    /// Starts the process after [`new`](Self::new), [`stop`](Self::stop) or [`kill`](Self::kill), with the data in its
-    /// folder.
+    /// Starts the server on its existing data directory and waits until it is ready.
     pub fn start_again(&mut self) {
         self.run_until("\"ready\"");
     }
@@ -102,23 +101,23 @@ impl Process {
         let output = BufReader::new(child.stdout.take().expect("piped output"));
         let (sender, lines) = channel();
         std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
-        self.running = Some(Running { child, lines, seen: Vec::new() });
+        self.running = Some(Running { child, lines, captured_lines: Vec::new() });
         self.wait_for_line(text);
     }
 
-    /// Returns a command that runs the binary in the same folder, with the same settings and no other environment.
+    /// Returns a command that runs the binary in the same directory, with the same settings and no other environment.
     pub fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(binary());
-        command.args(args).env_clear().envs(self.settings.iter().cloned()).current_dir(self.folder());
+        command.args(args).env_clear().envs(self.settings.iter().cloned()).current_dir(self.data_dir());
         command.env("TEST_CLOCK_OFFSET_FILE", self.clock.path().join("now")).stdin(Stdio::null());
         command
     }
 
-    /// Stops the clock of the process and of its commands at a Unix time. Has no effect on a release build.
+    /// Freezes the server's and the CLI's clock at `unix_secs`. Has no effect on a release build.
     pub fn set_clock(&self, unix_secs: u64) {
         let next = self.clock.path().join("next");
-        std::fs::write(&next, format!("@{unix_secs}")).expect("a writable folder");
-        std::fs::rename(next, self.clock.path().join("now")).expect("a writable folder");
+        std::fs::write(&next, format!("@{unix_secs}")).expect("a writable directory");
+        std::fs::rename(next, self.clock.path().join("now")).expect("a writable directory");
     }
 
     /// Changes a setting. It takes effect at the next start.
@@ -136,12 +135,11 @@ impl Process {
     pub async fn store(&self) -> Arc<dyn Store> {
         match self.settings.iter().find(|(name, url)| name == "POSTERN_REDIS_URL" && !url.is_empty()) {
             Some((_, url)) => Arc::new(RedisStore::connect(url).await.expect("a connection")),
-            None => Arc::new(EmbeddedStore::open(self.folder()).expect("a store")),
+            None => Arc::new(EmbeddedStore::open(self.data_dir()).expect("a store")),
         }
     }
 
-    /// Returns the data folder.
-    pub fn folder(&self) -> &Path {
+    pub fn data_dir(&self) -> &Path {
         self.data.path()
     }
 
@@ -149,7 +147,7 @@ impl Process {
         format!("http://localhost:{}", self.address.port())
     }
 
-    /// Returns the address of the metrics, which the process must have been configured to serve.
+    /// Returns the metrics listener's address. Panics if metrics are disabled.
     pub fn metrics(&self) -> SocketAddr {
         let line = self
             .output_lines()
@@ -170,7 +168,7 @@ impl Process {
 
     /// Returns the lines that were printed up to the last [`wait_for_line`](Self::wait_for_line).
     pub fn output_lines(&self) -> &[String] {
-        &self.running().seen
+        &self.running().captured_lines
     }
 
     /// Returns the resident memory in KiB, as Linux reports it.
@@ -182,33 +180,35 @@ impl Process {
 
     /// Waits for the next line that contains `text`.
     pub fn wait_for_line(&mut self, text: &str) -> String {
-        let Running { lines, seen, .. } = self.running.as_mut().expect("the program runs");
+        let Running { lines, captured_lines, .. } = self.running.as_mut().expect("the program runs");
         loop {
-            let line = lines.recv().unwrap_or_else(|_| panic!("the process exited before printing {text}: {seen:#?}"));
-            seen.push(line.clone());
+            let line = lines
+                .recv()
+                .unwrap_or_else(|_| panic!("the process exited before printing {text}: {captured_lines:#?}"));
+            captured_lines.push(line.clone());
             if line.contains(text) {
                 return line;
             }
         }
     }
 
-    /// Kills the process without warning, as a power failure would.
+    /// Kills the process with SIGKILL.
     pub fn kill(&mut self) {
         drop(self.running.take().expect("the program runs"));
     }
 
-    /// Waits until the process ends by itself. Returns its exit code.
+    /// Waits for the process to exit and returns its exit code.
     pub fn wait_for_exit(&mut self) -> Option<i32> {
         self.running.take().expect("the program runs").child.wait().expect("an exit status").code()
     }
 
-    /// Stops the process and returns everything that it printed.
+    /// Shuts the process down gracefully and returns its output.
     pub fn stop(&mut self) -> Vec<String> {
         let pid = self.pid().to_string();
         let mut running = self.running.take().expect("the program runs");
         assert!(Command::new("kill").arg(pid).status().expect("kill is installed").success());
         assert!(running.child.wait().expect("an exit status").success(), "graceful shutdown failed");
-        let mut output = std::mem::take(&mut running.seen);
+        let mut output = std::mem::take(&mut running.captured_lines);
         output.extend(running.lines.iter());
         output
     }
@@ -216,7 +216,7 @@ impl Process {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        // The process may have ended already.
+        // The process may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }

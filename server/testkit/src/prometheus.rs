@@ -1,17 +1,17 @@
-//! Reads metrics as strictly as Prometheus does (text format 0.0.4).
+//! A strict parser for the Prometheus text format 0.0.4.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
-/// The operations of the store that the mail queue's worker calls at irregular times.
+/// Store operations that the mail queue worker calls in the background.
 const WORKER_OPERATIONS: [&str; 3] = ["lease", "finish", "postpone"];
 
 type Labels = BTreeMap<String, String>;
 
-/// A number in the form in which it was written.
+/// An unparsed sample value.
 type Value = String;
 
-/// The result of one request for metrics.
+/// A parsed `/metrics` response.
 #[derive(Debug, Default)]
 pub struct Scrape {
     samples: Vec<(String, Labels, Value)>,
@@ -85,7 +85,7 @@ impl Scrape {
         }
     }
 
-    /// Returns the sum of all series of this name that have these labels. Their values must be whole numbers.
+    /// Sums the series that match `name` and `labels`. Panics on non-integer values.
     pub fn sum(&self, name: &str, labels: &[(&str, &str)]) -> u64 {
         let has_labels = |actual: &Labels| {
             labels.iter().all(|(label, value)| actual.get(*label).is_some_and(|found| found == value))
@@ -94,12 +94,12 @@ impl Scrape {
         matching.map(|(.., value)| parse_integer(value)).sum()
     }
 
-    /// Returns how often each operation of the store was called, except by the mail queue's worker.
+    /// Returns the call count per store operation, excluding the mail queue worker's calls.
     pub fn store_calls(&self) -> BTreeMap<String, u64> {
         let count = |operation: &str| self.sum("postern_store_duration_seconds_count", &[("operation", operation)]);
-        let by_requests =
+        let request_operations =
             self.values("operation").into_iter().filter(|operation| !WORKER_OPERATIONS.contains(operation));
-        by_requests.map(|operation| (operation.to_owned(), count(operation))).collect()
+        request_operations.map(|operation| (operation.to_owned(), count(operation))).collect()
     }
 
     pub fn kind(&self, name: &str) -> &str {

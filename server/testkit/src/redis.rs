@@ -1,4 +1,4 @@
-//! A redis-server for one test: on a free port, with its own folder. It is stopped when dropped.
+//! A temporary `redis-server` process that is killed on drop.
 
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
@@ -9,12 +9,12 @@ use tempfile::TempDir;
 
 use crate::wait::block_until;
 
-/// The first and the last hash slot of each node of a cluster of three.
+/// The inclusive hash slot range of each node in a three-node cluster.
 const SLOT_RANGES: [(&str, &str); 3] = [("0", "5461"), ("5462", "10922"), ("10923", "16383")];
 
 pub struct RedisServer {
     port: u16,
-    folder: TempDir,
+    dir: TempDir,
     file: Option<PathBuf>,
     options: Vec<String>,
     running: Option<Running>,
@@ -22,12 +22,12 @@ pub struct RedisServer {
 
 struct Running {
     server: Child,
-    /// Kills the server when this process ends without dropping it.
+    /// Kills the server if the test process exits without running destructors.
     watchdog: Child,
 }
 
 impl RedisServer {
-    /// Starts a server that loses its data at a restart.
+    /// Starts a server without persistence.
     pub fn start() -> Self {
         Self::start_with(&[])
     }
@@ -39,10 +39,10 @@ impl RedisServer {
 
     /// Starts a server with further command-line options, which override the defaults.
     pub fn start_with(options: &[&str]) -> Self {
-        Self::start_as(None, options)
+        Self::start_with_config(None, options)
     }
 
-    /// Starts a replica of another server. It accepts no writes.
+    /// Starts a read-only replica of `primary`.
     pub fn start_replica_of(primary: &Self) -> Self {
         let port = primary.port().to_string();
         Self::start_with(&["--replicaof", "127.0.0.1", &port])
@@ -50,43 +50,43 @@ impl RedisServer {
 
     /// Starts a sentinel with this configuration file.
     pub fn start_sentinel(file: &Path) -> Self {
-        Self::start_as(Some(file), &["--sentinel"])
+        Self::start_with_config(Some(file), &["--sentinel"])
     }
 
-    /// Starts a cluster of one node that owns every slot.
+    /// Starts a single-node cluster that owns every hash slot.
     pub fn start_cluster() -> Self {
         let (server, _) = Self::start_node("0", "16383");
-        server.await_cluster_of(1);
+        server.wait_for_cluster_size(1);
         server
     }
 
     /// Starts a cluster of three nodes, each with a third of the slots.
     pub fn start_cluster_of_three() -> [Self; 3] {
         let nodes = SLOT_RANGES.map(|(first, last)| Self::start_node(first, last));
-        for (number, (node, bus)) in nodes.iter().enumerate().skip(1) {
+        for (number, (node, bus_port)) in nodes.iter().enumerate().skip(1) {
             assert_eq!(node.cli(&["cluster", "set-config-epoch", &(number + 1).to_string()]), "OK");
-            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus]), "OK");
+            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus_port]), "OK");
         }
         let nodes = nodes.map(|(node, _)| node);
         for node in &nodes {
-            node.await_cluster_of(3);
+            node.wait_for_cluster_size(3);
         }
         nodes
     }
 
-    /// Starts a cluster of three primaries, each followed in the list by its replica. The node timeout is 3 seconds.
+    /// Starts a six-node cluster with a 3 s node timeout. Returns `[primary, replica, primary, replica, ..]`.
     pub fn start_replicated_cluster() -> Vec<Self> {
         let mut nodes = Vec::new();
         for (number, (first, last)) in SLOT_RANGES.into_iter().enumerate() {
             for _ in 0..2 {
-                let (node, bus) = Self::start_empty_node();
+                let (node, bus_port) = Self::start_empty_node();
                 assert_eq!(node.cli(&["cluster", "set-config-epoch", &(nodes.len() + 1).to_string()]), "OK");
-                nodes.push((node, bus));
+                nodes.push((node, bus_port));
             }
             assert_eq!(nodes[number * 2].0.cli(&["cluster", "addslotsrange", first, last]), "OK");
         }
-        for (node, bus) in &nodes[1..] {
-            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus]), "OK");
+        for (node, bus_port) in &nodes[1..] {
+            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus_port]), "OK");
         }
         let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
         for node in &nodes {
@@ -100,7 +100,7 @@ impl RedisServer {
             pair[1].await_info("replication", "master_link_status:up");
         }
         for node in &nodes {
-            node.await_cluster_of(3);
+            node.wait_for_cluster_size(3);
             block_until(|| node.cli(&["cluster", "nodes"]).matches("slave").count() == 3);
         }
         nodes
@@ -111,22 +111,22 @@ impl RedisServer {
         block_until(|| info().contains(marker));
     }
 
-    /// Starts a node of a cluster. Returns it with the port of its cluster bus.
+    /// Starts a cluster node and returns it with its cluster bus port.
     fn start_node(first_slot: &str, last_slot: &str) -> (Self, String) {
-        let (server, bus) = Self::start_empty_node();
+        let (server, bus_port) = Self::start_empty_node();
         assert_eq!(server.cli(&["cluster", "addslotsrange", first_slot, last_slot]), "OK");
-        (server, bus)
+        (server, bus_port)
     }
 
     fn start_empty_node() -> (Self, String) {
         // By default the bus port is the node's port plus 10000, which may not be a valid port.
-        let bus = free_port().to_string();
-        let options = ["--cluster-enabled", "yes", "--cluster-port", &bus, "--cluster-announce-ip", "127.0.0.1"];
+        let bus_port = free_port().to_string();
+        let options = ["--cluster-enabled", "yes", "--cluster-port", &bus_port, "--cluster-announce-ip", "127.0.0.1"];
         let server = Self::start_with(&[&options[..], &["--cluster-node-timeout", "3000"]].concat());
-        (server, bus)
+        (server, bus_port)
     }
 
-    fn await_cluster_of(&self, nodes: usize) {
+    fn wait_for_cluster_size(&self, nodes: usize) {
         let markers = ["cluster_state:ok".to_owned(), format!("cluster_size:{nodes}")];
         block_until(|| {
             let info = self.cli(&["cluster", "info"]);
@@ -134,10 +134,10 @@ impl RedisServer {
         });
     }
 
-    fn start_as(file: Option<&Path>, options: &[&str]) -> Self {
-        let folder = tempfile::tempdir().expect("a folder for redis-server");
+    fn start_with_config(file: Option<&Path>, options: &[&str]) -> Self {
+        let dir = tempfile::tempdir().expect("a directory for redis-server");
         let options = options.iter().map(ToString::to_string).collect();
-        let mut server = Self { port: 0, folder, file: file.map(Path::to_owned), options, running: None };
+        let mut server = Self { port: 0, dir, file: file.map(Path::to_owned), options, running: None };
         // Another process may take the free port before the server binds it.
         for _ in 0..10 {
             server.port = free_port();
@@ -156,19 +156,19 @@ impl RedisServer {
         format!("redis://127.0.0.1:{}", self.port)
     }
 
-    /// Kills the server without warning, as a power failure would.
+    /// Kills the server with SIGKILL.
     pub fn stop(&mut self) {
         if let Some(mut running) = self.running.take() {
-            running.end();
+            running.kill();
         }
     }
 
-    /// Starts the server after [`stop`](Self::stop), on the same port and with the same folder.
+    /// Starts the server after [`stop`](Self::stop), on the same port and with the same directory.
     pub fn start_again(&mut self) {
         assert!(self.running.is_none() && self.try_start(), "redis-server does not start again");
     }
 
-    /// Suspends the server: it keeps its connections but does not answer.
+    /// Suspends the server with SIGSTOP: connections stay open but get no replies.
     pub fn pause(&self) {
         self.signal("-STOP");
     }
@@ -184,11 +184,11 @@ impl RedisServer {
         String::from_utf8_lossy(&output.stdout).trim_end().to_owned()
     }
 
-    /// Returns all data of the server as raw bytes, as an attacker with a copy of it would see it.
+    /// Returns an uncompressed RDB snapshot.
     pub fn dump(&self) -> Vec<u8> {
         assert_eq!(self.cli(&["config", "set", "rdbcompression", "no"]), "OK");
         assert_eq!(self.cli(&["save"]), "OK");
-        std::fs::read(self.folder.path().join("dump.rdb")).expect("a dump")
+        std::fs::read(self.dir.path().join("dump.rdb")).expect("a dump")
     }
 
     fn signal(&self, signal: &str) {
@@ -205,7 +205,7 @@ impl RedisServer {
             .args(["--port", &port, "--bind", "127.0.0.1", "--save", "", "--databases", "256"])
             .args(["--repl-diskless-sync-delay", "0"])
             .arg("--dir")
-            .arg(self.folder.path())
+            .arg(self.dir.path())
             .args(&self.options)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
@@ -221,7 +221,7 @@ impl RedisServer {
         if is_ready {
             self.running = Some(running);
         } else {
-            running.end();
+            running.kill();
         }
         is_ready
     }
@@ -234,16 +234,16 @@ impl Drop for RedisServer {
 }
 
 impl Running {
-    fn end(&mut self) {
+    fn kill(&mut self) {
         for process in [&mut self.watchdog, &mut self.server] {
-            // The process may have ended already.
+            // The process may have exited already.
             let _ = process.kill();
             let _ = process.wait();
         }
     }
 }
 
-/// Starts a shell that kills the server when this process ends, which closes the shell's input.
+/// Spawns a shell that kills the server once its stdin closes, which happens when the test process exits.
 fn spawn_watchdog(server: u32) -> Child {
     Command::new("sh")
         .args(["-c", "read _; kill -9 $0", &server.to_string()])

@@ -24,7 +24,7 @@ impl TestResponse {
         self.headers.get_all(SET_COOKIE).iter().map(|cookie| cookie.to_str().expect("ASCII").to_owned()).collect()
     }
 
-    /// Returns the body without the submission token, which differs each time a page is rendered.
+    /// Returns the body without the forms' idempotency token, which changes on every render.
     pub fn body_without_token(&self) -> String {
         let mut parts = self.body.split("name=\"submission\" value=\"");
         let first = parts.next().unwrap_or_default().to_owned();
@@ -49,7 +49,7 @@ impl TestResponse {
         if self.body.is_empty() { Value::Null } else { self.json() }
     }
 
-    /// Checks that the response is a problem document (RFC 9457) with the additional member `message`, and returns it.
+    /// Asserts that the body is an RFC 9457 problem document with a `message` field, and returns it.
     #[track_caller]
     pub fn problem(&self, status: u16, code: &str) -> Value {
         assert_eq!(self.status, status, "{}: {}", self.path, self.body);
@@ -71,7 +71,7 @@ impl TestResponse {
         self.header("retry-after").expect("Retry-After").parse().expect("whole seconds")
     }
 
-    /// Checks that the response is a page of the portal with this status and this text in its heading.
+    /// Asserts that the response is an HTML page with `status` whose `<h1>` contains `heading`.
     #[track_caller]
     pub fn page(&self, status: u16, heading: &str) {
         assert_eq!(self.status, status, "{}: {}", self.path, self.text());
@@ -84,7 +84,7 @@ impl TestResponse {
         Html::parse_document(&self.body)
     }
 
-    /// Returns the visible text in one line.
+    /// Returns the visible text with whitespace collapsed.
     pub fn text(&self) -> String {
         self.texts("body").concat()
     }
@@ -95,7 +95,6 @@ impl TestResponse {
         html.select(&selector).map(visible_text).collect()
     }
 
-    /// Returns the message about the previous request, if the page has one.
     pub fn flash_message(&self) -> Option<String> {
         self.texts(".note").into_iter().next()
     }
@@ -116,7 +115,7 @@ impl TestResponse {
         self.attribute(&format!("form[action='{action}']"), "method").is_some()
     }
 
-    /// Returns the names and values of the fields that a form would send without further input.
+    /// Returns the default field values of the form that posts to `action`.
     #[track_caller]
     pub fn form(&self, action: &str) -> Vec<(String, String)> {
         let html = self.html();
@@ -136,7 +135,7 @@ fn visible_text(element: ElementRef<'_>) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Separates the text of elements by spaces, except for elements that only mark line breaks within a word.
+/// Appends the element's text, padded with spaces unless the element only controls wrapping within a word.
 fn collect_text(element: ElementRef<'_>, text: &mut String) {
     let is_within_word = element.value().name() == "wbr" || element.value().classes().any(|class| class == "whole");
     let gap = if is_within_word { "" } else { " " };

@@ -1,4 +1,4 @@
-//! A primary with replicas and the sentinels that watch them, as real processes.
+//! A Redis Sentinel deployment: a primary, its replicas and the sentinel processes.
 
 use tempfile::TempDir;
 
@@ -15,13 +15,13 @@ pub struct Replication {
 }
 
 impl Replication {
-    /// Starts all servers and waits until the sentinels know all replicas and each other.
+    /// Starts all servers and waits until the sentinels have discovered the replicas and each other.
     pub fn start(replicas: usize, sentinels: usize) -> Self {
         let mut servers = vec![RedisServer::start()];
         for _ in 0..replicas {
             servers.push(RedisServer::start_replica_of(&servers[0]));
         }
-        let files = tempfile::tempdir().expect("a folder");
+        let files = tempfile::tempdir().expect("a directory");
         let quorum = sentinels / 2 + 1;
         let started = (0..sentinels).map(|number| {
             let file = files.path().join(format!("sentinel-{number}.conf"));

@@ -1,4 +1,4 @@
-//! A client of the MFA API: it requests a key by email, activates it, and sends key and secret with each call.
+//! A test client for the MFA API.
 
 use std::net::SocketAddr;
 
@@ -12,13 +12,13 @@ pub const ADA: &str = "ada@example.org";
 pub const SHOP: &str = "https://shop.example";
 pub const BANK: &str = "https://login.bank.example";
 
-/// A client with its key and secret.
+/// An API client and its credentials.
 #[derive(Clone)]
 pub struct Service {
     pub http: Browser,
     pub key: String,
     pub secret: String,
-    /// The client's address as the proxy reports it. `None`: the address of the connection is used.
+    /// The IP address to send in `X-Forwarded-For`, if any.
     pub network: Option<String>,
 }
 
@@ -42,21 +42,21 @@ pub fn headers(origin: &str, user: Option<&str>) -> Vec<(&'static str, String)> 
 }
 
 impl Service {
-    /// Requests a key, reads it from the email, and activates it.
-    pub async fn register(program: &Browser, mail: &SmtpServer, address: &str) -> Self {
-        let mut service = Self::without_key(program);
-        service.key = service.mailed_key(mail, address).await;
+    /// Requests an API key by email and activates it.
+    pub async fn register(http: &Browser, mail: &SmtpServer, address: &str) -> Self {
+        let mut service = Self::without_key(http);
+        service.key = service.request_key_by_email(mail, address).await;
         let activated = service.activate(address).await.expect(200);
         activated["apiSecret"].as_str().expect("a secret").clone_into(&mut service.secret);
         service
     }
 
-    /// Returns a client that has no key yet.
-    pub fn without_key(program: &Browser) -> Self {
-        Self { http: program.clone(), key: String::new(), secret: String::new(), network: None }
+    /// Returns a client without an API key.
+    pub fn without_key(http: &Browser) -> Self {
+        Self { http: http.clone(), key: String::new(), secret: String::new(), network: None }
     }
 
-    /// Returns the same client, calling another process.
+    /// Returns a copy that sends its requests to `address`.
     pub fn at(&self, address: SocketAddr) -> Self {
         Self { http: self.http.at(address), ..self.clone() }
     }
@@ -66,13 +66,13 @@ impl Service {
         Self { http: self.http.with_new_connections(), ..self.clone() }
     }
 
-    /// Returns a client with the same key and a wrong secret.
+    /// Returns a copy with the same API key and a wrong secret.
     pub fn with_wrong_secret(&self) -> Self {
         Self { secret: data_encoding::BASE64.encode(&[9; 32]), ..self.clone() }
     }
 
-    /// Requests a key and reads it from the next email, which must go to this address.
-    pub async fn mailed_key(&mut self, mail: &SmtpServer, address: &str) -> String {
+    /// Requests an API key and extracts it from the email sent to `address`.
+    pub async fn request_key_by_email(&mut self, mail: &SmtpServer, address: &str) -> String {
         let before = mail.received().len();
         assert_eq!(self.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await.status, 204);
         let email = mail.wait_for(before + 1).await.pop().expect("an email");
@@ -90,7 +90,7 @@ impl Service {
         self.call_unauthenticated(Method::POST, "/api-key/rotate", self.rotation(new)).await
     }
 
-    /// Like `rotate_to`, for a server that may stop before the response is complete.
+    /// Like `rotate_to`, but returns `None` on a connection error.
     pub async fn try_rotate_to(&mut self, new: &Self) -> Option<TestResponse> {
         let request = self.http.request(Method::POST, &path("/api-key/rotate")).json(&self.rotation(new));
         self.http.try_execute(request.build().expect("a request")).await.ok()
@@ -103,7 +103,6 @@ impl Service {
         })
     }
 
-    /// Sends a request without key and secret.
     pub async fn call_unauthenticated(&mut self, method: Method, route: &str, body: Value) -> TestResponse {
         self.send(method, route, body, |request| request).await
     }
@@ -124,7 +123,7 @@ impl Service {
         self.call(Method::DELETE, route, Value::Null).await
     }
 
-    /// Sends a request with additional headers. A `null` body sends none.
+    /// Sends an authenticated request with additional headers. Pass `null` for no body.
     pub async fn call_with_headers(
         &mut self,
         method: Method,
@@ -153,11 +152,11 @@ impl Service {
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
         let response = self.http.send(request).await;
         assert_eq!(response.cookies().len(), 0, "programs get no cookies: {response:?}");
-        self.http.description().await.check(&method, &path, &response);
+        self.http.openapi_document().await.check(&method, &path, &response);
         response
     }
 
-    /// Returns whether key and secret are accepted, by deleting a user that does not exist.
+    /// Returns whether the credentials are valid. Probes by deleting a nonexistent user.
     pub async fn is_authorized(&mut self) -> bool {
         let response = self.delete("/totp/00000000-0000-4000-8000-000000000000").await;
         match response.status {

@@ -1,6 +1,5 @@
-//! A mail server in the test's own process, on a real port: plain, STARTTLS or TLS, with or without a login. Tests can
-//! stop and restart it, and make it refuse emails or stop responding. SMTP is implemented by the `mailin` crate, TLS by
-//! rustls, MIME by `mail-parser`.
+//! An in-process SMTP server with optional STARTTLS, implicit TLS and authentication. Tests can restart it, or make it
+//! reject emails or hang.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -21,7 +20,6 @@ use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 /// The maximum time to wait for an email, after which the test fails.
 const TIMEOUT: Duration = Duration::from_mins(2);
 
-/// How connections are encrypted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpEncryption {
     None,
@@ -29,21 +27,20 @@ pub enum SmtpEncryption {
     Tls,
 }
 
-/// How the server treats the next emails.
+/// How the server responds to incoming email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpBehavior {
     Accepts,
-    /// Refuses each recipient with this code.
-    RefusesRecipient(u16),
-    /// Refuses the sender, at `MAIL FROM`.
-    RefusesSender(u16, &'static str),
-    /// Refuses the content, after `DATA`.
-    RefusesContent(u16, &'static str),
+    /// Rejects `RCPT TO` with this reply code.
+    RejectsRecipient(u16),
+    /// Rejects `MAIL FROM` with this reply.
+    RejectsSender(u16, &'static str),
+    /// Rejects the message after `DATA` with this reply.
+    RejectsContent(u16, &'static str),
     /// Accepts connections and sends nothing.
     Silent,
 }
 
-/// An email as it was received.
 #[derive(Clone, Debug)]
 pub struct ReceivedEmail {
     pub from: String,
@@ -60,7 +57,7 @@ pub const PASSWORD: &str = "p/ss wörd";
 pub struct SmtpServer {
     pub address: SocketAddr,
     encryption: SmtpEncryption,
-    login: bool,
+    requires_auth: bool,
     acceptor: TlsAcceptor,
     ca_pem: String,
     received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
@@ -70,17 +67,17 @@ pub struct SmtpServer {
 }
 
 impl SmtpServer {
-    /// Starts a server without encryption and login, like one on the same machine as the portal.
+    /// Starts a server without TLS or authentication, like a local relay.
     pub async fn start() -> Self {
         Self::start_with(SmtpEncryption::None, false).await
     }
 
-    pub async fn start_with(encryption: SmtpEncryption, login: bool) -> Self {
+    pub async fn start_with(encryption: SmtpEncryption, requires_auth: bool) -> Self {
         let (acceptor, ca_pem) = certificate();
         let mut server = Self {
             address: SocketAddr::from((Ipv4Addr::LOCALHOST, 0)),
             encryption,
-            login,
+            requires_auth,
             acceptor,
             ca_pem,
             received: Arc::new(watch::Sender::default()),
@@ -96,9 +93,9 @@ impl SmtpServer {
     pub async fn start_again(&mut self) {
         let listener = TcpListener::bind(self.address).await.expect("the port is free");
         self.address = listener.local_addr().expect("bound");
-        let shared = Shared {
+        let shared = SharedState {
             encryption: self.encryption,
-            login: self.login,
+            requires_auth: self.requires_auth,
             acceptor: self.acceptor.clone(),
             received: self.received.clone(),
             connection_count: self.connection_count.clone(),
@@ -114,7 +111,7 @@ impl SmtpServer {
         }));
     }
 
-    /// Cuts every connection and frees the port.
+    /// Closes all connections and releases the port.
     pub async fn stop(&mut self) {
         if let Some(running) = self.running.take() {
             running.abort();
@@ -129,7 +126,7 @@ impl SmtpServer {
     /// Returns the value for `POSTERN_SMTP_URL`.
     pub fn url(&self) -> String {
         let port = self.address.port();
-        let user = if self.login { "postern%40example.org:p%2Fss%20w%C3%B6rd@" } else { "" };
+        let user = if self.requires_auth { "postern%40example.org:p%2Fss%20w%C3%B6rd@" } else { "" };
         match self.encryption {
             SmtpEncryption::None => format!("smtp://{user}127.0.0.1:{port}"),
             SmtpEncryption::StartTls => format!("smtp://{user}localhost:{port}?tls=required"),
@@ -177,16 +174,16 @@ impl Drop for SmtpServer {
 
 /// The state that all connections share.
 #[derive(Clone)]
-struct Shared {
+struct SharedState {
     encryption: SmtpEncryption,
-    login: bool,
+    requires_auth: bool,
     acceptor: TlsAcceptor,
     received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
     connection_count: Arc<watch::Sender<usize>>,
     behavior: Arc<Mutex<SmtpBehavior>>,
 }
 
-impl Shared {
+impl SharedState {
     fn behavior(&self) -> SmtpBehavior {
         *self.behavior.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -202,12 +199,12 @@ impl Shared {
 
     async fn serve_encrypted(self, stream: TcpStream) -> io::Result<()> {
         let mut builder = SessionBuilder::new("localhost");
-        if self.login {
+        if self.requires_auth {
             builder.enable_auth(AuthMechanism::Plain).enable_auth(AuthMechanism::Login);
         }
         match self.encryption {
             SmtpEncryption::StartTls => drop(builder.enable_start_tls()),
-            SmtpEncryption::None if self.login => drop(builder.insecure_enable_plaintext_auth()),
+            SmtpEncryption::None if self.requires_auth => drop(builder.insecure_enable_plaintext_auth()),
             SmtpEncryption::None | SmtpEncryption::Tls => {}
         }
         let peer = stream.peer_addr().map_or(IpAddr::V4(Ipv4Addr::LOCALHOST), |peer| peer.ip());
@@ -227,7 +224,7 @@ impl Shared {
     }
 }
 
-/// Processes commands until the connection ends. Returns the stream if it is to be encrypted.
+/// Processes SMTP commands until the connection closes. Returns the stream if the client sent STARTTLS.
 async fn serve_commands<S>(stream: S, session: &mut Session<SmtpHandler>, greet: bool) -> io::Result<Option<S>>
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -253,14 +250,14 @@ where
 
 /// Handles one connection and collects the email that it transmits.
 struct SmtpHandler {
-    shared: Shared,
+    shared: SharedState,
     from: String,
     to: Vec<String>,
     raw: Vec<u8>,
 }
 
 impl SmtpHandler {
-    const fn new(shared: Shared) -> Self {
+    const fn new(shared: SharedState) -> Self {
         Self { shared, from: String::new(), to: Vec::new(), raw: Vec::new() }
     }
 
@@ -273,14 +270,14 @@ impl Handler for SmtpHandler {
     fn mail(&mut self, _: IpAddr, _: &str, from: &str) -> Response {
         from.clone_into(&mut self.from);
         match self.shared.behavior() {
-            SmtpBehavior::RefusesSender(code, message) => Response::custom(code, message.to_owned()),
+            SmtpBehavior::RejectsSender(code, message) => Response::custom(code, message.to_owned()),
             _ => response::OK,
         }
     }
 
     fn rcpt(&mut self, to: &str) -> Response {
         match self.shared.behavior() {
-            SmtpBehavior::RefusesRecipient(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
+            SmtpBehavior::RejectsRecipient(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
             _ => response::OK,
         }
     }
@@ -296,7 +293,7 @@ impl Handler for SmtpHandler {
     }
 
     fn data_end(&mut self) -> Response {
-        if let SmtpBehavior::RefusesContent(code, message) = self.shared.behavior() {
+        if let SmtpBehavior::RejectsContent(code, message) = self.shared.behavior() {
             return Response::custom(code, message.to_owned());
         }
         let Some(mail) = MessageParser::default().parse(&self.raw) else { return response::TRANSACTION_FAILED };
@@ -322,7 +319,7 @@ impl Handler for SmtpHandler {
     }
 }
 
-/// Returns a self-signed certificate for localhost, and its PEM.
+/// Returns a TLS acceptor for localhost and its self-signed certificate in PEM format.
 fn certificate() -> (TlsAcceptor, String) {
     let names = ["localhost".to_owned(), "127.0.0.1".to_owned()];
     let CertifiedKey { cert, signing_key } = rcgen::generate_simple_self_signed(names).expect("a certificate");

@@ -11,7 +11,7 @@ use tokio::sync::{Mutex, MutexGuard};
 
 use crate::sentinel::{await_write, connect_store, run_under_load};
 
-/// A cluster has one database only, so tests go one after the other.
+/// Redis Cluster has only one database, so the tests must run serially.
 static CLUSTER: LazyLock<Mutex<RedisServer>> = LazyLock::new(|| Mutex::new(RedisServer::start_cluster()));
 
 async fn make_store() -> (Arc<dyn Store>, MutexGuard<'static, RedisServer>) {
@@ -53,7 +53,7 @@ fn is_primary(node: &RedisServer) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn planned_fail_over_of_a_cluster_node_loses_nothing() {
+async fn planned_cluster_failover_loses_no_writes() {
     let nodes = Arc::new(RedisServer::start_replicated_cluster());
     let (url, deployment) = (cluster_url(&nodes), nodes.clone());
     let outcome = run_under_load(&url, 0, move || {
@@ -77,7 +77,7 @@ async fn paused_cluster_node_fails_over_and_no_code_is_accepted_twice() {
     .await;
     println!("cluster, paused: {outcome:?}");
     assert_eq!(outcome.replayable, 0, "{outcome:?}");
-    // Every slot is reached again.
+    // All nodes accept writes again.
     let store = connect_store(&url, 0).await;
     for slot in 0..30 {
         await_write(&*store, &format!("after-{slot}")).await;

@@ -27,7 +27,7 @@ const MAX_GROWTH_KIB: u64 = 1_024;
 
 #[derive(Debug, Default)]
 struct StatusCounts {
-    refused: AtomicUsize,
+    rejected: AtomicUsize,
     throttled: AtomicUsize,
 }
 
@@ -53,7 +53,7 @@ async fn send_wrong_secrets(
         let response = response.expect("a response");
         let has_retry_after = response.headers().contains_key("retry-after");
         let count = match (response.status().as_u16(), has_retry_after) {
-            (401, false) => &counts.refused,
+            (401, false) => &counts.rejected,
             (429, true) => &counts.throttled,
             _ => panic!("{response:?}"),
         };
@@ -67,7 +67,7 @@ async fn flood(service: &Service, total: usize, counts: &Arc<StatusCounts>) {
     let mut workers = JoinSet::new();
     for _ in 0..CONCURRENCY {
         workers.spawn(send_wrong_secrets(
-            service.program.clone(),
+            service.http.clone(),
             service.key.clone(),
             Arc::clone(&next_number),
             total,
@@ -103,21 +103,21 @@ async fn flood_of_wrong_secrets_is_rate_limited_in_bounded_memory() {
         ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
         ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
     ]);
-    let mut service = Service::of(&Browser::program(postern.address, &postern.origin()), &mail, ADA).await;
+    let mut service = Service::register(&Browser::api_client(postern.address, &postern.origin()), &mail, ADA).await;
     let counts = Arc::new(StatusCounts::default());
     flood(&service, WARM_UP_REQUESTS, &counts).await;
 
-    let (mut resident, stop) = (vec![postern.resident()], Arc::new(AtomicBool::new(false)));
+    let (mut resident, stop) = (vec![postern.resident_kib()], Arc::new(AtomicBool::new(false)));
     let poller = poll_health(postern.address, Arc::clone(&stop));
     for _ in 0..ROUNDS {
         flood(&service, REQUESTS_PER_ROUND, &counts).await;
-        resident.push(postern.resident());
+        resident.push(postern.resident_kib());
     }
     stop.store(true, Ordering::Relaxed);
     let checks = poller.join().expect("all health checks pass");
     assert!(checks > 10, "{checks} health checks while {FLOOD_REQUESTS} others were refused");
     // The limits per ten minutes are 20 for the existing key and 200 for unknown keys.
-    assert_eq!(counts.refused.load(Ordering::Relaxed), 220);
+    assert_eq!(counts.rejected.load(Ordering::Relaxed), 220);
     assert_eq!(counts.throttled.load(Ordering::Relaxed), WARM_UP_REQUESTS + FLOOD_REQUESTS - 220);
     assert!(
         resident.windows(2).any(|round| round[1] < round[0] + MAX_GROWTH_KIB),

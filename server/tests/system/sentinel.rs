@@ -1,4 +1,4 @@
-//! Sentinel fail-overs on real servers: the store follows the primary, and used codes stay used.
+//! Redis Sentinel failover: the store reconnects to the new primary, and used codes cannot be replayed.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -13,7 +13,7 @@ use testkit::sentinel::Replication;
 
 pub const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const WORKERS: usize = 4;
-const CODES: usize = 2_000;
+const CODE_COUNT: usize = 2_000;
 /// The number of codes accepted before the disruption starts.
 const WARM_UP_CODES: usize = 100;
 
@@ -28,7 +28,7 @@ pub fn record(slot: impl std::fmt::Display, expect: Expect, value: &[u8]) -> Wri
     Write::new(Key::new(slot, "record"), expect, value.to_vec(), None)
 }
 
-/// Tries until the store takes a write.
+/// Retries until a write succeeds.
 pub async fn await_write(store: &dyn Store, slot: &str) {
     while store.write(record(slot, Expect::Anything, b"value"), NOW).await.is_err() {
         tokio::task::yield_now().await;
@@ -40,11 +40,11 @@ pub async fn await_write(store: &dyn Store, slot: &str) {
 pub struct Outcome {
     /// Acknowledged account creations and accepted codes.
     pub acknowledged: usize,
-    /// Acknowledged accounts that are missing.
+    /// The number of accounts lost despite an acknowledged write.
     pub lost: usize,
-    /// Codes that the process that accepted them accepts again.
+    /// The number of used codes that can be replayed on the same instance.
     pub replayable: usize,
-    /// Codes that another process accepts again.
+    /// The number of used codes that can be replayed on another instance.
     pub replayable_elsewhere: usize,
 }
 
@@ -52,8 +52,8 @@ pub struct Outcome {
 /// can be replayed on the same instance or on another.
 pub async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce() + Send + 'static) -> Outcome {
     let (store, other) = (connect_store(url, wait_replicas).await, connect_store(url, 0).await);
-    for code in 0..CODES {
-        await_done(&*other, record(format!("code-{code}"), Expect::Absent, b"fresh")).await;
+    for code in 0..CODE_COUNT {
+        write_with_retry(&*other, record(format!("code-{code}"), Expect::Absent, b"fresh")).await;
     }
     let (accounts, used) = (Arc::new(Mutex::new(Vec::new())), Arc::new(Mutex::new(BTreeSet::new())));
     let stop = Arc::new(AtomicBool::new(false));
@@ -66,7 +66,7 @@ pub async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce(
                     if stop.load(Ordering::SeqCst) {
                         return;
                     }
-                    if code < CODES && accept_code(&*store, code).await {
+                    if code < CODE_COUNT && accept_code(&*store, code).await {
                         used.lock().unwrap_or_else(PoisonError::into_inner).insert(code);
                     }
                     let account = format!("account-{code}");
@@ -94,12 +94,12 @@ pub async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce(
     assert!(outcome.acknowledged > WARM_UP_CODES, "{outcome:?}");
     await_write(&*other, "after").await;
     for account in accounts {
-        let found = await_load(&*other, account).await;
+        let found = load_with_retry(&*other, account).await;
         outcome.lost += usize::from(found.is_none());
     }
     for code in used {
         // Checks the other instance first, before the original one reapplies a lost write.
-        let found = await_load(&*other, format!("code-{code}")).await;
+        let found = load_with_retry(&*other, format!("code-{code}")).await;
         outcome.replayable_elsewhere += usize::from(found.is_none_or(|stored| stored.value == b"fresh"));
         outcome.replayable += usize::from(accept_code(&*store, code).await);
     }
@@ -107,7 +107,7 @@ pub async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce(
 }
 
 /// Retries a write until it succeeds. On a busy machine, a new cluster may briefly mark its nodes as failed.
-async fn await_done(store: &dyn Store, write: Write) {
+async fn write_with_retry(store: &dyn Store, write: Write) {
     let mut may_have_written = false;
     loop {
         match store.write(write.clone(), NOW).await {
@@ -120,8 +120,8 @@ async fn await_done(store: &dyn Store, write: Write) {
     }
 }
 
-/// Reads until the store answers: not every slot is back at the same moment.
-async fn await_load(store: &dyn Store, slot: String) -> Option<LoadedRecord> {
+/// Retries a load until it succeeds, because cluster nodes recover at different times.
+async fn load_with_retry(store: &dyn Store, slot: String) -> Option<LoadedRecord> {
     let key = Key::new(slot, "record");
     loop {
         match store.load(&key, NOW).await {
@@ -131,7 +131,7 @@ async fn await_load(store: &dyn Store, slot: String) -> Option<LoadedRecord> {
     }
 }
 
-/// Accepts an unused code as the engine does: loads it, then consumes it with a compare-and-set.
+/// Simulates code verification: loads the code, then consumes it with a compare-and-set.
 async fn accept_code(store: &dyn Store, code: usize) -> bool {
     let slot = format!("code-{code}");
     let Ok(Some(stored)) = store.load(&Key::new(&slot, "record"), NOW).await else { return false };
@@ -140,7 +140,7 @@ async fn accept_code(store: &dyn Store, code: usize) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn planned_fail_over_is_followed_and_no_code_is_accepted_twice() {
+async fn planned_failover_switches_primary_without_code_reuse() {
     let replication = Arc::new(Replication::start(2, 3));
     let (url, deployment) = (replication.url(), replication.clone());
     let outcome = run_under_load(&url, 0, move || {
@@ -202,7 +202,7 @@ async fn killed_primary_fails_over_and_no_code_is_accepted_twice() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn node_that_became_a_replica_gets_no_writes_until_it_is_a_primary_again() {
+async fn writes_fail_while_primary_is_demoted_to_replica() {
     let (node, other) = (RedisServer::start(), RedisServer::start());
     let store = connect_store(&node.url(), 0).await;
     await_write(&*store, "before").await;

@@ -1,6 +1,5 @@
-//! Stores WebAuthn and U2F ceremonies between the challenge and its answer. A ceremony is stored under the hash of its
-//! challenge, so that two browser tabs do not interfere. It is deleted before its answer is examined, so that it is
-//! used at most once.
+//! Storage for pending WebAuthn and U2F ceremonies. Each is keyed by its challenge hash, so that browser tabs do not
+//! interfere, and is deleted before the response is verified, so that it is single-use.
 
 use std::time::Duration;
 
@@ -10,7 +9,7 @@ use serde::de::DeserializeOwned;
 use super::outcome::UseCaseError;
 use super::{
     CountedAttempt, InternalError, Records, Result, VerificationContext, count_attempt, refund_if_unverified,
-    refuse_not_enrolled,
+    reject_not_enrolled,
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
 use crate::model::{KeyResponseError, Refusal, Timestamp};
@@ -20,16 +19,16 @@ use crate::rules::limits;
 /// Rate limit on challenges per store slot.
 const CHALLENGE_RATE_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(5) };
 
-/// The operation that a ceremony belongs to. An answer finds only ceremonies of its own kind.
+/// The ceremony type. It is part of the store key, so a response cannot match a ceremony of another type.
 #[derive(Clone, Copy, Debug)]
 pub enum CeremonyKind {
     /// Registering a WebAuthn credential.
     Registration,
     /// Authenticating with a WebAuthn credential.
     Authentication,
-    /// Registering a key by raw U2F.
+    /// Registering a security key over raw U2F.
     U2fRegistration,
-    /// Authenticating with a key by raw U2F.
+    /// Authenticating with a security key over raw U2F.
     U2fAuthentication,
 }
 
@@ -51,7 +50,7 @@ impl CeremonyKind {
 /// Stores a ceremony for 5 minutes.
 ///
 /// # Errors
-/// Fails with [`Refusal::TooManyChallenges`] if its slot has reached the limit.
+/// [`Refusal::TooManyChallenges`] if the challenge rate limit is exceeded.
 pub async fn store<T: Serialize>(
     records: &Records,
     (slot, kind): (&str, CeremonyKind),
@@ -81,21 +80,20 @@ pub async fn take<T: DeserializeOwned>(
     records.take(&kind.key(slot, challenge_hash), now).await
 }
 
-/// An attempt at a security key that was counted but not verified yet.
+/// A security key attempt that has been counted against the rate limit but not yet verified.
 pub struct KeyAttempt<C> {
     /// The counted attempt, to be passed to [`verify`](super::verify).
     pub attempt: CountedAttempt,
-    /// The keys that may answer. There is at least one.
+    /// The allowed credentials. Never empty.
     pub keys: Vec<State>,
-    /// The ceremony with the challenge that was sent.
+    /// The ceremony state, including the challenge.
     pub ceremony: C,
 }
 
-/// Counts an attempt at a security key, then takes its ceremony out of `slot`. The attempt is refunded if an internal
-/// error prevents it from being verified.
+/// Counts a security key attempt and consumes its ceremony. The attempt is refunded on an internal error.
 ///
 /// # Errors
-/// Fails with a refusal if the holder has no eligible key, or if the ceremony expired or was already answered.
+/// Fails if the user has no eligible security key, or the ceremony has expired or was already used.
 pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     context: &D,
     (slot, kind): (&str, CeremonyKind),
@@ -114,7 +112,7 @@ pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     };
     let (keys, ceremony) = refund_if_unverified(context, &KIND, &counted, loaded.await, now).await?;
     if keys.is_empty() {
-        return refuse_not_enrolled(context, &KIND).await;
+        return reject_not_enrolled(context, &KIND).await;
     }
     let ceremony = ceremony.ok_or(Refusal::BadAssertion(KeyResponseError::NoCeremony))?;
     Ok(KeyAttempt { attempt: counted, keys, ceremony })

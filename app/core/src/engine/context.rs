@@ -1,4 +1,4 @@
-//! Hooks by which each caller adapts the verification engine.
+//! Hooks for customising the verification engine.
 
 use async_trait::async_trait;
 
@@ -9,40 +9,40 @@ use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestam
 use crate::port::{Key, LogEntry};
 use crate::rules::throttle::Policy;
 
-/// Defines whose factors are verified, and what a correct answer changes.
+/// Defines which user is being verified and what happens on success.
 #[async_trait]
 pub trait VerificationContext: Sync {
-    /// What [`accept`](Self::accept) needs from the holder's state before the answer was verified.
+    /// State captured before verification and passed to [`accept`](Self::accept).
     type PriorState: Send;
     /// The result of a successful verification.
     type Output: Send;
     /// The caller's error type for rejected requests.
     type Refusal: From<Refusal> + Send;
 
-    /// Returns the store that contains the holder.
+    /// Returns the store that contains the user record.
     fn records(&self) -> &Records;
 
-    /// Returns the kinds of factor.
+    /// Returns the registry of factor kinds.
     fn factors(&self) -> &Factors;
 
-    /// Returns the key of the holder. Attempts are counted in the same slot.
+    /// Returns the user record's store key. Attempt counters share its slot.
     fn holder_key(&self) -> &Key;
 
-    /// Returns the rate limit for wrong answers.
+    /// Returns the backoff and lockout policy for failed attempts.
     fn policy(&self, now: Timestamp) -> Policy;
 
-    /// Returns when the holder expires. `None`: never.
+    /// Returns when the user record expires, or `None` if it never does.
     fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp>;
 
-    /// Unlocks a locked factor if its owner has met the condition for that. Returns whether to try again.
+    /// Lifts a lockout if the unlock condition is met. Returns whether to retry the attempt.
     async fn try_unlock(&self, _kind: &FactorKind, _now: Timestamp) -> Result<bool, UseCaseError<Self::Refusal>> {
         Ok(false)
     }
 
-    /// Checks that the caller may answer for this holder.
+    /// Checks that the caller is authorised to verify this user's factors.
     ///
     /// # Errors
-    /// Returns why the caller may not answer.
+    /// Fails if the caller is not authorised.
     fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Self::Refusal>;
 
     /// Returns whether this factor may be used in this context.
@@ -55,7 +55,7 @@ pub trait VerificationContext: Sync {
         record.has_expired(now)
     }
 
-    /// Called when an answer was right but the key's signature counter did not increase. Warns the owner.
+    /// Called to warn the user when a valid assertion's signature counter did not increase.
     async fn on_cloned_key(
         &self,
         _holder: &Holder,
@@ -66,7 +66,7 @@ pub trait VerificationContext: Sync {
         Ok(())
     }
 
-    /// Called after an answer was accepted if there is something to report to the owner.
+    /// Called after a successful verification that produced a [`Notice`] for the user.
     async fn on_notice(
         &self,
         _holder: &Holder,
@@ -78,7 +78,7 @@ pub trait VerificationContext: Sync {
         Ok(())
     }
 
-    /// Changes the holder for a correct answer, in the same write that consumes the answer.
+    /// Updates the user record on success, in the same write that marks the code or assertion as used.
     ///
     /// # Errors
     /// An error cancels the write.
@@ -98,9 +98,9 @@ pub struct Verified {
     pub id: FactorId,
     /// The factor's name.
     pub name: String,
-    /// The kind of factor.
+    /// The factor kind.
     pub kind: FactorKind,
-    /// Whether this answer confirmed the enrolment.
+    /// Whether this verification confirmed a pending enrolment.
     pub confirmed_now: bool,
 }
 
@@ -108,6 +108,6 @@ pub struct Verified {
 pub struct Committed<P> {
     /// The result for the caller.
     pub output: P,
-    /// An entry for the log in the holder's slot.
+    /// The entry to append to the user's activity log.
     pub event: Option<LogEntry>,
 }

@@ -1,6 +1,5 @@
-//! The verification engine: counts the attempt, loads the holder, verifies the answer, and consumes it in one
-//! conditional write. Every answer to an enrolled factor goes through it; what differs between the callers is a
-//! [`VerificationContext`].
+//! The verification engine: counts the attempt, loads the user, verifies the code or assertion, and marks it as used
+//! with a compare-and-set. Callers customise it through [`VerificationContext`].
 
 pub mod ceremony;
 mod context;
@@ -13,7 +12,7 @@ pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
 pub use records::{MAX_WRITE_ATTEMPTS, Records, Update};
 pub use verify::{
     CountedAttempt, attempts_key, count_and_verify, count_attempt, load_uncounted, refund_if_unverified,
-    refund_on_error, refuse_not_enrolled, verify, write_holder,
+    refund_on_error, reject_not_enrolled, verify, write_holder,
 };
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The results of use cases: a success, a refusal or an internal error.
+//! Result and error types for use cases.
 
 use crate::factor::Unreadable;
 use crate::factor::security_key::{KeyVerificationError, LibraryError};
@@ -9,9 +9,9 @@ use crate::seal::Argon2Error;
 /// Error returned by a use case.
 #[derive(Debug)]
 pub enum UseCaseError<R = Refusal> {
-    /// The caller can act on it.
+    /// The request was rejected for a reason that the caller can act on.
     Refused(R),
-    /// The caller cannot act on it; an operator may need to.
+    /// A server-side failure.
     InternalError(InternalError),
 }
 
@@ -26,11 +26,10 @@ impl std::fmt::Display for UseCaseError {
 
 impl std::error::Error for UseCaseError {}
 
-/// The refusals of one product. One variant holds the refusals that all products share, so that `?` converts errors of
-/// shared use cases into errors of the product.
+/// A product-specific rejection type that wraps the shared [`Refusal`], so that `?` can convert shared errors.
 pub trait ProductRefusal: From<Refusal> {}
 
-/// Part of this portal is broken or unavailable.
+/// A server-side failure, such as a store outage or a corrupt record.
 #[derive(Debug, thiserror::Error)]
 pub enum InternalError {
     /// The store failed.
@@ -39,15 +38,15 @@ pub enum InternalError {
     /// A stored record cannot be decrypted or decoded.
     #[error("a record at {name} cannot be read: {reason}")]
     Unreadable {
-        /// The name part of its key.
+        /// The name component of the store key.
         name: String,
         /// The reason, without the record's contents.
         reason: String,
     },
-    /// A record would exceed the maximum size of its kind.
+    /// A record exceeds the size limit for its type.
     #[error("a record at {name} would have {bytes} bytes, above its size limit")]
     TooLarge {
-        /// The name part of its key.
+        /// The name component of the store key.
         name: String,
         /// The size of the record, in bytes.
         bytes: usize,
@@ -67,14 +66,14 @@ pub enum InternalError {
     /// A conditional write conflicted on every retry.
     #[error("compare-and-set retries exhausted")]
     Contended,
-    /// A page was served without the middleware that identifies the session, because of a mistake in the router.
+    /// The route is missing the session middleware. This is a bug in the router.
     #[error("a page was served without the session middleware")]
     MissingSession,
 }
 
 impl InternalError {
-    /// Returns whether the request can be retried: the store is unavailable or returned an unreadable record, too
-    /// many callers write the same record, or expensive work was refused or cancelled.
+    /// Returns whether the error is retryable: a store failure, an unreadable record, write contention, or a rejected
+    /// or cancelled blocking task.
     pub const fn is_outage(&self) -> bool {
         matches!(self, Self::Store(_) | Self::Contended | Self::Work(_)) || self.is_corruption()
     }
@@ -87,7 +86,7 @@ impl InternalError {
     /// Logs an unreadable record and maps it to `None`, so that one corrupt record does not fail a listing.
     ///
     /// # Errors
-    /// Passes on every other error.
+    /// Propagates all other errors.
     pub fn skip_unreadable<T>(result: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
         match result {
             Err(error) if error.is_corruption() => {
@@ -100,8 +99,8 @@ impl InternalError {
 }
 
 impl<R: From<Refusal>> UseCaseError<R> {
-    /// Converts an error in the response of a security key. An invalid response becomes the refusal that `refuse`
-    /// returns for it; anything else is an internal error.
+    /// Converts a security key verification error. Invalid responses are mapped with `refuse`; library failures become
+    /// internal errors.
     pub fn from_key_error(error: KeyVerificationError, refuse: impl FnOnce(KeyResponseError) -> Refusal) -> Self {
         match error {
             KeyVerificationError::Invalid(key_error) => refuse(key_error).into(),
@@ -123,7 +122,7 @@ impl<R: ProductRefusal> From<UseCaseError> for UseCaseError<R> {
 }
 
 impl<R> UseCaseError<R> {
-    /// Returns the same error with a converted refusal.
+    /// Maps the `Refused` variant with `convert`, leaving internal errors unchanged.
     pub fn map_refusal<S>(self, convert: impl FnOnce(R) -> S) -> UseCaseError<S> {
         match self {
             Self::Refused(refusal) => UseCaseError::Refused(convert(refusal)),

@@ -19,16 +19,16 @@ pub const MAX_WRITE_ATTEMPTS: u32 = 100;
 
 /// Typed, encrypted access to the store.
 pub struct Records {
-    /// The store.
+    /// The underlying store.
     pub store: Arc<dyn Store>,
-    /// Encrypts and decrypts.
+    /// Encrypts and decrypts records.
     pub sealer: Arc<Sealer>,
     /// The source of nonces.
     pub entropy: Arc<dyn Entropy>,
 }
 
 impl Records {
-    /// Starts a change of the record at `key`; see [`Update`].
+    /// Starts a read-modify-write of the record at `key`; see [`Update`].
     pub const fn update<'a>(&'a self, key: &'a Key, now: Timestamp) -> Update<'a> {
         Update { records: self, key, now, expect: Expect::Absent, loads: 0 }
     }
@@ -43,12 +43,12 @@ impl Records {
         now: Timestamp,
     ) -> Result<Option<(T, Revision)>, InternalError> {
         match self.store.load(key, now).await? {
-            Some(stored) => Ok(Some(self.open_stored(key, &stored)?)),
+            Some(stored) => Ok(Some(self.decrypt_stored(key, &stored)?)),
             None => Ok(None),
         }
     }
 
-    /// Returns several records of one slot, in the order of the keys.
+    /// Loads the records at `keys`, in order. All keys must share a slot.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
@@ -76,7 +76,7 @@ impl Records {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn open_stored<T: DeserializeOwned>(
+    pub fn decrypt_stored<T: DeserializeOwned>(
         &self,
         key: &Key,
         stored: &LoadedRecord,
@@ -84,7 +84,7 @@ impl Records {
         Ok((self.open(key, &stored.value)?, stored.revision))
     }
 
-    /// Decrypts and decodes the bytes of a record.
+    /// Decrypts and decodes a raw record.
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
@@ -92,17 +92,16 @@ impl Records {
         open(&self.sealer, key, sealed)
     }
 
-    /// Decrypts and decodes a record that a scan has returned. Returns `None` for other values, and for a record that
-    /// cannot be read, which is logged.
+    /// Decrypts and decodes a scan result. Returns `None` if it is not a record or is corrupt. Corruption is logged.
     ///
     /// # Errors
-    /// Those of [`InternalError::skip_unreadable`].
-    pub fn open_scanned<T: DeserializeOwned>(&self, value: &StoredValue) -> Result<Option<T>, InternalError> {
+    /// See [`InternalError::skip_unreadable`].
+    pub fn decrypt_scanned<T: DeserializeOwned>(&self, value: &StoredValue) -> Result<Option<T>, InternalError> {
         let Content::Record(record, _) = &value.content else { return Ok(None) };
         InternalError::skip_unreadable(self.open(&value.key, &record.value).map(Some))
     }
 
-    /// Encrypts the bytes of a record again, with the newest master key.
+    /// Re-encrypts a record with the newest master key.
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
@@ -112,7 +111,7 @@ impl Records {
         Ok(self.sealer.seal(key, &plaintext, &*self.entropy))
     }
 
-    /// Encodes, encrypts and writes a record if it meets the condition. Returns `None` if it does not.
+    /// Encodes, encrypts and writes a record. Returns `None` if the precondition `expect` fails.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
@@ -131,13 +130,13 @@ impl Records {
     /// Encodes and encrypts a record.
     ///
     /// # Errors
-    /// Fails if it exceeds the maximum size of its kind.
+    /// Fails if the record exceeds the size limit for its type.
     pub fn seal<T: Serialize>(&self, key: &Key, value: &T) -> Result<Vec<u8>, InternalError> {
         seal(&self.sealer, key, value, &*self.entropy)
     }
 }
 
-/// Decrypts and decodes the bytes of a record.
+/// Decrypts and decodes a raw record.
 ///
 /// # Errors
 /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
@@ -151,7 +150,7 @@ pub fn open<T: DeserializeOwned>(sealer: &Sealer, key: &Key, sealed: &[u8]) -> R
 /// Encodes and encrypts a record.
 ///
 /// # Errors
-/// Fails if it exceeds the maximum size of its kind.
+/// Fails if the record exceeds the size limit for its type.
 pub fn seal<T: Serialize>(
     sealer: &Sealer,
     key: &Key,
@@ -169,8 +168,7 @@ pub fn seal<T: Serialize>(
     Ok(sealer.seal(key, &plaintext, entropy))
 }
 
-/// A change of one record by optimistic locking: load it, change it, and write it if it has not changed since. On a
-/// conflict, start again from the load.
+/// A read-modify-write of one record with optimistic locking. On a conflict, the caller reloads and retries.
 ///
 /// ```text
 /// let mut update = records.update(&key, now);
@@ -183,14 +181,14 @@ pub fn seal<T: Serialize>(
 /// }
 /// ```
 ///
-/// A loop that returns without [`write`](Self::write) or [`delete`](Self::delete) changes nothing. The change is not a
-/// closure, because the compiler does not accept the future of an async closure that borrows as `Send`.
+/// Nothing changes until [`write`](Self::write) or [`delete`](Self::delete) is called. The API does not take a closure
+/// because the compiler cannot prove that a borrowing async closure's future is `Send`.
 #[must_use]
 pub struct Update<'a> {
     records: &'a Records,
     key: &'a Key,
     now: Timestamp,
-    /// The condition of the next write: the record has not changed since it was last loaded.
+    /// The precondition for the next write: the revision that was last loaded.
     expect: Expect,
     loads: u32,
 }
@@ -210,8 +208,7 @@ impl Update<'_> {
         Ok(loaded.map(|(record, _)| record))
     }
 
-    /// Writes the record with `effects` in the same step. It expires at `expires_at`, or never. Returns `None` on a
-    /// conflict.
+    /// Atomically writes the record and applies `effects`. Returns `None` on a conflict.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
@@ -254,7 +251,7 @@ mod tests {
         }
     }
 
-    /// Adds one to a number, while `conflicts` concurrent callers do the same between load and write.
+    /// Increments a stored counter, simulating `conflicts` concurrent increments between load and write.
     async fn add_one(records: &Records, mut conflicts: u32) -> Result<u32, InternalError> {
         let key = Key::new("slot", record_sizes::SIZES[0].0);
         let mut update = records.update(&key, NOW);
@@ -279,7 +276,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn update_deletes_only_the_record_that_was_loaded() {
+    async fn delete_fails_if_record_changed_since_load() {
         let (records, key) = (records(), Key::new("slot", record_sizes::SIZES[0].0));
         add_one(&records, 0).await.expect("a sum");
         let mut update = records.update(&key, NOW);
@@ -292,7 +289,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn several_records_are_loaded_in_the_order_of_their_keys() {
+    async fn load_each_preserves_key_order() {
         let (records, keys) = (records(), ["note", record_sizes::SIZES[0].0].map(|name| Key::new("slot", name)));
         add_one(&records, 0).await.expect("a sum");
         assert_eq!(records.load_each::<u32>(&keys, NOW).await.expect("a store"), [None, Some(1)]);
@@ -305,7 +302,7 @@ mod tests {
         let sealed = records.seal(&key, &7).expect("a record");
         for (content, expected) in [(record(sealed), Some(7)), (record(vec![0]), None), (Content::Sum(7), None)] {
             let value = StoredValue { key: key.clone(), content };
-            assert_eq!(records.open_scanned::<u32>(&value).expect("no error"), expected);
+            assert_eq!(records.decrypt_scanned::<u32>(&value).expect("no error"), expected);
         }
     }
 
@@ -313,19 +310,19 @@ mod tests {
     fn re_encrypted_record_is_readable_without_the_old_master_key() {
         let key = Key::new("slot", "holder");
         let old = records().seal(&key, &7).expect("a record");
-        let masters = [Secret::new([2; 32]), Secret::new([1; 32])];
-        let rotated = Records { sealer: Arc::new(Sealer::new(&masters).expect("keys")), ..records() };
+        let master_keys = [Secret::new([2; 32]), Secret::new([1; 32])];
+        let rotated = Records { sealer: Arc::new(Sealer::new(&master_keys).expect("keys")), ..records() };
         let new = rotated.reseal(&key, &old).expect("a record");
-        assert_eq!(open::<u32>(&Sealer::with_key(&masters[0]), &key, &new).expect("a record"), 7);
+        assert_eq!(open::<u32>(&Sealer::with_key(&master_keys[0]), &key, &new).expect("a record"), 7);
     }
 
     #[test]
-    fn record_larger_than_its_kind_allows_is_not_sealed() {
+    fn oversized_record_is_rejected() {
         let records = records();
         for (name, max_bytes, _) in record_sizes::SIZES {
             let key = Key::new("slot", name);
             let text = |length: usize| "x".repeat(length);
-            // The length that MessagePack writes before a text, which depends on the size.
+            // Subtract MessagePack's variable-size string header.
             let max_len = if *max_bytes > usize::from(u16::MAX) + 5 { max_bytes - 5 } else { max_bytes - 3 };
             assert!(records.seal(&key, &text(max_len)).is_ok(), "{name}");
             let larger = records.seal(&key, &text(max_len + 1));

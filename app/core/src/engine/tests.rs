@@ -1,4 +1,4 @@
-//! Tests how the engine counts attempts, verifies and consumes answers, and handles store faults and conflicts.
+//! Tests for attempt counting, replay protection, and the handling of store errors and write conflicts.
 
 mod ceremonies;
 mod fixture;
@@ -21,8 +21,8 @@ fn wrong(next: NextAttempt) -> Refusal {
 }
 
 #[tokio::test]
-async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
-    let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + WAIT);
+async fn correct_code_resets_failures_logs_event_and_updates_user() {
+    let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + BACKOFF);
     refusal(submit(&context, 0, NOW).await);
     let verified = submit(&context, 2, later).await.expect("a success");
     assert_eq!((verified.id, verified.kind, verified.confirmed_now), (id(2), CODE, false));
@@ -34,7 +34,7 @@ async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
 }
 
 #[tokio::test]
-async fn used_code_is_rejected_as_replayed_among_other_factors() {
+async fn replay_is_detected_when_user_has_multiple_factors() {
     let context = Context::new(&[code(1), code(2), code(3)]).await;
     submit(&context, 2, NOW).await.expect("a success");
     assert_eq!(
@@ -45,14 +45,14 @@ async fn used_code_is_rejected_as_replayed_among_other_factors() {
 }
 
 #[tokio::test]
-async fn wrong_codes_cause_a_wait_and_then_a_lockout_of_their_kind() {
-    let (context, until) = (Context::new(&[code(1)]).await, NOW + WAIT);
+async fn wrong_codes_trigger_backoff_then_lockout_per_factor_kind() {
+    let (context, until) = (Context::new(&[code(1)]).await, NOW + BACKOFF);
     for next in [NextAttempt::Left(2), NextAttempt::Left(1), NextAttempt::At(until)] {
         assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(next));
     }
     assert_eq!(refusal(submit(&context, 1, until - MILLISECOND).await), Refusal::Throttled { until });
     assert_eq!(refusal(submit(&context, 0, until).await), wrong(NextAttempt::Never));
-    assert_eq!(refusal(submit(&context, 1, until + WAIT * 10).await), Refusal::Blocked);
+    assert_eq!(refusal(submit(&context, 1, until + BACKOFF * 10).await), Refusal::Blocked);
     assert_eq!((context.failures(&CODE).await, context.failures(&KEY).await), (4, 0));
 }
 
@@ -64,15 +64,15 @@ async fn code_is_accepted_if_the_context_lifts_the_lockout() {
 }
 
 #[tokio::test]
-async fn enrolment_gives_hints_until_a_correct_code_confirms_it() {
+async fn wrong_code_returns_hint_only_while_enrolment_is_pending() {
     let context = Context::new(&[code(1), unconfirmed(code(2))]).await;
     assert_eq!(
         refusal(submit(&context, 0, NOW).await),
         Refusal::Wrong { next: NextAttempt::Left(2), hint: Some(HINT) }
     );
-    let last = NOW + ENROLMENT_LIFETIME - MILLISECOND;
-    assert!(submit(&context, 2, last).await.expect("a success").confirmed_now);
-    assert_eq!(refusal(submit(&context, 0, last).await), wrong(NextAttempt::Left(2)));
+    let just_before_expiry = NOW + ENROLMENT_LIFETIME - MILLISECOND;
+    assert!(submit(&context, 2, just_before_expiry).await.expect("a success").confirmed_now);
+    assert_eq!(refusal(submit(&context, 0, just_before_expiry).await), wrong(NextAttempt::Left(2)));
 }
 
 #[tokio::test]
@@ -86,7 +86,7 @@ async fn code_without_a_usable_factor_is_rejected_and_not_counted() {
 }
 
 #[tokio::test]
-async fn code_of_a_caller_who_is_not_admitted_is_rejected_and_not_consumed() {
+async fn unauthorized_attempt_is_rejected_without_consuming_code() {
     let mut context = Context::new(&[code(1)]).await;
     context.admission = Err(Refusal::NoSession);
     assert_eq!(refusal(submit(&context, 1, NOW).await), Refusal::NoSession);
@@ -148,25 +148,25 @@ async fn failed_attempt_refund_is_retried_twice() {
 }
 
 #[tokio::test]
-async fn cloned_key_is_reported_and_stays_counted_even_if_the_report_fails() {
+async fn cloned_key_counts_as_failure_even_if_notification_fails() {
     let context = HookedContext::new(&[key(1), key(2), key(3)]).await;
     assert_eq!(refusal(submit_assertion(&context, 2, 5, false).await), Refusal::Cloned { factor: id(2) });
-    assert_eq!(*context.reports.lock().expect("a lock"), ["factor 2 cloned"]);
+    assert_eq!(*context.notifications.lock().expect("a lock"), ["factor 2 cloned"]);
     context.inner.store.inject("ping", 1);
     internal_error(submit_assertion(&context, 2, 5, false).await);
     assert_eq!(context.inner.failures(&KEY).await, 1);
 }
 
 #[tokio::test]
-async fn assertion_is_accepted_even_if_reporting_its_notice_fails() {
+async fn assertion_is_accepted_even_if_notification_fails() {
     let context = HookedContext::new(&[key(1)]).await;
     context.inner.store.inject("ping", 1);
     submit_assertion(&context, 1, 6, true).await.expect("a success");
-    assert_eq!(*context.reports.lock().expect("a lock"), ["factor 1 became synced"]);
+    assert_eq!(*context.notifications.lock().expect("a lock"), ["factor 1 became synced"]);
 }
 
 #[tokio::test]
-async fn notice_is_logged_by_default() {
+async fn default_on_notice_hook_writes_to_auth_log() {
     let (reader, writer) = std::io::pipe().expect("a pipe");
     let guard = tracing::subscriber::set_default(tracing_subscriber::fmt().with_writer(Mutex::new(writer)).finish());
     submit_assertion(&Context::new(&[key(1)]).await, 1, 6, true).await.expect("a success");

@@ -1,4 +1,4 @@
-//! The steps of a verification.
+//! Attempt counting, verification and replay protection.
 
 use super::context::{Committed, VerificationContext, Verified};
 use super::outcome::{InternalError, Result, UseCaseError};
@@ -12,14 +12,14 @@ use crate::rules::throttle::{Attempt, Policy};
 /// The maximum number of retries when an attempt is refunded.
 const REFUND_RETRIES: u32 = 2;
 
-/// Returns the key of the attempt count for a kind of factor of the holder at `holder`. Attempts are counted by kind,
-/// so that enrolling again does not reset the count.
+/// Returns the store key of a user's attempt counter. Counters are per factor kind, so re-enrolling does not reset
+/// them.
 pub fn attempts_key(holder: &Key, kind: &FactorKind) -> Key {
     Key::new(holder.slot(), format_args!("tries/{kind}"))
 }
 
-/// An attempt that was counted, with the holder as it was loaded in the same step. `attempt` is its number since the
-/// last success; `next` is when another attempt is allowed if this one is wrong.
+/// An attempt counted against the rate limit, and the user record loaded atomically with it. `next` is when a retry is
+/// allowed if the attempt fails.
 pub struct CountedAttempt {
     attempt: u32,
     next: NextAttempt,
@@ -27,25 +27,25 @@ pub struct CountedAttempt {
 }
 
 impl CountedAttempt {
-    /// Returns the number of this attempt since the last correct answer, from 1.
+    /// Returns the 1-based attempt number since the last successful verification.
     pub const fn attempt(&self) -> u32 {
         self.attempt
     }
 
-    /// Returns the holder, if there is one.
+    /// Decrypts and returns the user record, if it exists.
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn holder(&self, context: &impl VerificationContext) -> Result<Option<Holder>, InternalError> {
         let Some(stored) = &self.stored else { return Ok(None) };
-        Ok(Some(context.records().open_stored(context.holder_key(), stored)?.0))
+        Ok(Some(context.records().decrypt_stored(context.holder_key(), stored)?.0))
     }
 }
 
-/// Counts an attempt and verifies the answer.
+/// Counts an attempt and verifies the submitted code or assertion.
 ///
 /// # Errors
-/// Those of [`count_attempt`] and [`verify`].
+/// See [`count_attempt`] and [`verify`].
 pub async fn count_and_verify<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -56,18 +56,18 @@ pub async fn count_and_verify<D: VerificationContext>(
     verify(context, kind, submission, counted, now).await
 }
 
-/// Counts an attempt before anything is verified, and loads the holder in the same step.
+/// Atomically counts an attempt and loads the user record. Must be called before verification.
 ///
 /// # Errors
-/// Refuses while the factor is throttled or locked.
+/// Fails during backoff or lockout.
 pub async fn count_attempt<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
     now: Timestamp,
 ) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
-    let (count, policy) = (attempts_key(context.holder_key(), kind), context.policy(now));
+    let (counter_key, policy) = (attempts_key(context.holder_key(), kind), context.policy(now));
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match context.records().store.attempt(&count, &policy, context.holder_key(), now).await? {
+        match context.records().store.attempt(&counter_key, &policy, context.holder_key(), now).await? {
             (Attempt::Allowed(attempt), stored) => {
                 return Ok(CountedAttempt { attempt, next: next_attempt(&policy, attempt, now), stored });
             }
@@ -79,8 +79,8 @@ pub async fn count_attempt<D: VerificationContext>(
     Err(InternalError::Contended.into())
 }
 
-/// Loads the holder without counting an attempt or applying a lockout. Only for answers that cannot be guessed and that
-/// anybody can send, because counting those would let strangers lock the factor.
+/// Loads the user record, bypassing the attempt counter and lockout. Use only for unguessable credentials on
+/// unauthenticated routes, where counting would let anyone lock the user out.
 ///
 /// # Errors
 /// Fails if the store is unavailable.
@@ -92,13 +92,12 @@ pub async fn load_uncounted(
     Ok(CountedAttempt { attempt: 0, next: next_attempt(&context.policy(now), 0, now), stored })
 }
 
-/// Verifies an answer whose attempt was counted.
-/// Refunds the attempt if an internal error prevented it from being verified, or if a correct answer could not be
-/// written. A wrong answer stays counted whatever fails afterwards: otherwise an attacker who can cause errors could
-/// guess without limit.
+/// Verifies a code or assertion after [`count_attempt`]. The attempt is refunded if an internal error prevents
+/// verification or the final write. A wrong code is never refunded: otherwise an attacker who can trigger errors would
+/// get unlimited guesses.
 ///
 /// # Errors
-/// Refuses a wrong or replayed answer, a missing factor and a caller that the context does not admit.
+/// Fails if the submission is wrong or replayed, the factor is not enrolled, or the caller is not authorised.
 pub async fn verify<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -108,12 +107,12 @@ pub async fn verify<D: VerificationContext>(
 ) -> Result<D::Output, UseCaseError<D::Refusal>> {
     let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
-    let count = attempts_key(context.holder_key(), kind);
+    let counter_key = attempts_key(context.holder_key(), kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
     while let Some(loaded) = stored {
         let outcome = verify_and_consume(context, factor, &loaded, submission, next, now).await;
-        match refund_on_error(store, &count, attempt, outcome, now).await? {
+        match refund_on_error(store, &counter_key, attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
             Outcome::Cloned(name, id, holder) => {
@@ -127,17 +126,17 @@ pub async fn verify<D: VerificationContext>(
                 } else {
                     Err(InternalError::Contended.into())
                 };
-                stored = refund_on_error(store, &count, attempt, loaded, now).await?;
+                stored = refund_on_error(store, &counter_key, attempt, loaded, now).await?;
             }
         }
     }
-    refuse_not_enrolled(context, kind).await
+    reject_not_enrolled(context, kind).await
 }
 
-/// Refunds the attempt if `outcome` is an internal error from before the answer was verified. Returns `outcome`.
+/// Refunds the attempt if `outcome`, the result of a step before verification, is an internal error.
 ///
 /// # Errors
-/// Returns the error of `outcome`.
+/// Propagates the error in `outcome`.
 pub async fn refund_if_unverified<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -149,26 +148,26 @@ pub async fn refund_if_unverified<T, D: VerificationContext>(
         .await
 }
 
-/// Refunds attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
-/// must ensure that the answer was not verified wrong.
+/// Refunds the attempt if `outcome` is an internal error, and returns `outcome`. Must not be called once the submission
+/// is known to be wrong.
 ///
 /// # Errors
-/// Returns the error of `outcome`.
+/// Propagates the error in `outcome`.
 pub async fn refund_on_error<T, R>(
     store: &dyn Store,
-    count: &Key,
+    counter_key: &Key,
     attempt: u32,
     outcome: Result<T, UseCaseError<R>>,
     now: Timestamp,
 ) -> Result<T, UseCaseError<R>> {
     if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
-        let mut refund = store.refund_attempt(count, attempt, now).await;
-        // After a failed write, the embedded store reopens its file only at the next one, so a retry can succeed.
+        let mut refund = store.refund_attempt(counter_key, attempt, now).await;
+        // After a failed write, the embedded store reopens its file on the next write, so a retry can succeed.
         for _ in 0..REFUND_RETRIES {
             if refund.is_ok() {
                 break;
             }
-            refund = store.refund_attempt(count, attempt, now).await;
+            refund = store.refund_attempt(counter_key, attempt, now).await;
         }
         if let Err(error) = refund {
             tracing::warn!(%error, "an attempt could not be taken back after an internal error");
@@ -177,11 +176,11 @@ pub async fn refund_on_error<T, R>(
     outcome
 }
 
-/// Refuses an answer to a factor that does not exist, and resets the count, since there was nothing to guess.
+/// Rejects an attempt on an unenrolled factor and resets the attempt counter, since there is no secret to guess.
 ///
 /// # Errors
 /// [`Refusal::NotEnrolled`], unless the store fails.
-pub async fn refuse_not_enrolled<T, D: VerificationContext>(
+pub async fn reject_not_enrolled<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
 ) -> Result<T, UseCaseError<D::Refusal>> {
@@ -192,7 +191,7 @@ pub async fn refuse_not_enrolled<T, D: VerificationContext>(
 enum Outcome<P> {
     Passed(P),
     NotEnrolled,
-    /// Right, but the signature counter did not increase: the factor's name and id, and its holder.
+    /// A valid assertion whose signature counter did not increase. Holds the factor name, factor id and user record.
     Cloned(String, FactorId, Box<Holder>),
     Conflict,
 }
@@ -205,14 +204,14 @@ async fn verify_and_consume<D: VerificationContext>(
     next: NextAttempt,
     now: Timestamp,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
-    let (mut holder, revision) = context.records().open_stored::<Holder>(context.holder_key(), stored)?;
-    let before = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
+    let (mut holder, revision) = context.records().decrypt_stored::<Holder>(context.holder_key(), stored)?;
+    let prior_state = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
     let Some((record, verdict)) = verify_candidates(&mut holder, factor, context, submission, now)? else {
-        // The count of a factor that exists but may not answer here must not be reset, or guessing would be unlimited.
-        let is_hidden = |record: &FactorRecord| {
+        // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
+        let is_ineligible = |record: &FactorRecord| {
             record.kind == factor.kind() && record.confirmed_at.is_some() && !context.is_eligible(record)
         };
-        return if holder.factors.iter().any(is_hidden) {
+        return if holder.factors.iter().any(is_ineligible) {
             Err(Refusal::NotEnrolled.into())
         } else {
             Ok(Outcome::NotEnrolled)
@@ -232,20 +231,20 @@ async fn verify_and_consume<D: VerificationContext>(
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let Committed { output: passed, event } = context.accept(&mut holder, before, &verified, now)?;
+    let Committed { output: passed, event } = context.accept(&mut holder, prior_state, &verified, now)?;
     let effects =
         SideEffects { reset: Some(attempts_key(context.holder_key(), &factor.kind())), ..SideEffects::event(event) };
     if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
         return Ok(Outcome::Conflict);
     }
-    // The answer is already consumed and accepted, so a failure to record the notice does not fail the request.
+    // The verification is already committed, so a failed notification does not fail the request.
     if let Some(notice) = notice {
         metrics::best_effort("notice", context.on_notice(&holder, &verified, notice, now).await);
     }
     Ok(Outcome::Passed(passed))
 }
 
-/// Writes a holder if it meets the condition. Returns `None` if it does not.
+/// Writes the user record. Returns `None` if the precondition `expect` fails.
 ///
 /// # Errors
 /// Fails if the store is unavailable or the record is too large.
@@ -259,8 +258,8 @@ pub async fn write_holder(
     context.records().write(context.holder_key(), expect, holder, context.expires_at(holder, now), effects, now).await
 }
 
-/// Verifies an answer by each factor that it may be meant for. Returns the factor that accepts it or, if none does, the
-/// one that has accepted it before, or else the newest, which may be unconfirmed and say why the answer is wrong.
+/// Verifies the submission against each eligible factor. Returns the factor that matches, or else one that detects a
+/// replay, or else the newest, which may be a pending enrolment that can provide a hint.
 fn verify_candidates<'h>(
     holder: &'h mut Holder,
     factor: &dyn Factor,
@@ -283,7 +282,7 @@ fn verify_candidates<'h>(
     Ok(rejection)
 }
 
-/// Stores the state that consumes an answer. The first correct answer confirms the enrolment.
+/// Marks the code or assertion as used by storing the new factor state, and confirms a pending enrolment.
 fn consume(record: &mut FactorRecord, state: FactorState, now: Timestamp) {
     record.confirmed_at.get_or_insert(now);
     record.last_used_at = Some(now);

@@ -7,10 +7,10 @@ use subtle::ConstantTimeEq;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{EmailAddress, FactorKind, FactorState, Grade, Secret, Timestamp};
 
-/// The name of this kind.
+/// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("email");
 
-/// The assurance grade of an email code.
+/// The assurance level of an email code.
 pub const GRADE: Grade = Grade::Mail;
 
 /// The email factor.
@@ -29,7 +29,7 @@ impl Factor for EmailFactor {
         false
     }
 
-    /// Accepts nothing, because the state has only the address. See [`PendingEmailCode::matches`].
+    /// Always fails: email codes are verified with [`PendingEmailCode::matches`] instead.
     fn verify(&self, _: &FactorState, _: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
         Ok(Verdict::Wrong)
     }
@@ -38,11 +38,11 @@ impl Factor for EmailFactor {
 /// The purpose of an email code. The code is accepted for no other purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purpose {
-    /// To prove that the session's holder can read a mailbox.
+    /// Verifying ownership of an email address.
     Prove,
-    /// To sign in to the account of an address, or to create one.
+    /// Signing in or signing up.
     SignIn,
-    /// To give an account a new address.
+    /// Changing an account's email address.
     ChangeAddress,
 }
 
@@ -60,24 +60,24 @@ impl Purpose {
     }
 }
 
-/// A code that was sent and not answered yet.
+/// An email code that has been sent and awaits verification.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingEmailCode {
-    /// The address that it was sent to.
+    /// The recipient.
     pub address: EmailAddress,
     /// A keyed hash of session, purpose and code. The code itself is only in the email.
     #[serde(with = "crate::model::secret::bytes")]
     pub hash: Secret<Vec<u8>>,
     /// The length of the code: 6 or 8.
     pub digits: u8,
-    /// When it was requested.
+    /// When the code was requested.
     pub sent_at: Timestamp,
-    /// When it expires.
+    /// When the code expires.
     pub expires_at: Timestamp,
 }
 
 impl PendingEmailCode {
-    /// Returns whether this is the hash of the right code. Compares in constant time.
+    /// Compares `hash` with the stored hash in constant time.
     pub fn matches(&self, hash: &[u8]) -> bool {
         self.hash.expose().as_slice().ct_eq(hash).into()
     }
@@ -86,7 +86,7 @@ impl PendingEmailCode {
 /// Generates a code with this number of digits, uniformly distributed. `random` returns a random number.
 pub fn generate(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
     let modulus = 10_u32.pow(u32::from(digits));
-    // Numbers in the last, incomplete part of the range would make some codes more likely, so they are drawn again.
+    // Rejection sampling avoids modulo bias.
     let unbiased_limit = u32::MAX - u32::MAX % modulus;
     let value = loop {
         let value = random();
@@ -97,15 +97,15 @@ pub fn generate(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
     Secret::new(format!("{value:0width$}", width = usize::from(digits)))
 }
 
-/// The stored state of a confirmed address.
+/// The stored state of an email factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
-    /// The address.
+    /// The verified email address.
     pub address: EmailAddress,
 }
 
 impl State {
-    /// Decodes the stored form.
+    /// Deserialises the stored factor state.
     ///
     /// # Errors
     /// Fails if the stored state is corrupt.
@@ -113,7 +113,7 @@ impl State {
         read(KIND, state)
     }
 
-    /// Encodes the stored form.
+    /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
     }

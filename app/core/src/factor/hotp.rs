@@ -8,7 +8,7 @@ use super::oath::{Algorithm, OathKey, checked_digits};
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, Timestamp};
 
-/// The name of this kind.
+/// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("hotp");
 
 /// The field name in validation errors for [`Setting::initial_count`].
@@ -16,11 +16,11 @@ pub const INITIAL_COUNT: &str = "initial_count";
 /// The field name in validation errors for [`Setting::resync_threshold`].
 pub const RESYNC_THRESHOLD: &str = "resync_threshold";
 
-/// How many counters ahead two consecutive codes are searched for, to resynchronise (RFC 4226 7.4).
+/// The number of counter values searched during resynchronisation (RFC 4226 §7.4).
 pub const RESYNC_WINDOW: u64 = 100;
 
-/// How many counters back a code is reported as replayed instead of wrong: the maximum look-ahead plus the accepted
-/// code. If two counters in one window share a code, this prevents the second from being accepted after the first.
+/// The number of past counter values checked for replays: the maximum look-ahead plus one. This keeps a code single-use
+/// even if two counters in the window produce it.
 const REPLAY_WINDOW: u64 = 11;
 
 /// The largest initial counter: apps store it in a signed 64-bit number.
@@ -33,13 +33,13 @@ pub struct Setting {
     pub algorithm: Algorithm,
     /// The length of a code: 6 or 8.
     pub digits: u8,
-    /// The counter of the first code (C of RFC 4226 5.1), below 2^63.
+    /// The counter of the first code (C of RFC 4226 §5.1), below 2^63.
     pub initial_count: u64,
-    /// The look-ahead: how many codes may be skipped (s of RFC 4226 7.4), 5 to 10.
+    /// The look-ahead: how many codes may be skipped (s of RFC 4226 §7.4), 5 to 10.
     pub resync_threshold: u64,
 }
 
-/// The parameters that every app supports.
+/// The parameters that every authenticator app supports.
 impl Default for Setting {
     fn default() -> Self {
         Self { algorithm: Algorithm::SHA1, digits: 6, initial_count: 0, resync_threshold: 10 }
@@ -77,13 +77,13 @@ impl Setting {
 /// The stored state of a HOTP factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
-    /// The secret and the parameters of its codes.
+    /// The shared secret and OTP parameters.
     pub key: OathKey,
     /// The next expected counter. Lower ones are never accepted again.
     pub counter: u64,
     /// The look-ahead: how many codes may be skipped.
     pub look_ahead: u64,
-    /// The account as the authenticator app shows it.
+    /// The account name shown in the authenticator app.
     pub account: String,
 }
 
@@ -94,7 +94,7 @@ impl State {
         Self { key, counter: setting.initial_count, look_ahead: setting.resync_threshold, account }
     }
 
-    /// Decodes the stored form.
+    /// Deserialises the stored factor state.
     ///
     /// # Errors
     /// Fails if the stored state is corrupt.
@@ -102,7 +102,7 @@ impl State {
         read(KIND, state)
     }
 
-    /// Encodes the stored form.
+    /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
     }
@@ -122,21 +122,20 @@ impl State {
         self.key.code(self.counter)
     }
 
-    /// Returns the state after the code of counter `matched` was accepted: neither that counter nor a lower one is
-    /// accepted again.
+    /// Moves the counter past `matched`, invalidating that code and all earlier ones.
     #[must_use]
     pub fn advance_past(self, matched: u64) -> Self {
         Self { counter: matched.saturating_add(1), ..self }
     }
 
-    /// Returns the first counter with this code that is `from..=to` above the next expected one. Excludes the maximum
-    /// 64-bit number, because no next counter could consume it.
+    /// Searches offsets `from..=to` from the current counter for `digits` and returns the first matching counter.
+    /// `u64::MAX` is excluded because the counter cannot advance past it.
     fn find(&self, digits: &str, from: u64, to: u64) -> Option<u64> {
         let end = self.counter.saturating_add(to).min(u64::MAX - 1);
         self.key.matching(self.counter.saturating_add(from)..=end, digits).next()
     }
 
-    /// Returns those of `counters` whose code is `first` and whose next code is `second`.
+    /// Returns the counters at which `first` and `second` are consecutive codes.
     fn pairs(&self, counters: impl Iterator<Item = u64>, first: &str, second: &str) -> impl Iterator<Item = u64> {
         let is_followed = |counter: &u64| self.key.matching(iter::once(counter + 1), second).next().is_some();
         self.key.matching(counters, first).filter(is_followed)
@@ -146,7 +145,7 @@ impl State {
         self.counter.saturating_sub(REPLAY_WINDOW)..self.counter
     }
 
-    /// Verifies a single code. Spent codes are checked first, so that a code that was just accepted is refused even if
+    /// Verifies a single code. Spent codes are checked first, so that a code that was just accepted is rejected even if
     /// an upcoming counter has the same digits.
     fn verify_code(self, digits: &str) -> Verdict {
         if self.key.matching(self.used_counters(), digits).next().is_some() {
@@ -191,8 +190,8 @@ impl Factor for Hotp {
         })
     }
 
-    /// Consumes as many codes as the owner may have used without the portal noticing. If more were used since the
-    /// backup, the others could be accepted once more.
+    /// Skips one look-ahead window to invalidate codes used since the backup. Codes used beyond that window can be
+    /// replayed once.
     fn after_restore(&self, state: &FactorState, _now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
         let last = state.counter.saturating_add(state.look_ahead);
@@ -206,8 +205,7 @@ impl Factor for Hotp {
     }
 }
 
-/// Detects whether the app's counter is far ahead, or started at 0 despite another setting, as it does in several
-/// apps.
+/// Detects an authenticator app whose counter is far ahead, or that ignored the initial counter and started at 0.
 fn counter_hint(state: &State, code: &Code) -> Option<Hint> {
     let ahead = || state.find(code.digits(), state.look_ahead + 1, RESYNC_WINDOW - 1);
     let from_zero = || state.key.matching(0..=state.look_ahead.min(state.counter), code.digits()).next();
@@ -215,7 +213,7 @@ fn counter_hint(state: &State, code: &Code) -> Option<Hint> {
     Some(Hint::Counter { app_at, expected: state.counter })
 }
 
-/// Detects whether the app ignored the chosen parameters, as several apps do.
+/// Detects an authenticator app that ignored the configured OTP parameters.
 fn setting_hint(state: &State, code: &Code) -> Option<Hint> {
     let digits = u8::try_from(code.digits().len()).ok()?;
     let with_algorithm = |algorithm| State { key: OathKey { algorithm, digits, ..state.key.clone() }, ..state.clone() };

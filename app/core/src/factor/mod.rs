@@ -1,5 +1,5 @@
-//! The kinds of factor and their registry. A kind verifies answers with pure functions of its stored state, the answer
-//! and the time. The engine decides who may answer, counts attempts and writes the result.
+//! Factor kinds and their registry. Verification is a pure function of the stored state, the submission and the time.
+//! The engine handles authorisation, attempt counting and persistence.
 
 pub mod email_code;
 pub mod hotp;
@@ -14,7 +14,7 @@ mod verifier;
 use crate::model::{FactorRecord, Holder, Timestamp};
 pub use verifier::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 
-/// Returns whether a holder has a second factor. Recovery codes do not count, because they only replace one.
+/// Returns whether the user has a second factor. Recovery codes are only a fallback and do not count.
 pub fn has_second_factor(holder: &Holder) -> bool {
     holder.factors.iter().any(is_second_factor)
 }

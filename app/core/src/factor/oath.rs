@@ -1,11 +1,11 @@
-//! HMAC-based codes (RFC 4226 5.3), the basis of both HOTP and TOTP.
+//! HMAC-based codes (RFC 4226 §5.3), the basis of both HOTP and TOTP.
 
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
 use crate::model::{Refusal, Secret, secret};
 
-/// The hash function of the HMAC (RFC 6238 1.2). SHA1 is the default, because some apps ignore other settings.
+/// The hash function of the HMAC (RFC 6238 §1.2). SHA1 is the default, because some apps ignore other settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Algorithm {
     /// HMAC-SHA-1, with secrets of 20 bytes.
@@ -30,7 +30,7 @@ impl Algorithm {
         }
     }
 
-    /// Returns the length of a secret in bytes: that of the hash (RFC 4226 4 R6, RFC 6238 5.1).
+    /// Returns the secret length in bytes, equal to the hash output size (RFC 4226 §4 R6, RFC 6238 §5.1).
     pub const fn secret_len(self) -> usize {
         match self {
             Self::SHA1 => 20,
@@ -39,7 +39,7 @@ impl Algorithm {
         }
     }
 
-    /// Returns a new secret of that length, which `fill` fills with random bytes.
+    /// Generates a secret for this algorithm. `fill` supplies the random bytes.
     pub fn new_secret(self, fill: impl FnOnce(&mut [u8])) -> Secret<Vec<u8>> {
         let mut secret = vec![0; self.secret_len()];
         fill(&mut secret);
@@ -69,7 +69,7 @@ impl Algorithm {
     }
 }
 
-/// Returns the number of digits: 6, 8, or the default of 6.
+/// Validates a code length, which must be 6 (the default) or 8.
 ///
 /// # Errors
 /// [`Refusal::BadSetting`] for other numbers.
@@ -81,7 +81,7 @@ pub fn checked_digits(requested: Option<u8>) -> Result<u8, Refusal> {
 /// A shared secret and the parameters of its codes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct OathKey {
-    /// The secret. One that was generated here is as long as the hash.
+    /// The shared secret. Generated secrets are as long as the hash output.
     #[serde(with = "secret::bytes")]
     pub secret: Secret<Vec<u8>>,
     /// The hash function.
@@ -96,14 +96,14 @@ impl OathKey {
         code(&self.generator(), counter)
     }
 
-    /// Returns those of `counters` whose code has these digits. Compares in constant time.
+    /// Returns the counters whose code equals `digits`, compared in constant time.
     pub fn matching(&self, counters: impl Iterator<Item = u64>, digits: &str) -> impl Iterator<Item = u64> {
         let generator = self.generator();
         counters.filter(move |counter| code(&generator, *counter).expose().as_bytes().ct_eq(digits.as_bytes()).into())
     }
 
     fn generator(&self) -> totp_rs::Totp {
-        // With steps of one second, T of RFC 6238 equals the time, so the counter is passed as the time.
+        // HOTP is TOTP with a one-second step and the counter passed as the time.
         totp_rs::Builder::new()
             .with_algorithm(self.algorithm.to_totp_rs())
             .with_digits(self.digits)
@@ -126,9 +126,9 @@ mod tests {
     fn codes_match_rfc_test_vectors() {
         let key =
             OathKey { secret: Secret::new(b"12345678901234567890".to_vec()), algorithm: Algorithm::SHA1, digits: 6 };
-        let published =
+        let test_vectors =
             ["755224", "287082", "359152", "969429", "338314", "254676", "287922", "162583", "399871", "520489"];
-        for (counter, code) in (0..).zip(published) {
+        for (counter, code) in (0..).zip(test_vectors) {
             assert_eq!(key.code(counter).expose(), code);
         }
     }

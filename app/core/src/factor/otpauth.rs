@@ -1,5 +1,5 @@
-//! Provisioning of authenticator apps by three forms of one secret: the `otpauth:` URI, its QR code and the bare key.
-//! The URI follows the de-facto standard of Google Authenticator's wiki, "Key Uri Format".
+//! Authenticator app provisioning: the `otpauth:` URI, its QR code and the base32 secret. The URI follows Google
+//! Authenticator's "Key Uri Format".
 
 use std::fmt::Write;
 
@@ -25,23 +25,23 @@ pub struct Provisioning {
 const SCALE: usize = 6;
 
 impl Provisioning {
-    /// Returns the provisioning of a TOTP factor. `issuer` is the name of the site as the app shows it.
+    /// Builds the TOTP provisioning data. `issuer` is the site name shown in the authenticator app.
     pub fn for_totp(state: &totp::State, issuer: &str) -> Self {
         Self::build(&state.key, "totp", (issuer, &state.account), ("period", state.period))
     }
 
-    /// Returns the provisioning of a HOTP factor. The URI contains the next counter, which the format requires.
+    /// Builds the HOTP provisioning data, including the mandatory `counter` parameter.
     pub fn for_hotp(state: &hotp::State, issuer: &str) -> Self {
         Self::build(&state.key, "hotp", (issuer, &state.account), ("counter", state.counter))
     }
 
-    /// Returns the URI as a QR code: an SVG element with its quiet zone. Each call draws it anew.
+    /// Renders the URI as an SVG QR code, including the quiet zone. The result is not cached.
     pub fn qr_svg(&self) -> Secret<String> {
         qr_svg(&self.uri)
     }
 
-    /// Returns the URI as a QR code in PNG format, black on white with its quiet zone, for programs that cannot show
-    /// SVG. Returns no bytes if the URI is too long for a QR code, which cannot happen with URIs made here.
+    /// Renders the URI as a PNG QR code, for API clients that cannot display SVG. The result is empty if the URI
+    /// exceeds the QR code capacity, which generated URIs never do.
     pub fn qr_png(&self) -> Secret<Vec<u8>> {
         Secret::new(qr_png(self.uri.expose()).unwrap_or_default())
     }
@@ -64,10 +64,9 @@ impl Provisioning {
 /// The maximum length of an issuer or an account, in characters.
 const MAX_NAME_CHARS: usize = 128;
 
-/// Returns an issuer or an account in the form that apps show, or `None` if it cannot be used.
+/// Normalises an issuer or account name for the URI label. Returns `None` if the name is invalid.
 ///
-/// Refuses a colon, because a colon separates issuer and account in the label, and apps would split at the wrong one
-/// ("Key Uri Format": neither part may contain a literal or an encoded colon).
+/// Colons are rejected because they separate issuer and account in the label ("Key Uri Format").
 pub fn label_name(text: &str) -> Option<String> {
     display_name(text, MAX_NAME_CHARS).ok().filter(|name| !name.contains(':'))
 }
@@ -89,8 +88,8 @@ fn label_part(text: &str) -> String {
 
 /// Returns a QR code as an SVG element, black on white regardless of the page's colours.
 fn qr_svg(uri: &Secret<String>) -> Secret<String> {
-    // A URI has some 250 bytes; a QR code of this level can hold 2,331.
-    let Some(QrPath { path, side }) = draw(uri.expose()) else { return Secret::new(String::new()) };
+    // Cannot fail in practice: URIs are about 250 bytes long, and a level M QR code holds 2,331.
+    let Some(QrPath { path, side }) = render_qr_path(uri.expose()) else { return Secret::new(String::new()) };
     Secret::new(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" width=\"240\" height=\"240\" \
          shape-rendering=\"crispEdges\"><rect width=\"{side}\" height=\"{side}\" fill=\"#ffffff\"/>\
@@ -139,9 +138,8 @@ pub struct QrPath {
 /// Texts with more bytes than this get error correction level L, so that their modules are not too small to scan.
 const MAX_LEVEL_M_BYTES: usize = 300;
 
-/// Draws a text as a QR code of error correction level M, or L if it is long. Returns `None` if it is too long for
-/// both.
-pub fn draw(text: &str) -> Option<QrPath> {
+/// Renders `text` as a QR code with error correction level M (L for long input). Returns `None` if it does not fit.
+pub fn render_qr_path(text: &str) -> Option<QrPath> {
     let level = if text.len() > MAX_LEVEL_M_BYTES { EcLevel::L } else { EcLevel::M };
     let code = QrCode::with_error_correction_level(text, level).ok()?;
     let width = code.width();
@@ -194,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn names_cannot_add_a_parameter_or_a_second_colon() {
+    fn issuer_and_account_are_escaped_in_uri() {
         let result = provisioning("Big: Wall & Co", "a b&secret=AAAA?#/+é");
         let (label, query) = result.uri.expose().split_once('?').expect("a query");
         assert_eq!(label, "otpauth://totp/Big%20Wall%20%26%20Co:a%20b%26secret%3DAAAA%3F%23%2F%2B%C3%A9");
@@ -221,8 +219,8 @@ mod tests {
     }
 
     #[test]
-    fn drawing_includes_its_quiet_zone() {
-        let QrPath { path, side } = draw("A").expect("a short text");
+    fn qr_path_includes_quiet_zone() {
+        let QrPath { path, side } = render_qr_path("A").expect("a short text");
         assert_eq!(side, 21 + 2 * QUIET_ZONE);
         assert!(path.starts_with("M4 4h7v1h-7z"), "the first finder pattern begins inside the zone: {path}");
     }

@@ -1,7 +1,7 @@
 //! Recovery codes, for use when all other factors are lost: ten codes, each accepted once, stored as Argon2id hashes.
 //!
-//! Hashing is slow, so it does not happen in this module. [`UnhashedCode`] describes what must be hashed, of a new set
-//! or of a typed code. The caller hashes it on another thread, then the result is stored or verified.
+//! Hashing is slow, so it is left to the caller, which hashes each [`UnhashedCode`] on another thread and then stores
+//! or verifies the result.
 
 use std::str::FromStr;
 
@@ -14,7 +14,7 @@ use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::typed_text::code_chars;
 use crate::model::{Argon2Params, FactorId, FactorKind, FactorState, Grade, Secret, SessionHandle, Timestamp, secret};
 
-/// The name of this kind.
+/// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("recovery");
 
 /// The number of codes in a set.
@@ -25,7 +25,7 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
 const CODE_LEN: usize = 20;
 const GROUP_LEN: usize = 4;
-/// The maximum length of a text that is parsed, in characters.
+/// The maximum input length in characters.
 const MAX_INPUT_CHARS: usize = 128;
 
 /// A recovery code: 20 characters of five bits each. The first four, the prefix, identify the code within its set; the
@@ -33,14 +33,14 @@ const MAX_INPUT_CHARS: usize = 128;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryCode(Secret<String>);
 
-/// Error returned when a text is not a recovery code.
+/// Error returned when the input is not a recovery code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a recovery code has 20 letters and digits")]
 pub struct RecoveryCodeError;
 
 impl RecoveryCode {
-    /// Generates a code. All codes are equally likely, because each character stands for eight of the 256 byte values.
-    fn draw(random: &mut impl FnMut(&mut [u8])) -> Self {
+    /// Generates a uniformly random code. There is no modulo bias, because 32 divides 256.
+    fn generate(random: &mut impl FnMut(&mut [u8])) -> Self {
         let mut bytes = Zeroizing::new([0; CODE_LEN]);
         random(&mut *bytes);
         Self(Secret::new(bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte & 31)])).collect()))
@@ -56,7 +56,7 @@ impl RecoveryCode {
         &self.0.expose().as_bytes()[GROUP_LEN..]
     }
 
-    /// Returns the code in the form that is shown: five groups of four characters, separated by dashes.
+    /// Formats the code for display as five dash-separated groups of four characters.
     pub fn grouped(&self) -> Secret<String> {
         let mut text = String::with_capacity(CODE_LEN + CODE_LEN / GROUP_LEN);
         for (index, c) in self.0.expose().chars().enumerate() {
@@ -72,11 +72,10 @@ impl RecoveryCode {
 impl FromStr for RecoveryCode {
     type Err = RecoveryCodeError;
 
-    /// Parses a typed code. Ignores case, white space, dashes and invisible characters, and accepts decimal digits of
-    /// every script. Reads o as 0, and i and l as 1.
+    /// Parses user input. Ignores case, whitespace, dashes and invisible characters, accepts any Unicode decimal digit,
+    /// and reads `o` as 0 and `i` and `l` as 1.
     fn from_str(input: &str) -> Result<Self, RecoveryCodeError> {
-        // The buffer has its full size from the start, because a growing buffer would leave copies of the code in
-        // memory.
+        // Preallocate, because reallocation would leave copies of the code in memory.
         let mut code = Zeroizing::new(String::with_capacity(CODE_LEN));
         for c in code_chars(input, MAX_INPUT_CHARS).ok_or(RecoveryCodeError)? {
             if code.len() == CODE_LEN {
@@ -88,7 +87,7 @@ impl FromStr for RecoveryCode {
     }
 }
 
-/// Returns the character of the alphabet that a typed character stands for, if there is one.
+/// Normalises an input character to the base32 alphabet, or returns `None` if it is invalid.
 fn canonical(input: char) -> Option<char> {
     let c = match input.to_ascii_lowercase() {
         'o' => '0',
@@ -98,7 +97,7 @@ fn canonical(input: char) -> Option<char> {
     ALPHABET.iter().any(|known| char::from(*known) == c).then_some(c)
 }
 
-/// A code of a set, as it is stored.
+/// A stored recovery code.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Entry {
     /// The public part of the code, unique within the set.
@@ -116,29 +115,29 @@ pub struct Entry {
 /// The stored state of a set of codes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
-    /// The cost of all hashes of the set.
+    /// The Argon2 parameters used for every code in the set.
     pub cost: Argon2Params,
     /// The codes.
     pub entries: Vec<Entry>,
     /// When the set was created.
     pub created_at: Timestamp,
-    /// A newer set, which replaces this one when its owner confirms that it is saved.
+    /// The pending replacement set, activated once the user confirms having saved it.
     pub next: Option<Box<NextSet>>,
 }
 
-/// A new set whose owner has not confirmed yet that it is saved. Its codes are not accepted before that.
+/// A pending set of recovery codes, inactive until the user confirms having saved it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct NextSet {
-    /// The id that the factor will have.
+    /// The factor ID after activation.
     pub id: FactorId,
     /// The session to which the set was shown. Only this session can confirm it.
     pub shown_to: SessionHandle,
-    /// The set.
+    /// The new recovery codes.
     pub set: State,
 }
 
 impl State {
-    /// Decodes the stored form.
+    /// Deserialises the stored factor state.
     ///
     /// # Errors
     /// Fails if the stored state is corrupt.
@@ -146,7 +145,7 @@ impl State {
         read(KIND, state)
     }
 
-    /// Encodes the stored form.
+    /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
     }
@@ -156,8 +155,7 @@ impl State {
         self.entries.iter().filter(|entry| entry.used_at.is_none()).count()
     }
 
-    /// Returns what must be hashed to verify a code. An unknown code takes as much work as a known one, so that the
-    /// response time reveals nothing.
+    /// Pairs `code` with its salt and Argon2 parameters. Unknown codes get a dummy salt, to prevent timing attacks.
     pub fn hash_input(&self, code: &RecoveryCode) -> UnhashedCode {
         let entry = self.entries.iter().find(|entry| entry.prefix == code.prefix());
         let salt = entry.map_or([0; 16], |entry| entry.salt);
@@ -204,12 +202,11 @@ impl UnhashedCode {
 #[derive(Debug)]
 pub struct NewCodeSet(Vec<UnhashedCode>);
 
-/// Generates a set. All codes are equally likely, but no two of a set have the same prefix. `random` fills a buffer
-/// with random bytes.
-pub fn draw(mut random: impl FnMut(&mut [u8])) -> NewCodeSet {
+/// Generates a set of recovery codes with unique prefixes. `random` fills a buffer with random bytes.
+pub fn generate_code_set(mut random: impl FnMut(&mut [u8])) -> NewCodeSet {
     let mut unhashed: Vec<UnhashedCode> = Vec::with_capacity(CODES_PER_SET);
     while unhashed.len() < CODES_PER_SET {
-        let code = RecoveryCode::draw(&mut random);
+        let code = RecoveryCode::generate(&mut random);
         if unhashed.iter().all(|earlier| earlier.code.prefix() != code.prefix()) {
             let mut salt = [0; 16];
             random(&mut salt);
@@ -235,8 +232,8 @@ impl NewCodeSet {
         now: Timestamp,
     ) -> Result<State, E> {
         let entry = |unhashed: &UnhashedCode| {
-            let HashedCode { prefix: lead, hash } = unhashed.hash_with(&hasher)?;
-            Ok(Entry { prefix: lead, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
+            let HashedCode { prefix, hash } = unhashed.hash_with(&hasher)?;
+            Ok(Entry { prefix, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
         };
         let entries = self.0.iter().map(entry).collect::<Result<_, E>>()?;
         Ok(State { cost: Argon2Params::CURRENT, entries, created_at: now, next: None })
@@ -263,7 +260,7 @@ impl Factor for RecoveryCodes {
         true
     }
 
-    /// Voids all codes, because nobody knows which ones were used since the backup.
+    /// Invalidates all codes, since any of them may have been used after the backup was taken.
     fn after_restore(&self, state: &FactorState, now: Timestamp) -> Result<FactorState, Unreadable> {
         let mut state = State::read(state)?;
         for entry in &mut state.entries {

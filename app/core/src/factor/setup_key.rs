@@ -14,7 +14,7 @@ use super::oath::{Algorithm, OathKey};
 use crate::model::Secret;
 use crate::model::typed_text::{imported_name, is_filler, is_invisible, trim_invisible};
 
-/// The maximum length of a text that is parsed, in bytes.
+/// The maximum input length in bytes.
 const MAX_INPUT_BYTES: usize = 8 * 1024;
 /// The maximum length of a key in base32 characters: 2,048 bits, four times what SHA512 needs.
 const MAX_KEY_CHARS: usize = 410;
@@ -31,7 +31,7 @@ static BASE32: LazyLock<Encoding> = LazyLock::new(|| {
     spec.encoding().expect("the alphabet of RFC 4648, 6")
 });
 
-/// A shared secret with its parameters and names.
+/// A parsed OTP secret with its parameters, issuer and account name.
 #[derive(Clone, Debug)]
 pub struct SetupKey {
     /// The secret, the algorithm and the number of digits.
@@ -44,7 +44,7 @@ pub struct SetupKey {
     pub account: String,
 }
 
-/// The moving factor (RFC 4226 5.1): what makes each code differ from the last.
+/// The moving factor (RFC 4226 §5.1): what makes each code differ from the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MovingFactor {
     /// Time: TOTP (RFC 6238).
@@ -59,16 +59,16 @@ pub enum MovingFactor {
     },
 }
 
-/// Error returned when a text is not a setup key. Names the first part that is wrong.
+/// Error returned when parsing a setup key fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SetupError {
-    /// It starts with `otpauth:` but is not such a URI, or it is longer than 8 KiB.
+    /// The input is a malformed `otpauth:` URI or exceeds 8 KiB.
     #[error("it is not an otpauth: URI")]
     Scheme,
-    /// It is an export of Google Authenticator, which can contain several keys.
+    /// The input is a Google Authenticator export (`otpauth-migration:`).
     #[error("it is an export of several keys")]
     Migration,
-    /// The type is neither `totp` nor `hotp`, or the codes have another encoding, as Steam's have.
+    /// The OTP type is neither `totp` nor `hotp`, or uses a custom encoder such as Steam's.
     #[error("its codes are of another type than TOTP and HOTP")]
     Type,
     /// The key is missing, is not base32, or has more than 2,048 bits.
@@ -98,13 +98,12 @@ impl SetupKey {
     /// Parses a URI or a bare key. A bare key gets the default parameters: TOTP with SHA1, 6 digits and 30 seconds.
     ///
     /// # Errors
-    /// Names the first part that is invalid.
+    /// Returns an error identifying the first invalid component.
     pub fn parse(text: &str) -> Result<Self, SetupError> {
         if text.len() > MAX_INPUT_BYTES {
             return Err(SetupError::Scheme);
         }
-        // Mail programs wrap long lines. A valid URI has no line breaks, tabs or invisible characters, so they can be
-        // removed.
+        // Email clients wrap long lines, so strip control and invisible characters. A valid URI has none.
         let is_ignored = |c: char| c.is_control() || is_invisible(c);
         let cleaned = Zeroizing::new(text.chars().filter(|c| !is_ignored(*c)).collect::<String>());
         let cleaned = trim_invisible(&cleaned);
@@ -158,8 +157,7 @@ impl SetupKey {
     }
 }
 
-/// Parses a key in base32, in the spellings in which pages show it and people type it: grouped, in either case, with or
-/// without padding.
+/// Decodes a base32 secret, ignoring case, separators and padding.
 ///
 /// # Errors
 /// [`SetupError::Secret`] if the key is empty, too long or not base32.
@@ -187,7 +185,7 @@ fn read_algorithm(text: &str) -> Result<Algorithm, SetupError> {
     Algorithm::from_name(&name.replacen('-', "", 1)).ok_or(SetupError::Algorithm)
 }
 
-/// Parses a whole number within bounds. Returns `default` for an empty text, and `None` for any other text.
+/// Parses an integer in `min..=max`. Returns `default` for empty input and `None` for invalid input.
 fn parse_number(text: &str, default: u64, (min, max): (u64, u64)) -> Option<u64> {
     if text.is_empty() {
         return Some(default);
@@ -237,7 +235,7 @@ impl Parameters {
         Self(pairs.map(pair).collect())
     }
 
-    /// Returns the value of a parameter, or an empty text if the URI does not have it.
+    /// Returns a query parameter's value, or an empty string if it is absent.
     fn get(&self, name: &str) -> &str {
         self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value.as_str())
     }

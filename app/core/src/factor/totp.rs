@@ -10,11 +10,11 @@ use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, 
 
 pub use super::oath::Algorithm;
 
-/// The name of this kind.
+/// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("totp");
 
-/// The maximum clock error of an app that is recognised while the enrolment is unconfirmed.
-const CLOCK_SEARCH: Duration = Duration::from_hours(1);
+/// The maximum authenticator clock drift that is diagnosed during enrolment.
+const MAX_DIAGNOSED_DRIFT: Duration = Duration::from_hours(1);
 
 /// The parameters that are chosen at enrolment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +27,7 @@ pub struct Setting {
     pub period: u64,
 }
 
-/// The parameters that every app supports.
+/// The parameters that every authenticator app supports.
 impl Default for Setting {
     fn default() -> Self {
         Self { algorithm: Algorithm::SHA1, digits: 6, period: 30 }
@@ -43,7 +43,7 @@ impl Setting {
         Self::validate_with(algorithm, digits, ("interval", interval))
     }
 
-    /// Like [`validate`](Self::validate), with the name of the field that holds the period, which the refusal quotes.
+    /// Like [`validate`](Self::validate), but reports an invalid period under the given field name.
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
@@ -64,14 +64,14 @@ impl Setting {
 /// The stored state of a TOTP factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
-    /// The secret and the parameters of its codes.
+    /// The shared secret and OTP parameters.
     pub key: OathKey,
     /// The lifetime of a code in seconds.
     pub period: u64,
-    /// The account as the authenticator app shows it.
+    /// The account name shown in the authenticator app.
     pub account: String,
     /// The time step of the last accepted code. Only later steps are accepted, so that each code is accepted at most
-    /// once (RFC 6238 5.2).
+    /// once (RFC 6238 §5.2).
     pub last_step: Option<u64>,
 }
 
@@ -82,7 +82,7 @@ impl State {
         Self { key, period: setting.period, account, last_step: None }
     }
 
-    /// Decodes the stored form.
+    /// Deserialises the stored factor state.
     ///
     /// # Errors
     /// Fails if the stored state is corrupt.
@@ -90,7 +90,7 @@ impl State {
         read(KIND, state)
     }
 
-    /// Encodes the stored form.
+    /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
     }
@@ -105,12 +105,12 @@ impl State {
         self.key.code(self.step(at))
     }
 
-    /// Returns when the code of a point in time is replaced by the next one.
+    /// Returns the end of the time step containing `at`.
     pub fn step_ends_at(&self, at: Timestamp) -> Timestamp {
         self.step_start(self.step(at).saturating_add(1))
     }
 
-    /// Returns the time step: T of RFC 6238 4.2, with T0 = 0.
+    /// Returns the time step: T of RFC 6238 §4.2, with T0 = 0.
     fn step(&self, at: Timestamp) -> u64 {
         at.unix_secs() / self.period
     }
@@ -149,10 +149,10 @@ impl Factor for Totp {
 
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let state = State::read(state)?;
-        let Submission::Code(answer) = submission else { return Ok(Verdict::Wrong) };
-        let Some(step) = state.find(answer.digits(), now, self.skew) else { return Ok(Verdict::Wrong) };
+        let Submission::Code(input) = submission else { return Ok(Verdict::Wrong) };
+        let Some(step) = state.find(input.digits(), now, self.skew) else { return Ok(Verdict::Wrong) };
         Ok(match state.last_step {
-            // The next code that can be accepted is that of the step after the last accepted one, once it has begun.
+            // A fresh code is available from the start of the next unused time step.
             Some(last) if step <= last => {
                 Verdict::Replayed { fresh_at: Some(state.step_start(last.saturating_add(1))) }
             }
@@ -160,7 +160,7 @@ impl Factor for Totp {
         })
     }
 
-    /// Consumes the codes of all steps that were accepted until now.
+    /// Invalidates every code that could have been used up to `now`.
     fn after_restore(&self, state: &FactorState, now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
         let last_step = Some(state.step(now).saturating_add(self.skew)).max(state.last_step);
@@ -169,30 +169,30 @@ impl Factor for Totp {
 
     fn diagnose(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Option<Hint> {
         let state = State::read(state).ok()?;
-        let Submission::Code(answer) = submission else { return None };
-        let max_steps = CLOCK_SEARCH.as_secs() / state.period;
-        clock_hint(&state, answer, now, max_steps).or_else(|| setting_hint(&state, answer, now, self.skew))
+        let Submission::Code(input) = submission else { return None };
+        let max_steps = MAX_DIAGNOSED_DRIFT.as_secs() / state.period;
+        clock_hint(&state, input, now, max_steps).or_else(|| setting_hint(&state, input, now, self.skew))
     }
 }
 
-fn clock_hint(state: &State, answer: &Code, now: Timestamp, max_steps: u64) -> Option<Hint> {
+fn clock_hint(state: &State, input: &Code, now: Timestamp, max_steps: u64) -> Option<Hint> {
     let current_step = state.step(now);
     let nearest_first = (1..=max_steps)
         .flat_map(|distance| [current_step.checked_add(distance), current_step.checked_sub(distance)])
         .flatten();
-    let matched_step = state.key.matching(nearest_first, answer.digits()).next()?;
+    let matched_step = state.key.matching(nearest_first, input.digits()).next()?;
     let ahead_steps = i64::try_from(matched_step).ok()? - i64::try_from(current_step).ok()?;
     Some(Hint::Clock { ahead_secs: ahead_steps * i64::try_from(state.period).ok()? })
 }
 
-/// Detects whether the app ignored the chosen parameters, as several apps do.
-fn setting_hint(state: &State, answer: &Code, now: Timestamp, skew: u64) -> Option<Hint> {
-    let digits = u8::try_from(answer.digits().len()).ok()?;
+/// Detects an authenticator app that ignored the configured OTP parameters.
+fn setting_hint(state: &State, input: &Code, now: Timestamp, skew: u64) -> Option<Hint> {
+    let digits = u8::try_from(input.digits().len()).ok()?;
     for algorithm in Algorithm::ALL {
         for period in [state.period, 30, 60] {
             let key = OathKey { algorithm, digits, ..state.key.clone() };
             let other = State { key, period, ..state.clone() };
-            if other.setting() != state.setting() && other.find(answer.digits(), now, skew).is_some() {
+            if other.setting() != state.setting() && other.find(input.digits(), now, skew).is_some() {
                 return Some(Hint::Setting { algorithm: algorithm.name().to_owned(), digits, period: Some(period) });
             }
         }
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn code_from_before_a_restore_is_not_accepted_after_it() {
+    fn restore_invalidates_current_codes() {
         let now = at(1_000_000);
         let state = state(Algorithm::SHA1, 6, 30);
         let restored = VERIFIER.after_restore(&state.write(), now).expect("a state");
@@ -235,8 +235,8 @@ mod tests {
         Timestamp::from_secs(secs)
     }
 
-    fn verify(state: &State, answer: &str, now: i64) -> Verdict {
-        VERIFIER.verify(&state.write(), &Submission::Code(&code(answer)), at(now)).expect("a readable state")
+    fn verify(state: &State, input: &str, now: i64) -> Verdict {
+        VERIFIER.verify(&state.write(), &Submission::Code(&code(input)), at(now)).expect("a readable state")
     }
 
     fn accepted(verdict: Verdict) -> State {
@@ -249,7 +249,7 @@ mod tests {
     /// RFC 6238 Appendix B: seeds of 20, 32 and 64 bytes, times beyond 2^31 and 2^32.
     #[test]
     fn codes_match_rfc_test_vectors() {
-        let published = [
+        let test_vectors = [
             (59, ["94287082", "46119246", "90693936"]),
             (1_111_111_109, ["07081804", "68084774", "25091201"]),
             (1_111_111_111, ["14050471", "67062674", "99943326"]),
@@ -257,7 +257,7 @@ mod tests {
             (2_000_000_000, ["69279037", "90698825", "38618901"]),
             (20_000_000_000, ["65353130", "77737706", "47863826"]),
         ];
-        for (time, codes) in published {
+        for (time, codes) in test_vectors {
             for (algorithm, expected) in Algorithm::ALL.into_iter().zip(codes) {
                 let state = state(algorithm, 8, 30);
                 assert_eq!(state.code_at(at(time)).expose(), expected, "{algorithm:?} at {time}");
@@ -281,8 +281,8 @@ mod tests {
         let state = state(Algorithm::SHA1, 6, 30);
         let now = 1_234_567_890;
         for (steps, is_accepted) in [(-2, false), (-1, true), (0, true), (1, true), (2, false)] {
-            let answer = state.code_at(at(now + steps * 30));
-            let verdict = verify(&state, answer.expose(), now);
+            let input = state.code_at(at(now + steps * 30));
+            let verdict = verify(&state, input.expose(), now);
             assert_eq!(matches!(verdict, Verdict::Correct { .. }), is_accepted, "{steps}");
         }
         let strict = Totp { skew: 0 }.verify(
@@ -317,10 +317,10 @@ mod tests {
     }
 
     #[test]
-    fn hint_names_a_wrong_clock_or_an_ignored_setting() {
+    fn diagnose_detects_clock_drift_and_ignored_parameters() {
         let now = at(1_234_567_890);
         let configured = state(Algorithm::SHA256, 8, 60);
-        let hint = |answer: &str| VERIFIER.diagnose(&configured.write(), &Submission::Code(&code(answer)), now);
+        let hint = |input: &str| VERIFIER.diagnose(&configured.write(), &Submission::Code(&code(input)), now);
 
         let ahead = configured.code_at(now + Duration::from_mins(2));
         assert_eq!(hint(ahead.expose()), Some(Hint::Clock { ahead_secs: 120 }));

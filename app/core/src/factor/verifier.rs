@@ -1,24 +1,24 @@
-//! The interface between the engine and the kinds of factor.
+//! The interface between the engine and the factor kinds.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
 
 use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Secret, Timestamp};
 
-/// The verification rule of a kind of factor.
+/// The verification logic for one factor kind.
 pub trait Factor: Send + Sync + 'static {
-    /// Returns the name of the kind.
+    /// Returns the factor kind.
     fn kind(&self) -> FactorKind;
 
-    /// Returns the assurance grade of this kind.
+    /// Returns the assurance level of this kind.
     fn grade(&self) -> Grade;
 
-    /// Returns whether the kind replaces lost factors. Such kinds are offered last.
+    /// Returns whether this is a fallback for lost factors. Fallbacks are offered last.
     fn is_backup(&self) -> bool {
         false
     }
 
-    /// Returns the length of the factor's codes, or `None` if the kind has no such codes.
+    /// Returns the number of digits in the factor's codes, or `None` if not applicable.
     ///
     /// # Errors
     /// Fails if `state` is corrupt.
@@ -26,7 +26,7 @@ pub trait Factor: Send + Sync + 'static {
         Ok(None)
     }
 
-    /// Returns whether an answer names this factor. Only kinds whose answers name one need to check.
+    /// Returns whether the submission targets this factor, for example by credential ID. Defaults to `true`.
     ///
     /// # Errors
     /// Fails if `state` is corrupt.
@@ -40,7 +40,7 @@ pub trait Factor: Send + Sync + 'static {
     /// Fails if `state` is corrupt.
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable>;
 
-    /// Returns what to report to the owner about a correct answer. `state` is the state before the answer.
+    /// Returns any anomaly to report to the user after a valid submission. `state` is the pre-verification state.
     ///
     /// # Errors
     /// Fails if `state` is corrupt.
@@ -48,8 +48,7 @@ pub trait Factor: Send + Sync + 'static {
         Ok(None)
     }
 
-    /// Returns the state of a factor in a store that was restored from a backup at `now`. Answers that were accepted
-    /// since the backup must not be accepted again.
+    /// Adjusts the state after a backup is restored, so that codes used since the backup cannot be replayed.
     ///
     /// # Errors
     /// Fails if `state` is corrupt.
@@ -57,19 +56,18 @@ pub trait Factor: Send + Sync + 'static {
         Ok(state.clone())
     }
 
-    /// Returns whether the owner chooses the factor's name.
+    /// Returns whether the user can rename the factor.
     fn is_renamable(&self) -> bool {
         true
     }
 
-    /// Returns a possible reason for a wrong answer. Called only while the enrolment is unconfirmed; later it would
-    /// help an attacker to guess.
+    /// Suggests why a code was wrong. Only called during enrolment, since hints would otherwise help an attacker.
     fn diagnose(&self, _state: &FactorState, _submission: &Submission<'_>, _now: Timestamp) -> Option<Hint> {
         None
     }
 }
 
-/// An answer to a challenge.
+/// A user's response to a challenge.
 #[derive(Debug)]
 pub enum Submission<'a> {
     /// A one-time code.
@@ -82,7 +80,7 @@ pub enum Submission<'a> {
     Recovery(&'a HashedCode),
 }
 
-/// A WebAuthn or U2F assertion of which everything but the signature counter was verified.
+/// A WebAuthn or U2F assertion, fully verified except for its signature counter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assertion {
     /// The credential that signed.
@@ -91,9 +89,9 @@ pub struct Assertion {
     pub count: u32,
     /// Whether the user was verified, by PIN or biometrics.
     pub verified: bool,
-    /// Whether the credential may be copied to other devices.
+    /// The backup eligibility (BE) flag: whether the credential can be synced.
     pub backup_eligible: bool,
-    /// Whether it has been copied to other devices.
+    /// The backup state (BS) flag: whether the credential is currently synced.
     pub backed_up: bool,
 }
 
@@ -107,27 +105,26 @@ pub struct HashedCode {
 /// The result of verifying a submission.
 #[derive(Debug)]
 pub enum Verdict {
-    /// The answer is correct.
+    /// The submission is valid.
     Correct {
-        /// The state to store. It consumes this answer and all earlier ones.
+        /// The updated state to store, which prevents replay.
         state: FactorState,
     },
-    /// The answer was accepted before.
+    /// The code has already been used.
     Replayed {
-        /// When the next code is accepted. `None` if that is as soon as the owner generates one.
+        /// When a fresh code becomes available. `None` if codes are not time-based.
         fresh_at: Option<Timestamp>,
     },
-    /// The answer is wrong.
+    /// The submission is invalid.
     Wrong,
-    /// The answer is correct, but the signature counter did not increase.
+    /// The assertion is valid, but the signature counter did not increase.
     Cloned,
 }
 
 /// An anomaly that is reported to the owner but does not fail the verification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// A security key that was bound to its device may be synced to other devices from now on (WebAuthn Level 3,
-    /// 6.1.3).
+    /// A device-bound credential became backup eligible (WebAuthn §6.1.3).
     BecameSynced,
     /// The signature counter of a synced key did not increase (WebAuthn Level 3, 7.2.22).
     CounterNotIncreased,
@@ -143,21 +140,21 @@ impl Notice {
     }
 }
 
-/// Error returned when the stored state of a factor is not in the form of its kind: an internal error.
+/// Internal error returned when a factor's stored state cannot be deserialised.
 #[derive(Debug, thiserror::Error)]
 #[error("the state of a {kind} factor cannot be read")]
 pub struct Unreadable {
     kind: FactorKind,
 }
 
-/// The kinds of factor that a portal offers.
+/// The registry of available factor kinds.
 #[derive(Clone)]
 pub struct Factors {
     all: Arc<[Arc<dyn Factor>]>,
 }
 
 impl Factors {
-    /// Registers these kinds.
+    /// Creates a registry from the given verifiers.
     pub fn new(all: impl IntoIterator<Item = Arc<dyn Factor>>) -> Self {
         Self { all: all.into_iter().collect() }
     }
@@ -167,7 +164,7 @@ impl Factors {
         self.all.iter().map(|factor| factor.kind())
     }
 
-    /// Returns the kind with this name.
+    /// Returns the verifier for `kind`.
     pub fn get(&self, kind: &FactorKind) -> Option<&dyn Factor> {
         self.all.iter().find(|factor| factor.kind() == *kind).map(AsRef::as_ref)
     }

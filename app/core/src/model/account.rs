@@ -1,4 +1,4 @@
-//! The part of a holder's record that only accounts have: remembered browsers, suspended factors, replaced addresses.
+//! Account-only user data: known browsers, suspended factors and former email addresses.
 
 use std::time::Duration;
 
@@ -9,14 +9,14 @@ use super::{
     TrustedBrowsers,
 };
 
-/// The maximum number of browsers that an account remembers. Beyond it, a new one replaces the least recently seen.
+/// The maximum number of known browsers per account. The least recently seen is evicted first.
 const MAX_DEVICES: usize = 20;
 
-/// The maximum number of replaced addresses that an account remembers. Further ones are not remembered, so that an
-/// intruder who changes the address repeatedly cannot push out the owner's.
+/// The maximum number of former email addresses per account. Old entries are not evicted, so an attacker cannot push
+/// out the owner's address with repeated changes.
 const MAX_FORMER_ADDRESSES: usize = 8;
 
-/// How long a replaced address can be restored by the link in the email that was sent to it.
+/// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 
 /// The account-specific data of a [`Holder`](super::Holder). The account's address is its email factor.
@@ -28,19 +28,19 @@ pub struct Account {
     pub last_sign_in: Timestamp,
     /// The language of the account's pages and emails.
     pub language: Language,
-    /// The highest grade of factor that the account has had, unless its owner lowered it.
+    /// The highest assurance level the account has reached, unless the owner lowered it.
     pub(crate) required_grade: Grade,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
-    /// The factors that a report suspended. They are kept apart, so that no verification finds them.
+    /// Factors suspended through a "This wasn't me" link. Stored separately, so that they cannot be used.
     pub suspended: Vec<FactorRecord>,
-    /// The recovery link that an operator issued last, until it is redeemed.
+    /// The latest operator-issued recovery link. Cleared when redeemed.
     pub recovery_link: Option<RecoveryLink>,
-    /// Incremented to end every pending sign-in: each is valid only in the epoch in which it began.
+    /// Incremented to invalidate all pending sign-ins.
     pub sign_in_epoch: u64,
-    /// Orders changes and reports.
+    /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
-    /// The groups that an operator put the account in, sorted. The gate forwards them to applications.
+    /// Operator-assigned groups, sorted. Passed to applications in forward auth responses.
     pub groups: Vec<GroupName>,
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
@@ -48,29 +48,29 @@ pub struct Account {
     devices: Vec<DeviceId>,
     /// Browsers in which an email code is enough to sign in.
     pub trusted_browsers: TrustedBrowsers,
-    /// Credentials of non-browser clients for applications behind the gate, oldest first.
+    /// Passwords for non-browser clients of applications behind forward auth, oldest first.
     pub app_passwords: Vec<AppPassword>,
 }
 
-/// An address that the account had.
+/// A previous email address of the account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct FormerAddress {
-    /// The email factor as it was.
+    /// The email factor at the time of replacement.
     pub record: FactorRecord,
-    /// When another address took its place.
+    /// When the email address was replaced.
     pub replaced_at: Timestamp,
-    /// The change that replaced it.
+    /// The sequence number of the address change.
     pub replaced_by: ChangeNumber,
-    /// The grade of the proof that authorised the change.
+    /// The assurance level of the session that changed the address.
     pub authorized_by: Grade,
 }
 
-/// Identifies a recovery link. The link itself is this value, sealed.
+/// The payload that is encrypted into a recovery link token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecoveryLink {
-    /// Random bytes that distinguish it from other links.
+    /// Random bytes that make the link unique.
     pub nonce: [u8; 16],
-    /// When an operator issued it.
+    /// When the link was issued.
     pub issued_at: Timestamp,
 }
 
@@ -82,7 +82,7 @@ impl FormerAddress {
 }
 
 impl Account {
-    /// Returns an account that was created, and first signed in to, at `now`, with the given language.
+    /// Creates an account, with `now` as both its creation and last sign-in time.
     pub fn new(language: Language, now: Timestamp) -> Self {
         Self {
             created_at: now,
@@ -107,8 +107,7 @@ impl Account {
         self.devices.contains(&device)
     }
 
-    /// Remembers a browser under the new id `new_id`, which replaces the ids in the browser's cookies (`cookie_ids`).
-    /// Returns whether the browser was unknown.
+    /// Rotates a browser's device id from `cookie_ids` to `new_id`. Returns whether the browser was unknown.
     pub fn renew_device(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId) -> bool {
         let known = cookie_ids.iter().any(|device| self.is_known_device(*device));
         self.devices.retain(|device| !cookie_ids.contains(device) && *device != new_id);
@@ -124,8 +123,7 @@ impl Account {
         self.devices.retain(|device| cookie_ids.contains(device));
     }
 
-    /// Forgets all browsers, so that the next sign-in from each is reported as one from a new browser, and revokes all
-    /// browser trust.
+    /// Clears all known and trusted browsers, so that the next sign-in from each triggers a new-browser notification.
     pub fn forget_devices(&mut self) {
         self.forget_devices_except(&[]);
     }
@@ -135,8 +133,8 @@ impl Account {
         self.sign_in_epoch += 1;
     }
 
-    /// Remembers an address that was replaced at `now`. Returns the addresses that are forgotten: the expired ones, and
-    /// the new one if the maximum is reached.
+    /// Records a replaced email address. Returns the dropped entries: expired addresses, and `record` if the list is
+    /// full.
     pub fn remember_address(
         &mut self,
         record: FactorRecord,
@@ -169,8 +167,8 @@ impl Account {
         self.former_addresses(now).find(|former| former.record.id == id)
     }
 
-    /// Removes and returns an address that is to be restored, and forgets those that replaced it. Returns `None` if the
-    /// account has no such address or if it expired.
+    /// Removes and returns a former email address, discarding all later entries. Returns `None` if it is unknown or
+    /// expired.
     pub fn take_former_address(&mut self, id: FactorId, now: Timestamp) -> Option<FormerAddress> {
         let is_match = |former: &FormerAddress| former.record.id == id && now < former.restorable_until();
         let index = self.former_addresses.iter().position(is_match)?;
@@ -198,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn account_remembers_the_browsers_seen_last() {
+    fn least_recently_seen_browser_is_evicted() {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         assert!(account.renew_device(&[], device(1)) && !account.renew_device(&[device(1)], device(2)));
         assert!(account.is_known_device(device(2)) && !account.is_known_device(device(1)), "the value is renewed");
@@ -219,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn ninth_former_address_is_dropped_and_the_oldest_stay() {
+    fn full_former_address_list_drops_newest_entry() {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {

@@ -1,4 +1,4 @@
-//! Email addresses: shown and used as typed, looked up in one normalised form.
+//! Email address parsing and normalisation.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,65 +7,64 @@ use serde::{Deserialize, Serialize};
 
 use super::typed_text::{is_invisible, trim_invisible};
 
-/// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 4.1.2; no
+/// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 §4.1.2; no
 /// quoted strings, `%` or `!`) and a domain of at least two labels, 254 characters in all.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct EmailAddress {
-    typed: String,
+    original: String,
     at_index: usize,
     domain: String,
 }
 
-/// Error returned when a text is not an email address that Postern can send to.
+/// Error returned when parsing an [`EmailAddress`] fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum AddressError {
-    /// It is not `local@domain`, or the domain is not a host name of at least two labels.
+    /// The input is not `local@domain`, or the domain is not a host name with at least two labels.
     #[error("an email address looks like name@example.org")]
     Malformed,
     /// The local part needs SMTPUTF8 (RFC 6531), which many mail servers do not support.
     #[error("the part before the @ has letters outside ASCII, which many mail servers refuse")]
     NonAsciiLocalPart,
-    /// It exceeds 254 characters, or 64 before the `@` (RFC 5321 4.5.3.1).
+    /// The address exceeds 254 characters, or its local part exceeds 64 (RFC 5321 §4.5.3.1).
     #[error("an email address has at most 254 characters, 64 of them before the @")]
     TooLong,
 }
 
 impl EmailAddress {
-    /// Returns the part before the `@`, as typed.
+    /// Returns the local part (before the `@`) in its original case.
     pub fn local(&self) -> &str {
-        &self.typed[..self.at_index]
+        &self.original[..self.at_index]
     }
 
-    /// Returns the domain as lower-case A-labels, the form used in DNS and SMTP (RFC 5890 2.3.2.1).
+    /// Returns the domain as lower-case A-labels, the form used in DNS and SMTP (RFC 5890 §2.3.2.1).
     pub fn domain(&self) -> &str {
         &self.domain
     }
 
-    /// Returns the form by which addresses are compared and stored: local part in ASCII lower case, domain as A-labels.
-    pub fn lookup_form(&self) -> String {
+    /// Returns the normalised address used for lookups: lower-case local part and Punycode domain.
+    pub fn normalized(&self) -> String {
         format!("{}@{}", self.local().to_ascii_lowercase(), self.domain)
     }
 
-    /// Returns the lookup form without the subaddress, the part after a `+`. Many mail services deliver all
-    /// subaddresses to one mailbox, so send limits count by this form.
-    pub fn mailbox_form(&self) -> String {
+    /// Returns the normalised address without its `+tag` subaddress. Used as the email rate limit key, because
+    /// subaddresses usually share a mailbox.
+    pub fn without_subaddress(&self) -> String {
         let local = self.local();
         let base = local.split_once('+').map_or(local, |(base, _)| base);
         let base = if base.is_empty() { local } else { base };
         format!("{}@{}", base.to_ascii_lowercase(), self.domain)
     }
 
-    /// Returns the address as typed, with the domain as A-labels: the form for mail servers without SMTPUTF8.
-    pub fn wire_form(&self) -> String {
+    /// Returns the address with a Punycode domain, for mail servers without SMTPUTF8.
+    pub fn to_punycode(&self) -> String {
         format!("{}@{}", self.local(), self.domain)
     }
 
-    /// Returns the address shortened to `a…@example.org`: enough for its owner to recognise, too little for anyone else
-    /// to use.
+    /// Returns the address with its local part masked, e.g. `a…@example.org`.
     pub fn masked(&self) -> String {
         let first = self.local().chars().next().unwrap_or('…');
-        format!("{first}…@{}", &self.typed[self.at_index + 1..])
+        format!("{first}…@{}", &self.original[self.at_index + 1..])
     }
 }
 
@@ -75,9 +74,9 @@ impl FromStr for EmailAddress {
     fn from_str(text: &str) -> Result<Self, AddressError> {
         // UTS 46 (section 4) ignores invisible characters in domains, except the joiners that some words need.
         let is_visible = |c: &char| !is_invisible(*c) || matches!(c, '\u{200c}' | '\u{200d}');
-        let typed: String = trim_invisible(text).chars().filter(is_visible).collect();
-        let (local, domain) = typed.rsplit_once('@').ok_or(AddressError::Malformed)?;
-        if typed.len() > 254 || local.len() > 64 {
+        let original: String = trim_invisible(text).chars().filter(is_visible).collect();
+        let (local, domain) = original.rsplit_once('@').ok_or(AddressError::Malformed)?;
+        if original.len() > 254 || local.len() > 64 {
             return Err(AddressError::TooLong);
         }
         if !local.is_ascii() {
@@ -95,11 +94,11 @@ impl FromStr for EmailAddress {
             return Err(AddressError::TooLong);
         }
         let at_index = local.len();
-        Ok(Self { typed, at_index, domain: a_labels })
+        Ok(Self { original, at_index, domain: a_labels })
     }
 }
 
-/// `atext` of RFC 5322 3.2.3 without `%` and `!`. Mail servers treat these as source routes: Postfix delivers
+/// `atext` of RFC 5322 §3.2.3 without `%` and `!`. Mail servers treat these as source routes: Postfix delivers
 /// `a%evil.test@example.org` to evil.test, although the address matches rules for example.org.
 fn is_atext(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"#$&'*+-/=?^_`{|}~".contains(&byte)
@@ -114,13 +113,13 @@ impl TryFrom<String> for EmailAddress {
 
 impl From<EmailAddress> for String {
     fn from(address: EmailAddress) -> Self {
-        address.typed
+        address.original
     }
 }
 
 impl fmt::Display for EmailAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.typed)
+        f.write_str(&self.original)
     }
 }
 
@@ -131,19 +130,18 @@ impl fmt::Debug for EmailAddress {
     }
 }
 
-/// An address together with its ASCII form. A domain with other letters can look like a different domain; its A-labels
-/// (RFC 5890 2.3.2.1) cannot.
+/// An email address paired with its Punycode form, which exposes look-alike (homograph) domains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DisplayAddress {
-    /// The address as it was typed.
+    /// The email address as entered.
     pub address: String,
-    /// The address with its domain in A-labels.
+    /// The email address with a Punycode domain.
     pub ascii_address: String,
 }
 
 impl From<&EmailAddress> for DisplayAddress {
     fn from(address: &EmailAddress) -> Self {
-        Self { address: address.to_string(), ascii_address: address.wire_form() }
+        Self { address: address.to_string(), ascii_address: address.to_punycode() }
     }
 }
 
@@ -156,27 +154,27 @@ mod tests {
     }
 
     #[test]
-    fn address_is_shown_as_typed_and_looked_up_in_lower_case_with_a_labels() {
+    fn normalization_lowercases_and_punycodes_but_display_is_unchanged() {
         let address = parse(" Ada.Byron+Keys@B\u{fc}cher.Example ").expect("an address");
         assert_eq!(address.to_string(), "Ada.Byron+Keys@B\u{fc}cher.Example");
-        assert_eq!(address.lookup_form(), "ada.byron+keys@xn--bcher-kva.example");
-        assert_eq!(address.wire_form(), "Ada.Byron+Keys@xn--bcher-kva.example");
+        assert_eq!(address.normalized(), "ada.byron+keys@xn--bcher-kva.example");
+        assert_eq!(address.to_punycode(), "Ada.Byron+Keys@xn--bcher-kva.example");
         assert_eq!(
-            parse("ada.byron+keys@xn--bcher-kva.example").expect("an address").lookup_form(),
-            address.lookup_form()
+            parse("ada.byron+keys@xn--bcher-kva.example").expect("an address").normalized(),
+            address.normalized()
         );
     }
 
     #[test]
     fn invisible_characters_are_removed() {
-        for typed in ["\u{feff}ada@example.org\u{200b}", "\u{200e} ada@example.org \u{2060}", "ada@exam\u{ad}ple.org"] {
-            assert_eq!(parse(typed).expect(typed).to_string(), "ada@example.org", "{typed:?}");
+        for input in ["\u{feff}ada@example.org\u{200b}", "\u{200e} ada@example.org \u{2060}", "ada@exam\u{ad}ple.org"] {
+            assert_eq!(parse(input).expect(input).to_string(), "ada@example.org", "{input:?}");
         }
         assert_eq!(parse("a\u{301}da@example.org"), Err(AddressError::NonAsciiLocalPart));
     }
 
     #[test]
-    fn malformed_addresses_and_header_injections_are_refused() {
+    fn malformed_addresses_and_header_injections_are_rejected() {
         for bad in [
             "",
             "ada",
@@ -209,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn source_routes_are_refused() {
+    fn source_routed_addresses_are_rejected() {
         for routed in ["mallory%evil.test@example.org", "evil.test!eve@example.org", "eve@evil.test@example.org"] {
             assert_eq!(parse(routed), Err(AddressError::Malformed), "{routed}");
         }

@@ -1,4 +1,4 @@
-//! App passwords: credentials with which non-browser clients access applications behind the gate.
+//! App passwords: credentials for non-browser clients of applications behind forward auth.
 
 use std::collections::BTreeMap;
 use std::str::FromStr;
@@ -10,38 +10,37 @@ use subtle::ConstantTimeEq as _;
 
 use super::{AppPasswordId, HolderId, IdError, Secret, Session, Timestamp, secret};
 
-/// An app password as it is stored.
+/// A stored app password.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AppPassword {
-    /// Identifies it within its account.
+    /// The app password's id, unique within the account.
     pub id: AppPasswordId,
     /// The SHA-256 of the secret. A slow hash is unnecessary, because nobody can guess 128 random bits.
     #[serde(with = "secret::bytes")]
     digest: Secret<Vec<u8>>,
-    /// The name that its owner chose.
+    /// The user-chosen label.
     pub name: String,
-    /// The level, 1 to 3, for each host that it grants access to: `wiki.example.org`, or `*.example.org` for all
-    /// subdomains.
+    /// The access level (1 to 3) granted per host pattern, e.g. `wiki.example.org` or `*.example.org`.
     pub levels: BTreeMap<String, u8>,
-    /// When it was created.
+    /// The creation time.
     pub created_at: Timestamp,
-    /// When it expires; `None`: never.
+    /// The expiry time, or `None` if the password never expires.
     pub expires_at: Option<Timestamp>,
-    /// `None` if it was not used yet.
+    /// The most recent use, if any.
     pub last_use: Option<LastUse>,
 }
 
 /// The last use of an app password.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastUse {
-    /// When it was, to the minute.
+    /// The time of use, with one-minute precision.
     pub at: Timestamp,
-    /// The network of the program, in the form that is shown to the owner.
+    /// The client's IP address or prefix, formatted for display.
     pub network: String,
 }
 
 impl AppPassword {
-    /// Returns a new app password without hosts, which never expires.
+    /// Creates an app password with no allowed hosts and no expiry.
     pub fn new(value: &AppPasswordValue, name: String, now: Timestamp) -> Self {
         let digest = Secret::new(value.digest().to_vec());
         let (levels, expires_at, last_use) = (BTreeMap::new(), None, None);
@@ -53,28 +52,28 @@ impl AppPassword {
         self.id == value.id && self.digest.expose().as_slice().ct_eq(&value.digest()).into()
     }
 
-    /// Returns whether it can be used at `now`. A future start time indicates clock skew and is rejected, as it would
-    /// extend the lifetime.
+    /// Returns whether the password is valid at `now`. A future creation time indicates clock skew and is rejected, as
+    /// it would extend the lifetime.
     pub fn is_live(&self, now: Timestamp) -> bool {
         self.created_at <= now + Session::SKEW && self.expires_at.is_none_or(|expires_at| now < expires_at)
     }
 }
 
-/// The value that a program sends. It names the account, so that one read of the store is enough to check it.
+/// The plaintext app password sent by a client. It embeds the account id, so verification takes a single store read.
 #[derive(Clone, Debug)]
 pub struct AppPasswordValue {
-    /// The account.
+    /// The account id.
     pub holder: HolderId,
-    /// The app password.
+    /// The app password id.
     pub id: AppPasswordId,
     secret: Secret<[u8; 16]>,
 }
 
 impl AppPasswordValue {
-    /// The beginning of every value, by which people and scanners recognise one that was leaked.
+    /// The token prefix, which lets secret scanners detect leaked app passwords.
     pub const PREFIX: &str = "postern_";
 
-    /// Returns the value with this secret.
+    /// Creates an app password token from its parts.
     pub const fn new(holder: HolderId, id: AppPasswordId, secret: [u8; 16]) -> Self {
         Self { holder, id, secret: Secret::new(secret) }
     }
@@ -112,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn value_parses_only_in_canonical_form() {
+    fn app_password_parses_only_in_canonical_form() {
         let text = value(3).to_text().expose().clone();
         assert_eq!(text.len(), 72);
         let decoded: AppPasswordValue = text.parse().expect("a value");
@@ -123,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_right_secret_is_accepted_and_none_is_stored() {
+    fn secret_is_verified_without_being_stored() {
         let now = Timestamp::from_secs(1_000);
         let password = AppPassword::new(&value(3), "Calendar".to_owned(), now);
         assert!(password.matches(&value(3)) && !password.matches(&value(4)));
@@ -138,11 +137,12 @@ mod tests {
     #[test]
     fn expired_or_future_dated_password_is_invalid() {
         let now = Timestamp::from_secs(1_000);
-        let forever = AppPassword::new(&value(3), "Calendar".to_owned(), now);
+        let non_expiring = AppPassword::new(&value(3), "Calendar".to_owned(), now);
         assert!(
-            forever.is_live(now + Duration::from_hours(24 * 3_650)) && !forever.is_live(now - Duration::from_mins(2))
+            non_expiring.is_live(now + Duration::from_hours(24 * 3_650))
+                && !non_expiring.is_live(now - Duration::from_mins(2))
         );
-        let expiring = AppPassword { expires_at: Some(now + Duration::from_hours(1)), ..forever };
+        let expiring = AppPassword { expires_at: Some(now + Duration::from_hours(1)), ..non_expiring };
         assert!(expiring.is_live(now) && !expiring.is_live(now + Duration::from_hours(1)));
     }
 }

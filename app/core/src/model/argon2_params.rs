@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The parameters of Argon2id (RFC 9106 3.1). They are stored with each hash, so that the cost of new hashes can rise
+/// The parameters of Argon2id (RFC 9106 §3.1). They are stored with each hash, so that the cost of new hashes can rise
 /// while old ones stay valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Argon2Params {

@@ -1,10 +1,10 @@
-//! The order of an account's changes, and which "This wasn't me" links were used.
+//! Sequence numbers for account changes, and tracking of used "This wasn't me" links.
 
 use serde::{Deserialize, Serialize};
 
 use super::{FactorId, Timestamp};
 
-/// The number of reports that are remembered. The link of an older one could be used again, which only revokes access.
+/// How many used "This wasn't me" links are tracked. Older links become reusable, but can only revoke access.
 const MAX_REPORTS: usize = 32;
 
 /// Orders the changes of one account. A hybrid logical clock in milliseconds: it increases with each change even if the
@@ -12,18 +12,18 @@ const MAX_REPORTS: usize = 32;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ChangeNumber(i64);
 
-/// The changes that a report link, or a report, is about.
+/// The range of account changes covered by a "This wasn't me" link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportScope {
-    /// The email factor of the address that received the link.
+    /// The id of the email factor that the link was sent to.
     pub address: FactorId,
-    /// The first change that is reported.
+    /// The earliest change covered.
     pub since: ChangeNumber,
-    /// The account's latest change when the link was created or the report was made.
+    /// The account's latest change number when the link was created or used.
     pub issued: ChangeNumber,
 }
 
-/// The change counter of an account, with the reports that were made.
+/// An account's change counter and its used "This wasn't me" links.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct ChangeHistory {
     latest: ChangeNumber,
@@ -42,13 +42,13 @@ impl ChangeHistory {
         ChangeNumber(self.latest.0 + 1)
     }
 
-    /// Returns the number for a change that is made now.
+    /// Allocates the next change number.
     pub fn advance(&mut self, now: Timestamp) -> ChangeNumber {
         self.latest = self.upcoming().max(ChangeNumber(now.as_millis()));
         self.latest
     }
 
-    /// Records a report of the change `since` that came from `address`.
+    /// Records that the "This wasn't me" link for change `since`, sent to `address`, was used.
     pub fn record_report(&mut self, address: FactorId, since: ChangeNumber, now: Timestamp) {
         let issued = self.advance(now);
         self.reports.retain(|report| report.address != address || report.since < since);
@@ -56,30 +56,30 @@ impl ChangeHistory {
         self.reports.truncate(MAX_REPORTS);
     }
 
-    /// Returns whether a report has covered everything that a link is about. A link about an earlier change, or to
-    /// another address, stays usable. Otherwise an intruder could disarm it with a report of their own.
+    /// Returns whether an already used "This wasn't me" link covers `link`. Links for earlier changes or other email
+    /// addresses stay valid, so that an attacker cannot invalidate them by using their own link.
     pub fn is_reported(&self, link: ReportScope) -> bool {
         self.reports
             .iter()
             .any(|report| report.address == link.address && report.since <= link.since && link.issued < report.issued)
     }
 
-    /// Voids all existing links.
-    pub fn void_links(&mut self, now: Timestamp) {
+    /// Invalidates all existing "This wasn't me" links.
+    pub fn invalidate_links(&mut self, now: Timestamp) {
         self.links_valid_from = self.advance(now);
     }
 
-    /// Returns the first change that a link can report. The link of a digest may span the voiding of earlier links.
+    /// Returns the earliest change that `link` still covers. A digest email's link may span an invalidation.
     pub fn first_reportable(&self, link: ReportScope) -> ChangeNumber {
         link.since.max(self.links_valid_from)
     }
 
-    /// Returns the highest number that no link can report.
+    /// Returns the highest change number that is out of reach of every "This wasn't me" link.
     pub const fn last_unreportable(&self) -> ChangeNumber {
         ChangeNumber(self.links_valid_from.0 - 1)
     }
 
-    /// Returns whether a link was voided.
+    /// Returns whether a "This wasn't me" link has been invalidated.
     pub fn is_void(&self, link: ReportScope) -> bool {
         link.issued < self.links_valid_from
     }

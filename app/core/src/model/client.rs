@@ -11,7 +11,7 @@ use uuid::Uuid;
 use super::typed_text::token_chars;
 use super::{ClientId, ClientOptions, EmailAddress, IdError, Secret, Timestamp};
 
-/// The maximum length of a text that is parsed as an API key or secret, in bytes.
+/// The maximum input length for an API key or secret, in bytes.
 const MAX_PASTED_BYTES: usize = 512;
 
 /// Identifies a client: 160 random bits, written as 40 hexadecimal digits. It is sent by email and grants nothing
@@ -73,7 +73,7 @@ fn normalize_pasted(text: &str) -> Result<Secret<String>, IdError> {
     if text.len() > MAX_PASTED_BYTES { Err(IdError) } else { Ok(Secret::new(token_chars(text).collect())) }
 }
 
-/// Returns a UUID in the hyphenated form, in either case. Other notations (braces, URN, no hyphens) are refused.
+/// Parses a hyphenated UUID, case-insensitively. Braced, URN and unhyphenated forms are rejected.
 fn hyphenated_uuid(text: &str) -> Result<Uuid, IdError> {
     let is_hyphenated = text.len() == uuid::fmt::Hyphenated::LENGTH;
     Uuid::parse_str(text).ok().filter(|_| is_hyphenated).ok_or(IdError)
@@ -96,7 +96,7 @@ impl ApiSecret {
         self.0.expose()
     }
 
-    /// Returns the base64 form that the client receives, once.
+    /// Returns the secret as base64.
     pub fn to_text(&self) -> Secret<String> {
         Secret::new(BASE64.encode(self.expose()))
     }
@@ -108,13 +108,13 @@ impl FromStr for ApiSecret {
         let text = normalize_pasted(text)?;
         let text = text.expose().as_bytes();
         let decoded = Secret::new(BASE64.decode(text).unwrap_or_default());
-        // 32 characters of base64 are 24 bytes, so a text is never both.
+        // Unambiguous: 32 base64 characters decode to 24 bytes, not 32.
         let bytes = decoded.expose().as_slice().try_into().or_else(|_| text.try_into());
         Ok(Self(Secret::new(bytes.map_err(|_| IdError)?)))
     }
 }
 
-/// Identifies a user of a client: a random UUID (version 4, RFC 9562 5.4) that only this client knows.
+/// An API client's user id: a random UUIDv4 (RFC 9562 §5.4) known only to that client.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct SubjectId(Uuid);
@@ -134,7 +134,7 @@ impl From<[u8; 16]> for SubjectId {
 
 impl FromStr for SubjectId {
     type Err = IdError;
-    /// Parses the hyphenated form in either case.
+    /// Parses a hyphenated UUID, case-insensitively.
     fn from_str(text: &str) -> Result<Self, IdError> {
         hyphenated_uuid(text).map(Self)
     }
@@ -165,7 +165,7 @@ impl fmt::Debug for SubjectId {
     }
 }
 
-/// The record of a client. It contains nothing about the client's users.
+/// A stored API client. Its users are stored separately.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Client {
     /// Identifies the client's records in the store.
@@ -180,13 +180,11 @@ pub struct Client {
     pub activated: Option<Activation>,
     /// When the key was last used, to the minute.
     pub last_used_at: Option<Timestamp>,
-    /// Set when the owner disabled the key. It is refused from then on.
+    /// When the owner disabled the API key, if they did.
     pub disabled_at: Option<Timestamp>,
-    /// Set when the client's records move to another client. From then on the key is accepted only to finish the
-    /// rotation.
+    /// Set once API key rotation starts. The old key is then accepted only to finish the rotation.
     pub rotated: Option<OutgoingRotation>,
-    /// Set while another client's records move to this one. Valid only if that client's own record names this client as
-    /// the target of an unfinished rotation.
+    /// Set while this client is the target of an API key rotation. Valid only if the source client's record agrees.
     pub incoming: Option<IncomingRotation>,
     /// Per-client settings.
     pub options: ClientOptions,
@@ -195,13 +193,13 @@ pub struct Client {
 /// The state of a client, derived from its record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientState {
-    /// The key was requested and not yet activated.
+    /// The API key is awaiting activation.
     Waiting,
-    /// The key is in use.
+    /// The API key is active.
     Active,
-    /// The records are moving to another client.
+    /// An API key rotation is migrating the records to another client.
     Rotating,
-    /// All records have moved to another client.
+    /// The API key rotation has finished.
     Rotated,
     /// The owner disabled the key at this time.
     Disabled(Timestamp),
@@ -237,12 +235,12 @@ impl Client {
         }
     }
 
-    /// Returns whether this address, in any spelling, requested the key.
+    /// Returns whether `address` owns the API key, comparing normalised email addresses.
     pub fn is_owned_by(&self, address: &EmailAddress) -> bool {
-        self.address.lookup_form() == address.lookup_form()
+        self.address.normalized() == address.normalized()
     }
 
-    /// Returns how many secrets of an active client were shown, or 0 once one was saved or used.
+    /// Returns the number of API secrets issued but not yet confirmed as saved. Returns 0 for inactive clients.
     pub fn unsaved_secrets(&self) -> usize {
         let activation = self.activated.as_ref().filter(|_| self.state() == ClientState::Active);
         activation.map_or(0, |activation| activation.unsaved.len())
@@ -259,13 +257,12 @@ impl Client {
         }
     }
 
-    /// Returns whether an unfinished rotation leads to `target`.
+    /// Returns whether an API key rotation to `target` is in progress.
     pub fn is_rotating_to(&self, target: ClientId) -> bool {
         self.rotated.as_ref().is_some_and(|rotated| rotated.to == target && rotated.finished_at.is_none())
     }
 
-    /// Returns whether an unfinished rotation leads to `target` in this direction. `is_rollback` is `true` for records
-    /// that return from the target because it was disabled.
+    /// Like [`is_rotating_to`](Self::is_rotating_to), but also checks whether the rotation is being rolled back.
     pub fn is_rotating(&self, target: ClientId, is_rollback: bool) -> bool {
         let is_aborted = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.is_aborted);
         self.is_rotating_to(target) && self.rotated.as_ref().is_some_and(|rotated| is_aborted(rotated) == is_rollback)
@@ -275,23 +272,24 @@ impl Client {
 /// The activation of an API key.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Activation {
-    /// When the secret was handed out.
+    /// When the API secret was issued.
     pub at: Timestamp,
     /// HKDF-SHA-256 of the secret; compared in constant time.
     #[serde(with = "serde_bytes")]
     pub verifier: [u8; 32],
-    /// Verifiers of all secrets that were shown. All of them are valid until one is saved or used.
+    /// Verifiers for all issued API secrets. Each stays valid until one is confirmed as saved or is used.
     pub unsaved: Vec<[u8; 32]>,
 }
 
 impl Activation {
     /// Returns whether a secret with this verifier is valid. Compares in constant time.
     pub fn accepts(&self, verifier: &[u8; 32]) -> bool {
-        let matches_unsaved = self.unsaved.iter().fold(Choice::from(0), |found, shown| found | shown.ct_eq(verifier));
+        let matches_unsaved =
+            self.unsaved.iter().fold(Choice::from(0), |found, candidate| found | candidate.ct_eq(verifier));
         (matches_unsaved | self.verifier.ct_eq(verifier)).into()
     }
 
-    /// Makes this secret the only valid one. Returns `false` if it is not valid.
+    /// Confirms this API secret and invalidates the others. Returns `false` if the secret is invalid.
     pub fn confirm_secret(&mut self, verifier: &[u8; 32]) -> bool {
         let is_valid = self.accepts(verifier);
         if is_valid {
@@ -302,46 +300,44 @@ impl Activation {
     }
 }
 
-/// A client's rotation to another client, as the source records it.
+/// API key rotation state stored on the old client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutgoingRotation {
-    /// The target.
+    /// The new client's id.
     pub to: ClientId,
     /// When the rotation was first requested.
     pub started_at: Timestamp,
     /// When the last record was moved.
     pub finished_at: Option<Timestamp>,
-    /// How to reach the target while the rotation is unfinished.
+    /// The new client's credentials, kept until the rotation finishes.
     pub target: Option<RotationTarget>,
 }
 
-/// The target of an unfinished rotation, as its source records it.
+/// The new client's credentials during an API key rotation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotationTarget {
-    /// The API key by which the target's record is found.
+    /// The new client's API key.
     pub key: ApiKey,
-    /// The target's record keys, sealed under the source's secret, so that the source can take its users back if the
-    /// target is disabled.
+    /// The new client's encryption keys, wrapped with the old API secret so that the rotation can be rolled back.
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
-    /// Set if the target was disabled: its records move back, and can then move to another client.
+    /// Whether the rotation is being rolled back because the new client was disabled.
     pub is_aborted: bool,
 }
 
-/// The source of an unfinished rotation, as its target records it.
+/// API key rotation state stored on the new client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IncomingRotation {
-    /// The source.
+    /// The old client's id.
     pub from: ClientId,
-    /// The API key by which the source's record is found.
+    /// The old client's API key.
     pub key: ApiKey,
-    /// The source's record keys, sealed under the target's secret, so that the target can serve users who have not
-    /// moved yet.
+    /// The old client's encryption keys, wrapped with the new API secret so that unmigrated users can be served.
     #[serde(with = "serde_bytes")]
     pub keys: Vec<u8>,
 }
 
-/// Counters of a client.
+/// Usage statistics for an API client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
     /// Users with a confirmed TOTP secret.
@@ -357,7 +353,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn api_key_is_written_as_40_hex_digits_and_parsed_back() {
+    fn api_key_round_trips_as_40_hex_digits() {
         let key = ApiKey::from([0xab; 20]);
         assert_eq!(key.to_string(), "ab".repeat(20));
         assert_eq!("AB".repeat(20).parse(), Ok(key.clone()));
@@ -370,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn api_key_of_another_system_can_be_a_uuid() {
+    fn imported_api_key_can_be_a_uuid() {
         let key: ApiKey = " EC7C2E16-5028-432F-8AF2-A79A64CF3BC1\n".parse().expect("a key");
         assert_eq!(key.to_string(), "ec7c2e16-5028-432f-8af2-a79a64cf3bc1");
         assert_eq!(key.to_string().parse(), Ok(key));
@@ -380,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn api_secret_of_another_system_can_be_a_text_of_32_characters() {
+    fn imported_api_secret_can_be_32_raw_characters() {
         for text in ["1ED18444-7238-410B-A536-D6C15A3C", "0123456789abcdef0123456789abcdef"] {
             let secret: ApiSecret = text.parse().expect("a secret");
             assert_eq!(secret.expose(), text.as_bytes());
@@ -392,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn api_secret_is_padded_base64_of_32_bytes_and_not_printed() {
+    fn api_secret_round_trips_as_base64_and_is_redacted_in_debug() {
         let secret = ApiSecret::new(Secret::new([7; 32]));
         assert_eq!(secret.to_text().expose().parse(), Ok(secret.clone()));
         let text = secret.to_text().expose().clone();

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// The options of a client.
+/// Settings for one API client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ClientOptions {
-    /// Whether refused codes are answered with status 401 in all cases, for clients that know no other status.
+    /// Whether every rejected code returns HTTP 401, for compatibility with legacy clients.
     pub refuses_with_401: bool,
     /// Lifetime of an unconfirmed enrolment in hours: 24 to 168.
     pub enrolment_hours: u16,

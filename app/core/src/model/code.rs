@@ -1,4 +1,4 @@
-//! One-time codes as people type them.
+//! Parsing of user-entered one-time codes.
 
 use std::str::FromStr;
 
@@ -10,10 +10,10 @@ use super::typed_text::code_chars;
 #[derive(Clone, Debug)]
 pub struct Code(Secret<String>);
 
-/// The maximum length of a text that is parsed, in characters.
+/// The maximum input length, in characters.
 const MAX_INPUT_CHARS: usize = 64;
 
-/// Error returned when a text is not a one-time code.
+/// Error returned when the input is not a one-time code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a code has 6 or 8 digits")]
 pub struct CodeError;

@@ -19,6 +19,6 @@ pub struct Email {
     pub created_at: Timestamp,
     /// When the email expires. If it is still in the queue at that time, it is dropped.
     pub expires_at: Timestamp,
-    /// The session that caused the email, if one did.
+    /// The session that triggered the email, if any.
     pub requested_by: Option<SessionHandle>,
 }

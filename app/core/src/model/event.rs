@@ -1,4 +1,4 @@
-//! The activity log of a holder, as its owner sees it.
+//! The user-facing activity log.
 
 use std::fmt;
 
@@ -9,13 +9,13 @@ use super::{FactorKind, Network, Timestamp};
 /// One entry of the activity log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// When it happened.
+    /// The event time.
     pub at: Timestamp,
-    /// What happened.
+    /// The event type.
     pub kind: EventKind,
-    /// The kind of factor that was affected or used.
+    /// The factor kind that was affected or used.
     pub factor: FactorKind,
-    /// Where it came from.
+    /// The client network or operator that caused the event.
     pub source: EventSource,
 }
 
@@ -44,28 +44,28 @@ impl fmt::Display for EventSource {
     }
 }
 
-/// What happened. The variant names are stored: a renamed variant keeps its old name by `#[serde(rename = "…")]`.
+/// The event type. Variant names are persisted, so renaming one requires `#[serde(rename = "…")]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EventKind {
     /// A factor was added.
     Enrolled,
-    /// A factor that was already enrolled was passed, for a step-up or on the walkthrough.
+    /// An enrolled factor was verified, during step-up or the walkthrough.
     Passed,
     /// A factor was renamed.
     Renamed,
     /// A factor was removed.
     Removed,
-    /// A security key was refused because its signature counter did not increase: it may have been copied.
+    /// A security key was rejected because its signature counter did not increase: it may have been copied.
     Cloned,
-    /// A security key was accepted that has become backup eligible: it may be synced to other devices.
+    /// A security key became backup eligible, so it may be synced to other devices.
     BecameSynced,
     /// A synced security key was accepted although its signature counter did not increase.
     CountNotRisen,
     /// The account was created.
     AccountMade,
-    /// A sign-in with this factor.
+    /// The user signed in.
     SignedIn,
-    /// A sign-out.
+    /// The user signed out.
     SignedOut,
     /// New recovery codes replaced the old ones.
     CodesRenewed,
@@ -73,9 +73,9 @@ pub enum EventKind {
     RecoveryUsed,
     /// The account's address was changed.
     AddressChanged,
-    /// The same change as [`AddressChanged`](Self::AddressChanged), as reported in the email to the replaced address.
+    /// The variant of [`AddressChanged`](Self::AddressChanged) used to notify the old email address.
     AddressReplaced,
-    /// The link "this was not me" in an email to a replaced address was used and restored that address.
+    /// A former email address was restored through a "This wasn't me" link.
     AddressRestored,
     /// A factor was rate limited after repeated failures.
     WrongAnswers,
@@ -87,7 +87,7 @@ pub enum EventKind {
     Exported,
     /// The account was deleted.
     Deleted,
-    /// A link "this was not me" was used.
+    /// A "This wasn't me" link was used.
     Disowned,
     /// A security key was approved for level 3.
     KeyApproved,
@@ -107,11 +107,10 @@ pub enum EventKind {
     AppPasswordRemoved,
 }
 
-/// A category of the activity log with its own capacity, so that events which can be repeated at will do not push out
-/// others.
+/// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActivityCategory {
-    /// Events that concern the whole account or warn of an intruder.
+    /// Account-wide changes and security warnings.
     Account,
     /// Factors added and removed.
     Factors,
@@ -148,7 +147,7 @@ impl ActivityCategory {
     }
 }
 
-/// Writes the name under which the event is stored.
+/// Formats the event type as its serialised name.
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.serialize(f)
@@ -156,7 +155,7 @@ impl fmt::Display for EventKind {
 }
 
 impl EventKind {
-    /// Returns whether the event makes factors usable or stronger, so that reporting it suspends them.
+    /// Returns whether the event adds or upgrades a factor, which its "This wasn't me" link would suspend.
     pub const fn adds_factor(self) -> bool {
         matches!(self, Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved)
     }
@@ -211,7 +210,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn repeated_event_hides_no_other_in_the_summary() {
+    fn summary_limits_events_per_kind() {
         let event = |at, kind| {
             let (factor, source) = (FactorKind::new("email"), EventSource::Operator);
             Event { at: Timestamp::from_secs(at), kind, factor, source }

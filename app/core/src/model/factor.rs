@@ -1,4 +1,4 @@
-//! The stored form of a factor of any kind.
+//! The factor record shared by all factor kinds.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{ChangeNumber, FactorId, Secret, SessionHandle, Timestamp, secret};
 
-/// The stable name of a kind of factor, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
+/// The stable name of a factor kind, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
 /// The name is stored and is part of the API.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
@@ -31,26 +31,26 @@ impl fmt::Display for FactorKind {
     }
 }
 
-/// The assurance that a verified factor gives, from weak to strong. [`Level`](crate::rules::level::Level) is derived
-/// from it.
+/// A factor's assurance level, from weakest to strongest. Determines the session's
+/// [`Level`](crate::rules::level::Level).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Grade {
     /// Access to a mailbox.
     #[default]
     Mail,
-    /// Possession of a shared secret or a recovery code, which can be phished, or of a key that such a code authorised.
+    /// A phishable factor (one-time or recovery code), or a security key that is not yet approved.
     Code,
-    /// Possession of an approved key, which signs for this site only. Cannot be phished.
+    /// An approved security key, which is phishing-resistant.
     Key,
 }
 
 impl Grade {
-    /// Returns the level that this grade gives, 1 to 3.
+    /// Returns the corresponding access level, 1 to 3.
     pub const fn level(self) -> u8 {
         self as u8 + 1
     }
 
-    /// Returns the grade that a level needs.
+    /// Returns the assurance required for an access level.
     pub const fn for_level(level: u8) -> Self {
         match level {
             0 | 1 => Self::Mail,
@@ -63,38 +63,37 @@ impl Grade {
 /// How a factor was added, which decides how far it is trusted; see [`assurance`](crate::assurance).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provenance {
-    /// The session that began the enrolment. Only it can see and confirm the unconfirmed factor.
+    /// The session that started the enrolment. Other sessions cannot see or confirm the pending factor.
     pub started_by: Option<SessionHandle>,
-    /// The change that added, kept or approved the factor.
+    /// The number of the account change that added, reinstated or approved the factor.
     pub added_by: ChangeNumber,
-    /// The grade of the proof that authorised adding it.
+    /// The assurance level of the session that added the factor.
     pub authorized_by: Grade,
-    /// Whether it is a security key that gives only level 2 until it is approved.
+    /// Whether this security key is limited to access level 2 pending approval.
     pub needs_approval: bool,
-    /// Whether it is a security key that has verified its user in a session that had passed the email code.
+    /// Whether this security key has performed user verification in an email-verified session.
     pub verified_user_with_email: bool,
 }
 
-/// The data of a factor, in a format that only its kind reads.
+/// Serialised factor state. The format depends on the factor kind.
 pub type FactorState = Secret<Vec<u8>>;
 
-/// One factor of a holder, enrolled or being enrolled.
+/// An enrolled or pending factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct FactorRecord {
-    /// Identifies the factor within its holder.
+    /// The factor id, unique per user.
     pub id: FactorId,
-    /// The kind of factor, which determines the format of `state`.
+    /// The factor kind, which determines the format of `state`.
     pub kind: FactorKind,
-    /// The factor's name on pages and in emails. The owner can choose it if the kind allows that.
+    /// The display name. Some factor kinds let the user change it.
     pub name: String,
     /// When the enrolment began.
     pub added_at: Timestamp,
-    /// When the first correct answer confirmed the enrolment. `None` while the factor is unconfirmed and does not
-    /// count.
+    /// When the enrolment was confirmed, or `None` while it is pending.
     pub confirmed_at: Option<Timestamp>,
     /// When the factor was last verified.
     pub last_used_at: Option<Timestamp>,
-    /// The kind's own data, secrets included.
+    /// Kind-specific state, including secrets.
     #[serde(with = "secret::bytes")]
     pub state: FactorState,
     /// How the factor was added.
@@ -102,13 +101,13 @@ pub struct FactorRecord {
 }
 
 impl FactorRecord {
-    /// Returns a factor whose enrolment begins at `now`.
+    /// Creates a factor with a pending enrolment.
     pub fn unconfirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
         let provenance = Provenance::default();
         Self { id, kind, name, added_at: now, confirmed_at: None, last_used_at: None, state, provenance }
     }
 
-    /// Returns a factor that is usable from `now` on.
+    /// Creates a confirmed factor.
     pub fn confirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
         Self { confirmed_at: Some(now), ..Self::unconfirmed(id, kind, name, state, now) }
     }

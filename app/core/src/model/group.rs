@@ -1,4 +1,4 @@
-//! Groups of accounts, used in the gate's access rules.
+//! Account groups, used in forward auth access rules.
 
 use std::fmt;
 use std::str::FromStr;
@@ -14,7 +14,7 @@ const MAX_CHARS: usize = 32;
 #[serde(into = "String", try_from = "String")]
 pub struct GroupName(String);
 
-/// Error returned when a text is not the name of a group.
+/// Error returned when parsing a [`GroupName`] fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a group has 1 to 32 letters, digits, dots, dashes or underscores")]
 pub struct InvalidGroup;
@@ -29,7 +29,7 @@ impl GroupName {
 impl FromStr for GroupName {
     type Err = InvalidGroup;
 
-    /// Parses a name in any case.
+    /// Parses a group name and converts it to lower case.
     fn from_str(text: &str) -> Result<Self, InvalidGroup> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".-_".contains(&byte);
         let is_valid = (1..=MAX_CHARS).contains(&text.len()) && text.bytes().all(is_allowed);

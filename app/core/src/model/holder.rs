@@ -1,5 +1,5 @@
-//! A holder's factors and sessions: one record with one revision, so that accepting an answer, consuming it and
-//! recording the proof are one conditional write.
+//! The user record. Factors and sessions share one record, so that a single compare-and-set can both consume a code and
+//! mark the session as verified.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,100 +8,98 @@ use super::{
     Timestamp,
 };
 
-/// A factor that a session verified, and when. Levels and step-ups are derived from these.
+/// A successful factor verification in a session. Used to compute access levels and step-up requirements.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
-    /// The factor, by its id.
+    /// The id of the verified factor.
     pub factor: FactorId,
-    /// The assurance grade of the factor.
+    /// The factor's assurance level.
     pub grade: Grade,
-    /// When it was verified.
+    /// The verification time.
     pub at: Timestamp,
-    /// Whether it was a passkey that opened the session alone: it also verified its user, by PIN or biometrics, which
-    /// counts as a second factor.
+    /// Whether this was a passkey-only sign-in, where user verification (PIN or biometrics) is the second factor.
     pub is_passkey_sign_in: bool,
 }
 
 impl Proof {
-    /// Returns a proof that is not a passkey sign-in.
+    /// Creates a verification record with `is_passkey_sign_in` unset.
     pub const fn new(factor: FactorId, grade: Grade, at: Timestamp) -> Self {
         Self { factor, grade, at, is_passkey_sign_in: false }
     }
 }
 
-/// A session as its holder's record refers to it: by its handle, never by the id in the cookie.
+/// A session's entry in the user record. It never contains the cookie's session id.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct SessionEntry {
     /// Identifies the session.
     pub handle: SessionHandle,
-    /// The factors that the session verified, each once.
+    /// The latest verification of each factor in this session.
     pub proofs: Vec<Proof>,
-    /// Set for sessions of an account.
+    /// Sign-in details. `None` for anonymous sessions.
     pub origin: Option<SessionOrigin>,
 }
 
-/// How a session of an account began, and when it was last used. Shown to the owner.
+/// Sign-in and last-use details, shown in the account's session list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SessionOrigin {
     /// When the sign-in took place.
     pub at: Timestamp,
     /// When the session was last used, to the minute.
     pub seen_at: Timestamp,
-    /// The browser and its system.
+    /// The browser and operating system.
     pub browser: BrowserName,
     /// The network from which the session was last used.
     pub network: String,
-    /// Whether the sign-in took place in a trusted browser, which takes the place of a second factor.
+    /// Whether the second factor was skipped because the browser was trusted.
     pub is_remembered: bool,
     /// Whether the sign-in redeemed a recovery link.
     pub is_recovery: bool,
 }
 
-/// Everything that belongs to one holder: a visitor, an account or a subject of a client.
+/// The user record of an anonymous visitor, an account or an API client's user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Holder {
-    /// The factors that are not suspended, in the order in which they were added.
+    /// The non-suspended factors, oldest first.
     pub factors: Vec<FactorRecord>,
-    /// The holder's sessions. A subject of a client has none.
+    /// The user's sessions. Always empty for API client users.
     pub sessions: Vec<SessionEntry>,
-    /// Set if the holder is an account.
+    /// Account data, if the user has an account.
     pub account: Option<Account>,
-    /// Set if the holder is a subject of a client.
+    /// Set if the user belongs to an API client.
     pub subject: Option<Subject>,
 }
 
-/// The data of a [`Holder`] that is a subject: a user of a client.
+/// Data specific to an API client's user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject {
-    /// The name by which the client refers to the user.
+    /// The user id exposed to the API client.
     pub id: SubjectId,
-    /// Set while the record moves to another client.
+    /// Set while an API key rotation is migrating this record.
     pub transfer: Option<TransferState>,
 }
 
-/// The state of a subject's record in a rotation, which moves it to another client. It ensures that the record always
-/// exists in at least one place and changes in only one.
+/// A user record's migration state during API key rotation. Ensures that at least one copy exists and only one is
+/// writable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TransferState {
-    /// The record is about to be copied to the target and no longer changes here.
+    /// The record is read-only and about to be copied to the new client.
     Leaving,
-    /// The user was removed during the rotation. The marker stays for a while, so that a slow copy does not restore the
-    /// user.
+    /// A tombstone for a user deleted during the rotation, so that an in-flight copy cannot restore the user.
     Removed,
 }
 
 impl Holder {
-    /// Returns a new subject without factors.
+    /// Creates an API client user with no factors.
     pub fn new_subject(id: SubjectId) -> Self {
         Self { subject: Some(Subject { id, transfer: None }), ..Self::default() }
     }
 
-    /// Returns the state of a subject's record in a rotation, if it is part of one.
+    /// Returns the migration state if an API key rotation is moving this record.
     pub fn transfer(&self) -> Option<&TransferState> {
         self.subject.as_ref()?.transfer.as_ref()
     }
 
-    /// Returns the account's [`sign_in_epoch`](Account::sign_in_epoch); `None` for other holders.
+    /// Returns the [`sign_in_epoch`](Account::sign_in_epoch), or `None` if the user has no account.
     pub fn sign_in_epoch(&self) -> Option<u64> {
         self.account.as_ref().map(|account| account.sign_in_epoch)
     }
@@ -121,12 +119,12 @@ impl Holder {
         self.factors.iter().chain(self.suspended())
     }
 
-    /// As [`factor`](Self::factor), including suspended ones.
+    /// Like [`factor`](Self::factor), but also finds suspended factors.
     pub fn any_factor(&self, id: FactorId) -> Option<&FactorRecord> {
         self.all_factors().find(|factor| factor.id == id)
     }
 
-    /// Returns the factor of a kind of which a holder has at most one.
+    /// Returns the first factor of `kind`. Intended for kinds limited to one per user.
     pub fn find_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
         self.factors.iter().find(|factor| factor.kind == *kind)
     }
@@ -136,7 +134,7 @@ impl Holder {
         self.factors.iter_mut().find(|factor| factor.kind == *kind)
     }
 
-    /// Returns whether the session belongs to this holder. An account's session is valid only while its handle is in
+    /// Returns whether the session belongs to this user. An account's session is valid only while its handle is in
     /// the account's record; a visitor's session ends when the visitor becomes an account.
     pub fn has_session(&self, session: &Session) -> bool {
         match (session.kind, &self.account) {
@@ -151,18 +149,17 @@ impl Holder {
         self.sessions.iter().find(|session| session.handle == handle)
     }
 
-    /// Returns how the session began, if it is a session of an account.
+    /// Returns the session's sign-in details, or `None` if it is not signed in.
     pub fn session_origin(&self, handle: SessionHandle) -> Option<&SessionOrigin> {
         self.session(handle)?.origin.as_ref()
     }
 
-    /// Returns the factors that the session verified. Returns none if the session is not recorded.
+    /// Returns the session's factor verifications, or an empty slice if the session is unknown.
     pub fn proofs(&self, handle: SessionHandle) -> &[Proof] {
         self.session(handle).map_or(&[], |session| &session.proofs)
     }
 
-    /// Records that a session verified a factor. A later proof of the same factor replaces the earlier one, but keeps
-    /// its `is_passkey_sign_in` flag.
+    /// Records a factor verification, replacing any earlier one for that factor but preserving `is_passkey_sign_in`.
     pub fn record_proof(&mut self, handle: SessionHandle, mut proof: Proof) {
         let session = match self.sessions.iter().position(|session| session.handle == handle) {
             Some(at) => &mut self.sessions[at],
@@ -174,8 +171,7 @@ impl Holder {
         session.proofs.push(proof);
     }
 
-    /// Removes a factor and all proofs made with it. Ends every session that passed the factor, except the session
-    /// `actor` that removes it.
+    /// Removes a factor and its verifications, and revokes every session that used it, except `actor`.
     pub fn remove(&mut self, id: FactorId, actor: Option<SessionHandle>) {
         self.factors.retain(|factor| factor.id != id);
         let used_factor = |session: &SessionEntry| session.proofs.iter().any(|proof| proof.factor == id);

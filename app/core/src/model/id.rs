@@ -1,5 +1,4 @@
-//! Random identifiers of 128 bits, written as 22 characters of unpadded base64url. An id contains no information about
-//! what it names.
+//! Opaque random 128-bit identifiers, encoded as unpadded base64url.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,7 +6,7 @@ use std::str::FromStr;
 use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
 
-/// Error returned when a text is not an identifier of the expected form.
+/// Error returned when parsing an identifier fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("not an id")]
 pub struct IdError;
@@ -68,21 +67,21 @@ macro_rules! id {
 }
 
 id! {
-    /// Identifies a holder: a visitor, an account or a subject. The id does not reveal which, so that a new account can
-    /// take over a visitor's holder without copying it.
+    /// A user id. Visitors, accounts and API client users share one format, so that a visitor can become an account
+    /// without copying the record.
     HolderId
 }
 id! {
-    /// Identifies a session for its whole life, while the id in its cookie rotates. Not a credential.
+    /// A stable session identifier that survives session id rotation. Not a credential.
     SessionHandle
 }
 id! {
-    /// Identifies a factor within its holder.
+    /// Identifies one of a user's factors.
     FactorId
 }
 
 id! {
-    /// Identifies a client's records. A rotation to a new API key moves the records to another client with another id.
+    /// Identifies an API client. API key rotation creates a client with a new id.
     ClientId
 }
 
@@ -92,7 +91,7 @@ id! {
 }
 
 id! {
-    /// Identifies the drills of a quorum's group. Everybody who knows it can see them, answer, and start one.
+    /// Identifies a quorum group's drills. Acts as a bearer token for viewing, starting and responding to them.
     DrillId
 }
 
@@ -102,12 +101,12 @@ id! {
 }
 
 id! {
-    /// Identifies a browser to one account, which recognises the browser at the next sign-in. Not a credential.
+    /// A per-account browser id, used to recognise the browser at the next sign-in. Not a credential.
     DeviceId
 }
 
 impl DeviceId {
-    /// Returns whether both ids were created for the same account, which their first four bytes identify.
+    /// Returns whether both device ids have the same four-byte account prefix.
     pub fn has_same_account(&self, other: &Self) -> bool {
         self.0.first_chunk::<4>() == other.0.first_chunk::<4>()
     }

@@ -4,17 +4,17 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// Declares [`Language`] from a list of variants, each with its tag and its own name.
+/// Declares [`Language`] from a list of variants, language tags and native names.
 macro_rules! languages {
     ($($(#[$attribute:meta])? $variant:ident: $tag:literal, $name:literal;)+) => {
-        /// A language of pages and emails. Its texts are in `app/i18n/<tag>`.
+        /// A supported UI and email language. Translations are in `app/i18n/<tag>`.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Language {
             $(#[doc = $name] #[serde(rename = $tag)] $(#[$attribute])? $variant,)+
         }
 
         impl Language {
-            /// All languages, in the order of declaration and of the language menu.
+            /// All languages, in menu order.
             pub const ALL: [Self; [$($tag),+].len()] = [$(Self::$variant),+];
 
             /// Returns the language tag (RFC 5646).
@@ -22,7 +22,7 @@ macro_rules! languages {
                 match self { $(Self::$variant => $tag),+ }
             }
 
-            /// Returns the name of the language in the language itself.
+            /// Returns the language's native name.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name),+ }
             }
@@ -38,9 +38,9 @@ languages! {
 }
 
 impl Language {
-    /// Chooses a language by the value of an `Accept-Language` header (RFC 9110 12.5.4): the one with the highest
+    /// Chooses a language by the value of an `Accept-Language` header (RFC 9110 §12.5.4): the one with the highest
     /// quality value, or the first of several with the same value. Each range is shortened until it matches (lookup,
-    /// RFC 4647 3.4), so `de-CH` selects German. Returns `None` if no range matches.
+    /// RFC 4647 §3.4), so `de-CH` selects German. Returns `None` if no range matches.
     pub fn negotiate(header: &str) -> Option<Self> {
         let mut best: Option<(Self, f32)> = None;
         for range in header.split(',').take(MAX_RANGES) {

@@ -1,5 +1,5 @@
 //! The types of the domain: what is stored, shown and passed around. Nothing here has side effects or depends on a
-//! particular kind of factor.
+//! particular factor kind.
 
 mod account;
 mod address;

@@ -1,105 +1,105 @@
-//! Refusals: errors that a caller can act on.
+//! Client errors: the reasons a request can be rejected.
 
 use serde::{Deserialize, Serialize};
 
 use super::{AddressError, FactorId, FactorKind, KeyResponseError, Timestamp};
 
-/// The reason why a use case refused a request, for the caller to act on.
+/// The reason a request was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Refusal {
     /// There is no session, or it has ended.
     NoSession,
     /// A required field is empty.
     Missing,
-    /// The text is not a one-time code. It does not count as an attempt.
+    /// The input is not a well-formed one-time code. Not counted as an attempt.
     NotACode,
-    /// The text is not an email address that Postern can send to.
+    /// The input is not a supported email address.
     NotAnAddress(AddressError),
     /// A setting is out of range; holds the name of the field.
     BadSetting(String),
-    /// The answer is wrong.
+    /// The submitted code is wrong.
     Wrong {
         /// When the next attempt is allowed.
         next: NextAttempt,
-        /// A possible reason. Given only while the enrolment is unconfirmed.
+        /// The likely cause. Only provided during enrolment.
         hint: Option<Hint>,
     },
-    /// The answer is right, but was accepted before.
+    /// The code is valid but has already been used.
     Replayed {
-        /// When the next code is accepted. `None` if that is as soon as the owner generates one.
+        /// When the next code becomes valid, or `None` if one can be generated immediately.
         fresh_at: Option<Timestamp>,
         /// When the next attempt is allowed.
         next: NextAttempt,
     },
-    /// There were too many wrong answers in a row.
+    /// Backoff is in effect after too many consecutive failures.
     Throttled {
         /// When the next attempt is allowed.
         until: Timestamp,
     },
-    /// There were so many wrong answers in a row that the factor is locked until its owner passes another one.
+    /// The factor is locked out until the user verifies a different factor.
     Blocked,
     /// There is no such factor, or its enrolment has expired.
     NotEnrolled,
-    /// The holder has a confirmed factor of this kind already.
+    /// The user has a confirmed factor of this kind already.
     AlreadyEnrolled,
     /// The session has no pending email code.
     NoPendingCode,
-    /// There were too many wrong answers to the email code.
+    /// The email code was invalidated after too many failed attempts.
     CodeVoid {
         /// When a new code can be requested.
         resend_at: Timestamp,
     },
-    /// An email was sent to this session moments ago.
+    /// The resend cooldown has not elapsed.
     SendTooSoon {
-        /// When the next one can be requested.
+        /// When another email can be requested.
         until: Timestamp,
     },
     /// Too many emails were requested within an hour.
     TooManySends {
-        /// When the next one can be requested.
+        /// When another email can be requested.
         until: Timestamp,
         /// The limit that was reached.
         limit: SendLimit,
     },
-    /// The response of a security key was refused at registration.
+    /// The security key's registration response is invalid.
     BadRegistration(KeyResponseError),
-    /// The response of a security key was refused at authentication.
+    /// The security key's assertion is invalid.
     BadAssertion(KeyResponseError),
     /// The signature counter of a security key did not increase, so the key may have been copied.
     Cloned {
-        /// The key.
+        /// The security key's factor id.
         factor: FactorId,
     },
-    /// The holder has the maximum number of security keys.
+    /// The user has the maximum number of security keys.
     TooManyKeys,
     /// The account has the maximum number of app passwords.
     TooManyAppPasswords,
     /// Too many WebAuthn or U2F challenges were requested.
     TooManyChallenges {
-        /// When the next one can be requested.
+        /// When another challenge can be requested.
         until: Timestamp,
     },
     /// Recovery codes were renewed too often.
     TooManyRenewals {
-        /// When they can be renewed again.
+        /// When the recovery codes can be regenerated.
         until: Timestamp,
     },
-    /// A factor must be verified again first.
+    /// Step-up authentication is required.
     StepUp {
-        /// The kinds of factor that are accepted for it.
+        /// The factor kinds accepted for the step-up.
         with: Vec<FactorKind>,
     },
     /// The portal requires a second factor, and the account has none or would have none after the change.
     SecondFactorNeeded,
-    /// The change needs a proof by an approved security key, and the account has no usable one.
+    /// The change requires an approved security key, but none is usable.
     ApprovedKeyNeeded,
-    /// The owner could not sign in after removing this factor.
+    /// Removing this factor would lock the user out.
     LastUsableFactor,
     /// The factor, or one that a new factor would replace, is suspended.
     Suspended,
     /// The address is reserved, because it belonged to an account with a second factor.
     AddressReserved,
-    /// The address is not a former address that is reserved.
+    /// The email address is not reserved.
     AddressNotReserved,
     /// The address of an account can be changed only on the account page.
     AddressOfAccount,
@@ -111,50 +111,48 @@ pub enum Refusal {
     SignUpClosed,
     /// There is no pending sign-in.
     NoSignIn,
-    /// A report or recovery link has expired or is not valid.
+    /// A "This wasn't me" link or recovery link is expired or invalid.
     LinkExpired,
-    /// The link "this was not me" is about a change that was reported already.
+    /// The change has already been reported through a "This wasn't me" link.
     LinkUsed,
     /// An account had this address until recently, and its owner can restore it.
     AddressReplaced {
         /// When the address becomes free.
         until: Timestamp,
     },
-    /// A factor that is to be kept in a new account was not verified recently.
+    /// A factor being carried over to a new account was not verified recently.
     NotRecentlyVerified,
-    /// The text is not a recovery code. It does not count as an attempt.
+    /// The input is not a well-formed recovery code. Not counted as an attempt.
     NotARecoveryCode,
-    /// The text typed as a confirmation is not the expected one.
+    /// The confirmation text does not match.
     NotConfirmed,
-    /// The network has created too many sessions.
+    /// The per-network rate limit on new sessions was exceeded.
     TooManySessions {
-        /// When it can begin another.
+        /// When another session can be created.
         until: Timestamp,
     },
 }
 
-/// The limit that refused an email. All of them count within an hour.
-/// [`Refusal::TooManySends`] carries it, so that the refusal can name the reason.
+/// The hourly email rate limit that caused [`Refusal::TooManySends`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SendLimit {
-    /// Emails to one address, whichever network or browser requests them.
+    /// The limit per recipient.
     Address,
-    /// Emails requested by one network.
+    /// The limit per client network.
     Network,
-    /// Emails requested by one IPv6 /48.
+    /// The limit per IPv6 /48.
     Site,
-    /// Emails to one address requested by one network.
+    /// The limit per recipient and client network.
     AddressAndNetwork,
-    /// Emails to one address requested by a browser that has signed in to its account before.
+    /// The limit per recipient and known browser.
     AddressAndDevice,
-    /// All emails of this portal.
+    /// The global limit.
     Portal,
 }
 
 impl Refusal {
-    /// Returns the stable name of the refusal's problem type: the part after `urn:postern:` in an API response. The log
-    /// uses it too.
+    /// Returns the stable error code used in logs and, after `urn:postern:`, as the API problem type.
     pub const fn code(&self) -> &'static str {
         match self {
             Self::NoSession => "no-session",
@@ -200,8 +198,8 @@ impl Refusal {
         }
     }
 
-    /// Returns whether the refusal is about the text that was typed, not about the time or the caller.
-    pub const fn is_about_input(&self) -> bool {
+    /// Returns whether the error was caused by the user's input, rather than by a rate limit or missing permission.
+    pub const fn is_input_error(&self) -> bool {
         matches!(
             self,
             Self::Missing
@@ -221,10 +219,10 @@ impl Refusal {
     }
 }
 
-/// When another attempt is allowed after a wrong answer.
+/// When a retry is allowed after a failed attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NextAttempt {
-    /// Now. Holds how many more wrong answers are allowed before the first wait.
+    /// Immediately. Holds the number of attempts left before backoff starts.
     Left(u32),
     /// Not before this time.
     At(Timestamp),
@@ -232,15 +230,15 @@ pub enum NextAttempt {
     Never,
 }
 
-/// A possible reason for a wrong code. Given only while the enrolment is unconfirmed, when it helps only the owner.
+/// The likely cause of a wrong code. Only provided during enrolment, so that it cannot help an attacker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Hint {
-    /// The app's clock is off.
+    /// The authenticator app's clock is skewed.
     Clock {
-        /// How many seconds it is ahead; negative if it is behind.
+        /// The clock skew in seconds; negative if the app is behind.
         ahead_secs: i64,
     },
-    /// The app ignored a setting.
+    /// The authenticator app uses different OTP parameters.
     Setting {
         /// The algorithm that the app uses.
         algorithm: String,
@@ -249,9 +247,9 @@ pub enum Hint {
         /// The period that the app uses, in seconds. `None` for HOTP.
         period: Option<u64>,
     },
-    /// The app is at another counter.
+    /// The HOTP counter is out of sync.
     Counter {
-        /// The counter of the app's code.
+        /// The counter value that produced the submitted code.
         app_at: u64,
         /// The next expected counter.
         expected: u64,

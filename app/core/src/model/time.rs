@@ -41,7 +41,7 @@ impl Timestamp {
         Duration::from_millis(u64::try_from(later.0.saturating_sub(self.0)).unwrap_or(0))
     }
 
-    /// Returns the seconds from `self` to `later`, rounded up: the value of `Retry-After` (RFC 9110 10.2.3).
+    /// Returns the seconds from `self` to `later`, rounded up: the value of `Retry-After` (RFC 9110 §10.2.3).
     pub fn secs_until(self, later: Self) -> u64 {
         let wait = self.until(later);
         wait.as_secs() + u64::from(wait.subsec_nanos() > 0)
@@ -89,7 +89,7 @@ impl fmt::Display for Timestamp {
     }
 }
 
-/// Error returned when a text is not an RFC 3339 timestamp.
+/// Error returned when the input is not an RFC 3339 timestamp.
 #[derive(Debug, thiserror::Error)]
 #[error("give a time like 2027-01-15T08:00:00Z (RFC 3339)")]
 pub struct InvalidTime;
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn formatted_times_are_read_back_in_any_time_zone() {
+    fn rfc3339_round_trips_and_accepts_utc_offsets() {
         let at = Timestamp::from_secs(1_800_000_000);
         assert_eq!(at.rfc3339().parse::<Timestamp>().expect("a time"), at);
         assert_eq!(

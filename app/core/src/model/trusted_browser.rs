@@ -1,4 +1,4 @@
-//! Browsers in which an email code is enough to sign in to an account that has a second factor.
+//! Trusted browsers, which skip the second factor at sign-in.
 
 use std::time::Duration;
 
@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 
 use super::{BrowserName, DeviceId, Session, SessionHandle, Timestamp};
 
-/// The maximum number of trusted browsers of an account. Beyond it, a new one replaces the oldest.
+/// The maximum number of trusted browsers per account. The oldest is evicted first.
 const MAX_TRUSTED_BROWSERS: usize = 20;
 
-/// A browser that its owner trusts since a sign-in with a second factor.
+/// A browser that the user marked as trusted during a two-factor sign-in.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct TrustedBrowser {
-    /// The session that began with that sign-in. Identifies the entry and grants nothing.
+    /// The session in which the browser was trusted. Used only as the entry's id.
     pub session: SessionHandle,
     /// The id in the browser's device cookie. Every sign-in replaces it.
     pub device: DeviceId,
-    /// The browser and its system.
+    /// The browser and operating system.
     pub browser: BrowserName,
     /// When the browser was trusted.
     pub since: Timestamp,
@@ -54,7 +54,7 @@ impl TrustedBrowsers {
         self.0.drain(..surplus);
     }
 
-    /// Replaces the ids in a browser's cookies (`cookie_ids`) by `new_id`.
+    /// Rotates a browser's device id from `cookie_ids` to `new_id`.
     pub fn renew(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId, now: Timestamp) {
         for browser in self.0.iter_mut().filter(|browser| cookie_ids.contains(&browser.device)) {
             (browser.device, browser.last_used) = (new_id, now);
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn trust_expires_after_its_lifetime_or_a_shorter_limit() {
+    fn trust_expires_at_earlier_of_stored_expiry_and_configured_ttl() {
         let mut browsers = TrustedBrowsers::default();
         browsers.add(browser(1, 1_000));
         let count = |ttl, secs| browsers.live(ttl, Timestamp::from_secs(secs)).count();

@@ -1,5 +1,4 @@
-//! Normalises text that people type and paste, in one place for codes, keys, shares, addresses and names: removes
-//! characters without meaning, and reads the decimal digits of every script.
+//! User input normalisation: strips separators and invisible characters, and converts Unicode digits to ASCII.
 
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory as _};
 
@@ -14,8 +13,7 @@ pub fn is_dash(c: char) -> bool {
     c == '\u{2212}' || c.general_category() == GeneralCategory::DashPunctuation
 }
 
-/// Returns whether a character may stand between the characters of a code: white space, a dash or an invisible
-/// character.
+/// Returns whether `c` is an ignorable separator in a code: white space, a dash or an invisible character.
 pub fn is_filler(c: char) -> bool {
     c.is_whitespace() || is_dash(c) || is_invisible(c)
 }
@@ -38,9 +36,9 @@ pub fn digit_value(c: char) -> Option<u8> {
     if !is_digit(code) {
         return None;
     }
-    // The longest row has five sets of ten: the mathematical digits.
-    let before = (1..=50).take_while(|distance| code.checked_sub(*distance).is_some_and(is_digit)).count();
-    u8::try_from(before % 10).ok()
+    // The longest contiguous run is the 50 mathematical digits.
+    let preceding_digits = (1..=50).take_while(|distance| code.checked_sub(*distance).is_some_and(is_digit)).count();
+    u8::try_from(preceding_digits % 10).ok()
 }
 
 /// Returns the ASCII digit for a digit of any script, and any other character unchanged.
@@ -48,8 +46,7 @@ pub fn ascii_digit(c: char) -> char {
     digit_value(c).map_or(c, |value| char::from(b'0' + value))
 }
 
-/// Returns the meaningful characters of a typed code: without fillers, and with digits in ASCII. Returns `None` if the
-/// text has more than `max_chars` characters.
+/// Strips separators from a code and converts its digits to ASCII. Returns `None` if `input` exceeds `max_chars`.
 pub fn code_chars(input: &str, max_chars: usize) -> Option<impl Iterator<Item = char>> {
     is_within_length(input, max_chars).then(|| input.chars().filter(|c| !is_filler(*c)).map(ascii_digit))
 }
@@ -70,20 +67,19 @@ pub enum NameError {
     /// Nothing is left after removing invisible characters.
     #[error("it is empty")]
     Empty,
-    /// It has more characters than the caller allows.
+    /// The name exceeds the maximum length.
     #[error("it is too long")]
     TooLong,
-    /// It contains a character that could rearrange the text around the name.
+    /// The name contains a control character, line break or bidi override.
     #[error("it holds a control character, a line break or a change of direction")]
     Control,
 }
 
-/// Normalises a name that is stored and shown: of a factor, a portal, an issuer, an account or a custodian. Removes
-/// invisible characters, so that two names that look the same are the same.
+/// Validates a display name and strips invisible characters, so that identical-looking names compare equal.
 ///
 /// # Errors
-/// Refuses control characters, line breaks and bidi overrides, because they could rearrange the text around the
-/// name. Also refuses a name that is empty or has more than `max_chars` characters.
+/// Rejects control characters, line breaks and bidi overrides, because they could rearrange the text around the
+/// name. Also rejects a name that is empty or has more than `max_chars` characters.
 pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if text.chars().any(overrides_direction) {
         return Err(NameError::Control);
@@ -103,9 +99,8 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if is_within_length(&name, max_chars) { Ok(name) } else { Err(NameError::TooLong) }
 }
 
-/// Normalises a name that another program wrote, when refusing it would mean refusing the key that it belongs to.
-/// Removes invisible characters, and replaces control characters, line breaks and runs of white space by one space. The
-/// result can be empty. Returns `None` if it has more than `max_chars` characters.
+/// Sanitises a name from an imported setup key: strips invisible characters, and collapses control characters and white
+/// space into single spaces. The result may be empty. Returns `None` if it exceeds `max_chars`.
 pub fn imported_name(text: &str, max_chars: usize) -> Option<String> {
     let visible = text.chars().map(|c| if c.is_control() { ' ' } else { c }).filter(|c| !is_invisible(*c));
     let name = visible.collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ");
@@ -121,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn decimal_digits_of_every_script_have_their_value() {
+    fn digit_value_parses_non_ascii_decimal_digits() {
         for (zero, script) in [
             ('0', "ASCII"),
             ('\u{660}', "Arabic"),
@@ -146,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn every_decimal_digit_of_unicode_is_in_a_row_of_ten() {
+    fn unicode_decimal_digits_form_contiguous_runs_of_ten() {
         let digits: Vec<char> =
             ('\0'..=char::MAX).filter(|c| c.general_category() == GeneralCategory::DecimalNumber).collect();
         assert!(digits.len() >= 680 && digits.len().is_multiple_of(10), "{}", digits.len());
@@ -166,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn name_is_normalised_or_refused_with_the_reason() {
+    fn display_name_strips_invisible_characters_and_rejects_invalid_input() {
         assert_eq!(display_name(" Ada\u{200b}\u{ad}\u{200f} Byron\u{feff} ", 40).as_deref(), Ok("Ada Byron"));
         assert_eq!(display_name("Zoë 🔑 名前", 40).as_deref(), Ok("Zoë 🔑 名前"));
         for (bad, error) in [

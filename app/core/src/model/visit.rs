@@ -11,45 +11,45 @@ use serde::{Deserialize, Serialize};
 
 use super::{DeviceId, EmailAddress, FactorId, HolderId, Language, Refusal, SessionHandle, Timestamp};
 
-/// A browser's session. It is stored sealed, under a hash of the id in the cookie. The id itself is not part of it.
+/// A browser session. Stored encrypted and keyed by a hash of the session id, which is never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Session {
-    /// Identifies the session for its whole life, while the id in the cookie changes.
+    /// A stable identifier that survives session id rotation.
     pub handle: SessionHandle,
-    /// The visitor or the account.
+    /// The id of the visitor or account that owns the session.
     pub holder: HolderId,
-    /// Whether the holder is a visitor or an account.
+    /// Whether the user is a visitor or an account.
     pub kind: SessionKind,
     /// When the session began.
     pub started_at: Timestamp,
-    /// When the session ends at the latest. A visitor's holder, with all its factors, ends at the same time.
+    /// The absolute expiry. An anonymous visitor's record and factors expire with the session.
     pub expires_at: Timestamp,
-    /// The sign-in that waits for its second factor, if there is one. It grants nothing.
+    /// The sign-in awaiting a second factor, if any. Grants no access.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<PendingSignIn>,
 }
 
-/// A sign-in whose email code was right and whose second factor is outstanding.
+/// A sign-in that has passed email verification and is awaiting a second factor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PendingSignIn {
     /// The account.
     pub holder: HolderId,
     /// The account's address, to which the email code was sent.
     pub address: EmailAddress,
-    /// When the right email code was entered.
+    /// When the email code was verified.
     pub proved_at: Timestamp,
-    /// The account's `sign_in_epoch` at that time. The sign-in ends when the account's value rises.
+    /// The account's `sign_in_epoch` when the sign-in started. The sign-in is invalid once they differ.
     pub epoch: u64,
-    /// When the sign-in ends.
+    /// When the pending sign-in expires.
     pub expires_at: Timestamp,
-    /// Set if `address` is a former address, proved by a report link, which the sign-in restores: its email factor.
+    /// The former email factor to restore, if the sign-in started from a "This wasn't me" link.
     pub restores: Option<FactorId>,
 }
 
-/// The type of holder that a session belongs to.
+/// Whether a session is anonymous or signed in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SessionKind {
-    /// A visitor: the holder belongs to this browser only and ends with the session.
+    /// An anonymous visitor, whose data expires with the session.
     #[default]
     Visitor,
     /// An account. The session is valid only while its handle is in the account's record.
@@ -57,21 +57,20 @@ pub enum SessionKind {
 }
 
 impl Session {
-    /// The maximum difference assumed between the clocks of several instances.
+    /// The maximum tolerated clock skew between instances.
     pub const SKEW: Duration = Duration::from_mins(1);
 
     /// Checks that the session is live.
     ///
     /// # Errors
-    /// Fails with [`Refusal::NoSession`] if the session has ended, or if it begins in the future: then it was written
-    /// by a clock that was ahead, and would last too long.
+    /// [`Refusal::NoSession`] if the session has expired, or starts in the future because of clock skew.
     pub fn check_live(&self, now: Timestamp) -> Result<(), Refusal> {
         let has_started = self.started_at <= now + Self::SKEW;
         if has_started && now < self.expires_at { Ok(()) } else { Err(Refusal::NoSession) }
     }
 }
 
-/// A session, and the origin of the current request.
+/// The request context: session, client network and browser.
 #[derive(Clone, Debug)]
 pub struct Visit {
     /// The session.
@@ -85,12 +84,12 @@ pub struct Visit {
 }
 
 impl Visit {
-    /// Creates a visit that is not tied to a session cookie.
+    /// Creates a request context that is not tied to a session cookie.
     pub fn new(session: Session, network: Network, browser: Browser) -> Self {
         Self { session, network, browser, elevation: Elevation::default() }
     }
 
-    /// Returns whether the session is one of an account.
+    /// Returns whether the session belongs to an account.
     pub fn is_signed_in(&self) -> bool {
         self.session.kind == SessionKind::Account
     }
@@ -101,12 +100,12 @@ impl Visit {
 pub struct Elevation(Arc<AtomicBool>);
 
 impl Elevation {
-    /// Records whether a stored change gave the session more privileges.
+    /// Sets the flag if `elevated` is true.
     pub fn record(&self, elevated: bool) {
         self.0.fetch_or(elevated, Ordering::Relaxed);
     }
 
-    /// Returns whether any recorded change did.
+    /// Returns whether the session gained privileges during this request.
     pub fn occurred(&self) -> bool {
         self.0.load(Ordering::Relaxed)
     }
@@ -115,15 +114,15 @@ impl Elevation {
 /// The browser that sends a request, as described by its headers and cookies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Browser {
-    /// The browser and its system.
+    /// The browser and operating system.
     pub name: BrowserName,
-    /// The ids by which accounts recognise the browser, from its device cookie. At most one for each account.
+    /// The ids from the device cookie, at most one per account.
     pub devices: Vec<DeviceId>,
-    /// The language of pages, and of emails that do not go to an account.
+    /// The preferred language for pages, and for emails to recipients without an account.
     pub language: Language,
 }
 
-/// The product names in a `User-Agent` header, as far as they were recognised.
+/// The browser and operating system parsed from a `User-Agent` header.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrowserName {
     /// For example `Firefox`.
@@ -186,7 +185,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn network_is_an_ipv4_address_or_an_ipv6_64() {
+    fn network_groups_ipv6_by_64_prefix_and_keeps_ipv4_exact() {
         let network = |text: &str| Network::from(text.parse::<IpAddr>().expect("an address"));
         assert_eq!(network("2001:db8:1:2:3:4:5:6"), network("2001:db8:1:2:ffff::1"));
         assert_ne!(network("2001:db8:1:2::1"), network("2001:db8:1:3::1"));

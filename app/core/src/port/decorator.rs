@@ -1,5 +1,4 @@
-//! Stores that wrap another one and change some of its operations. Operations that a decorator does not define are
-//! forwarded, so a new operation of the port needs one more line here and no change of the decorators.
+//! Store decorators. Operations that a decorator does not override are forwarded to the wrapped store.
 
 use async_trait::async_trait;
 
@@ -22,7 +21,7 @@ macro_rules! forwarded {
             /// Returns the wrapped store.
             fn inner(&self) -> &dyn Store;
 
-            /// Runs one call of the inner store. `operation` is the name of the operation.
+            /// Wraps each call to the inner store. `operation` is the method name.
             fn around<T: Send>(
                 &self,
                 operation: &'static str,

@@ -42,8 +42,7 @@ impl dyn Entropy {
 /// Delivers emails, one at a time. The caller queues and retries them.
 #[async_trait]
 pub trait Mailer: Send + Sync + 'static {
-    /// Delivers an email. `id` is the same at every attempt for one email, so that the recipient's mail program can
-    /// recognise a duplicate.
+    /// Delivers an email. `id` is stable across retries, so that mail clients can deduplicate.
     ///
     /// # Errors
     /// Fails if the mail server is unreachable or does not accept the email.
@@ -57,14 +56,14 @@ pub enum DeliveryError {
     /// succeed.
     #[error("temporary failure: {0}")]
     Transient(String),
-    /// The server refuses this portal's sender address or login. A later attempt may succeed after an operator has
+    /// The server rejects this portal's sender address or login. A later attempt may succeed after an operator has
     /// corrected the configuration.
     #[error("sender refused: {0}")]
     SenderRefused(String),
-    /// The server defers this recipient only, with a 4xx reply (RFC 5321 4.2.1). A later attempt may succeed.
+    /// The server defers this recipient only, with a 4xx reply (RFC 5321 §4.2.1). A later attempt may succeed.
     #[error("recipient deferred: {0}")]
     RecipientDeferred(String),
-    /// The server refuses the email permanently, with a 5xx reply.
+    /// The server rejects the email permanently, with a 5xx reply.
     #[error("permanent failure: {0}")]
     Permanent(String),
 }

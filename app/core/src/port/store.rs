@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
-/// The key of a value. All keys with the same `slot` are stored together, so that one write can change several of them;
-/// on Redis Cluster the slot is the hash tag. `name` identifies the value within the slot.
+/// A store key. Keys with the same `slot` (the hash tag on Redis Cluster) are co-located and can be updated atomically.
+/// `name` identifies the value within the slot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Key {
     slot: String,
@@ -31,7 +31,7 @@ impl Key {
         Self { slot: slot.to_string(), name: name.to_string() }
     }
 
-    /// Returns the part that determines what is stored together.
+    /// Returns the slot, which is the partition key.
     pub fn slot(&self) -> &str {
         &self.slot
     }
@@ -54,7 +54,7 @@ impl fmt::Display for Key {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revision(pub u64);
 
-/// A record as it was read.
+/// A raw record and its revision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoadedRecord {
     /// The record's bytes.
@@ -64,7 +64,7 @@ pub struct LoadedRecord {
     pub revision: Revision,
 }
 
-/// The condition of a write or a delete.
+/// The precondition for a write or delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expect {
     /// There is no record, or it has expired.
@@ -76,8 +76,7 @@ pub enum Expect {
 }
 
 impl Expect {
-    /// Returns whether the condition holds. `current` is the revision of the live record, if there is one. All stores
-    /// use this function.
+    /// Returns whether the precondition holds, given the record's `current` revision (`None` if absent).
     pub fn is_met_by(self, current: Option<Revision>) -> bool {
         match self {
             Self::Absent => current.is_none(),
@@ -92,15 +91,15 @@ impl Expect {
 pub struct Write {
     /// The record to write.
     pub key: Key,
-    /// The condition.
+    /// The precondition.
     pub expect: Expect,
     /// The new bytes.
     pub value: Vec<u8>,
     /// When the record expires. `None`: never.
     pub expires_at: Option<Timestamp>,
-    /// Other changes in the same step.
+    /// Other changes to apply atomically.
     pub effects: SideEffects,
-    /// The revision to store, for repeating a write that was lost in a fail-over. `None`: the store assigns a new one.
+    /// An explicit revision, used to replay a write lost in a failover. If `None`, the store assigns one.
     pub revision: Option<Revision>,
 }
 
@@ -118,15 +117,14 @@ impl Write {
     }
 }
 
-/// Changes that a write makes in the same atomic step. All their keys are in the same slot as the record.
+/// Changes applied atomically with a write. Their keys must be in the record's slot.
 #[derive(Clone, Debug, Default)]
 pub struct SideEffects {
     /// An attempt count to reset.
     pub reset: Option<Key>,
     /// An entry to append to a log.
     pub event: Option<LogEntry>,
-    /// Other records, each listed once. With a value the record is overwritten, without expiry; with `None` it is
-    /// deleted.
+    /// Other records to overwrite without expiry (`Some`) or delete (`None`). Keys must be unique.
     pub records: Vec<(Key, Option<Vec<u8>>)>,
 }
 
@@ -137,30 +135,29 @@ impl SideEffects {
     }
 }
 
-/// A change of a sum.
+/// An increment or decrement of a bounded counter.
 #[derive(Clone, Debug)]
 pub struct Tally {
-    /// The key of the sum.
+    /// The counter's store key.
     pub key: Key,
-    /// The amount to add, which can be negative. 0 reads the sum.
+    /// The amount to add. May be negative, or 0 to read the counter.
     pub delta: i64,
-    /// The maximum. A change that lowers the sum is allowed even above it.
+    /// The upper bound. Only enforced for increments.
     pub limit: u64,
 }
 
 impl Tally {
-    /// Returns the new sum, or `None` if it would exceed the maximum. A sum that does not exist is 0, and a sum never
-    /// falls below 0. All stores use this function.
+    /// Returns the new counter value, saturating at 0, or `None` if an increment would exceed the limit.
     pub fn apply(&self, sum: u64) -> Option<u64> {
         let after = sum.saturating_add_signed(self.delta);
         (self.delta <= 0 || after <= self.limit).then_some(after)
     }
 }
 
-/// An entry for a log, which keeps only its newest entries.
+/// An entry to append to a capped log.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct LogEntry {
-    /// The log.
+    /// The log's store key.
     pub log: Key,
     /// The entry's bytes.
     #[serde(with = "serde_bytes")]
@@ -174,13 +171,13 @@ pub struct LogEntry {
 /// The result of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteOutcome {
-    /// Written, under this revision.
+    /// The write succeeded. Holds the new revision.
     Done(Revision),
     /// The condition does not hold; nothing changed.
     Conflict,
 }
 
-/// The slot of records that belong to the portal as a whole: its identity, and the record that health checks write.
+/// The slot for global records: the portal's identity and the health check record.
 pub const PORTAL_SLOT: &str = "postern";
 
 /// A sliding window: at most `limit` events within any `span`. A key must always be used with the same window.
@@ -193,7 +190,7 @@ pub struct Window {
 }
 
 impl Window {
-    /// Counts an event at `now` if the window has room. All stores use this function.
+    /// Counts an event at `now` unless the rate limit is reached.
     ///
     /// `times` are the times of earlier events, oldest first; those that have left the window are removed. An event at
     /// `t` counts until just before `t + span`. A time in the future was written by a clock that was ahead, and is
@@ -208,56 +205,55 @@ impl Window {
             times.insert(times.partition_point(|time| *time <= now), now);
             return Count::Within(u32::try_from(times.len()).unwrap_or(u32::MAX));
         };
-        // There is room again when the surplus events and one more have left. A limit of 0 never has room.
+        // Capacity frees up once `surplus + 1` events have expired. With a limit of 0 it never does.
         Count::Over(times.get(surplus).copied().unwrap_or(now) + self.span)
     }
 
-    /// Returns when a full window has room again, or `None` if it has room now. `oldest_counted` is the result of
+    /// Returns when the rate limit next allows an event, or `None` if it does now. See also
     /// [`oldest_counted`](Self::oldest_counted).
     pub fn full_until(&self, oldest_counted: Option<Timestamp>, now: Timestamp) -> Option<Timestamp> {
         let frees_at = if self.limit == 0 { now } else { oldest_counted?.min(now) } + self.span;
         (frees_at > now).then_some(frees_at)
     }
 
-    /// Returns the time that decides whether the window is full: that of the event number `limit`, counted from the
-    /// newest. `times` are sorted oldest first.
+    /// Returns the time of the `limit`-th most recent event. `times` must be sorted oldest first.
     pub fn oldest_counted(&self, times: &[Timestamp]) -> Option<Timestamp> {
         let newer = usize::try_from(self.limit.checked_sub(1)?).unwrap_or(usize::MAX);
         times.iter().rev().nth(newer).copied()
     }
 }
 
-/// The result of counting in a window.
+/// The result of a sliding-window rate limit check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Count {
     /// Counted; the window now has this many events.
     Within(u32),
-    /// Not counted, because the window is full; it has room again at this time.
+    /// The rate limit is reached and the event was not counted. Holds the retry time.
     Over(Timestamp),
 }
 
-/// The maximum time by which a job is postponed, enough for the hourly limits on emails. A job that is due later than
-/// this was queued or leased by a clock that was ahead, and is treated as due.
+/// The maximum job delay, long enough for the hourly email rate limits. A later due time indicates clock skew, and the
+/// job is treated as due.
 pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 
-/// A lane of the queue. Workers lease from each lane separately and so decide which has priority.
+/// A job queue priority. Workers poll each priority separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lane {
-    /// Jobs that a user waits for, such as an email with a code.
+    /// Latency-sensitive jobs, such as sending a verification code.
     Urgent,
     /// All other jobs.
     Bulk,
 }
 
 impl Lane {
-    /// Both lanes, the more urgent first.
+    /// All queue priorities, highest first.
     pub const ALL: [Self; 2] = [Self::Urgent, Self::Bulk];
 }
 
 /// A job to be queued.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewJob {
-    /// The lane to queue it in.
+    /// The queue priority.
     pub lane: Lane,
     /// The job's data. The queue does not interpret it.
     pub value: Vec<u8>,
@@ -270,7 +266,7 @@ pub struct NewJob {
 /// Identifies a job to [`Store::finish`] and [`Store::postpone`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct JobId {
-    /// The lane that holds the job.
+    /// The job's queue priority.
     pub lane: Lane,
     /// Unique within a store, and never reused.
     pub number: u64,
@@ -297,19 +293,19 @@ pub fn is_long_lived(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
     expires_at.is_none_or(|expires_at| expires_at > now + MIN_BACKUP_TTL)
 }
 
-/// What a scan returns.
+/// Selects which values a scan returns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// The records with this name, in every slot.
     Named(String),
-    /// All records, attempt counts, logs and sums. Windows, which expire within a day, and jobs are left out.
+    /// Everything except rate limit windows and queued jobs.
     Everything,
 }
 
-/// A value of a store, with all that is needed to write it into another one.
+/// A key-value pair that can be imported into another store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoredValue {
-    /// Its key.
+    /// The store key.
     pub key: Key,
     /// The value.
     pub content: Content,
@@ -335,7 +331,7 @@ pub enum Content {
     Attempts(ThrottleState, Timestamp),
     /// The entries of a log, newest first, and when it expires.
     Log(#[serde(with = "byte_strings")] Vec<Vec<u8>>, Option<Timestamp>),
-    /// A sum.
+    /// A counter maintained by [`Store::tally`].
     Sum(u64),
 }
 
@@ -357,14 +353,14 @@ mod byte_strings {
 /// deleted meanwhile may be missing. The embedded store returns what it contained when the scan began.
 #[async_trait]
 pub trait Scan: Send {
-    /// Returns the next values, possibly none, or `None` at the end.
+    /// Returns the next batch, which may be empty, or `None` when the scan is complete.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>>;
 
-    /// Returns the number of the last change to long-lived data that the scan contains, if it shows the store as it was
-    /// at one moment. `None`: the values were read at different times.
+    /// Returns the sequence number of the last long-lived change in the scan, or `None` if the scan is not a consistent
+    /// snapshot.
     fn position(&self) -> Option<u64> {
         None
     }
@@ -388,7 +384,7 @@ pub trait Store: Send + Sync + 'static {
     /// Returns the record, or `None` if it does not exist or has expired.
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>>;
 
-    /// Returns several records of one slot in the order of the keys, each as [`load`](Self::load) does.
+    /// Loads the records at `keys`, in order. All keys must share a slot.
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>>;
 
     /// Writes a record with its side effects, if the condition holds.
@@ -402,8 +398,8 @@ pub trait Store: Send + Sync + 'static {
     /// record.
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>>;
 
-    /// Counts an attempt by [`Policy::attempt`] and, if it is allowed, loads `record` in the same step. Both keys are
-    /// in one slot.
+    /// Atomically applies [`Policy::attempt`] and, if the attempt is allowed, loads `record`. Both keys must share a
+    /// slot.
     async fn attempt(
         &self,
         count: &Key,
@@ -412,30 +408,29 @@ pub trait Store: Send + Sync + 'static {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)>;
 
-    /// Refunds an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::refund`].
+    /// Refunds an attempt that was counted but never verified; see [`ThrottleState::refund`].
     async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()>;
 
-    /// Returns the state of a count without counting, or [`ThrottleState::NONE`] if there is no count.
+    /// Reads an attempt counter. Returns [`ThrottleState::NONE`] if it does not exist.
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState>;
 
-    /// Resets a count.
+    /// Resets an attempt counter.
     async fn reset_attempts(&self, count: &Key) -> Result<()>;
 
-    /// Changes a sum by [`Tally::apply`] and returns it. Returns `None`, without a change, if it would exceed its
-    /// maximum.
+    /// Updates a counter and returns its new value, or `None` if it would exceed its limit; see [`Tally::apply`].
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>>;
 
-    /// Counts an event in a sliding window, by [`Window::count`].
+    /// Counts an event against a sliding-window rate limit; see [`Window::count`].
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count>;
 
-    /// Returns when a full window has room again, or `None` if it has room now. Does not count an event.
+    /// Returns when the rate limit next allows an event, or `None` if it does now. Read-only.
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>>;
 
     /// Appends an entry to a log and drops the oldest beyond its capacity.
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()>;
 
-    /// Replaces the entries of a log, given newest first, by others of the same number. Returns `false`, without a
-    /// change, if the log does not consist of `before` any more.
+    /// Compare-and-set for a whole log. `before` and `after` are newest first and equally long. Returns `false` if the
+    /// log no longer equals `before`.
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool>;
 
     /// Returns the newest entries of a log, newest first, at most `limit`.
@@ -446,12 +441,11 @@ pub trait Store: Send + Sync + 'static {
     /// Returns the newest entries of each log, newest first, at most `limit` of each. The logs are in one slot.
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>>;
 
-    /// Adds a job to its lane.
+    /// Adds a job to the queue.
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()>;
 
-    /// Leases the job that has been due for longest in a lane, and hides it from all other callers until `until`.
-    /// Returns `None` if no job is due. A job that is postponed by more than
-    /// `MAX_POSTPONEMENT` is treated as due. Expired jobs are dropped.
+    /// Leases the most overdue job of the given priority until `until`, or returns `None` if no job is due. Jobs
+    /// delayed beyond `MAX_POSTPONEMENT` count as due. Expired jobs are dropped.
     async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>>;
 
     /// Removes a job, whether it was completed or given up. Does nothing if the job does not exist.
@@ -460,10 +454,10 @@ pub trait Store: Send + Sync + 'static {
     /// Sets when a job is due, which extends or ends the lease of a leased job. Does nothing if the job does not exist.
     async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()>;
 
-    /// Begins to read all live values of a scope, in no particular order.
+    /// Starts an unordered scan of the unexpired values in `scope`.
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>>;
 
-    /// Writes values that another store contained, without a condition. Entries of a log are appended to it.
+    /// Unconditionally writes values exported from another store. Log entries are appended.
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()>;
 
     /// Returns the slots that have a live record of this name, sorted.
@@ -475,7 +469,7 @@ pub trait Store: Send + Sync + 'static {
         Ok(slots.into_iter().collect())
     }
 
-    /// Returns whether the store contains nothing except these records, windows and jobs.
+    /// Returns whether the store is empty, ignoring rate limit windows, jobs and the records in `except`.
     async fn is_empty_except(&self, except: &[Key], now: Timestamp) -> Result<bool> {
         let mut scan = self.scan(Scope::Everything, now).await?;
         while let Some(values) = scan.next().await? {

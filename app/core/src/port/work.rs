@@ -1,5 +1,5 @@
-//! Expensive work: operations that keep a core busy for milliseconds (Argon2id, Shamir's secret sharing, age files).
-//! They run on separate threads, from a bounded queue in which each caller has a limited share.
+//! The blocking pool for CPU-bound tasks (Argon2id, Shamir's secret sharing, age encryption). Its queue is bounded and
+//! has per-caller quotas.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -7,33 +7,33 @@ use async_trait::async_trait;
 
 use crate::model::Network;
 
-/// The priority of expensive work. The lower value is served first.
+/// The priority of a blocking task, highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WorkPriority {
-    /// A person waits to be verified: by a recovery code or an operator's password.
+    /// Verifying a recovery code or admin password.
     Verification,
-    /// Less urgent generation of recovery codes, shares, the codes of a quorum.
+    /// Generating recovery codes, secret shares or quorum codes.
     Creation,
 }
 
-/// Describes the origin of expensive work. The shares of the queue are counted by network and by subject.
+/// A blocking task's priority and the quotas it counts against.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WorkOrder {
     /// The priority.
     pub priority: WorkPriority,
     /// The client's network.
     pub network: Network,
-    /// A unique name of the account or the quorum session. `None`: only the network counts.
+    /// The account or quorum session whose quota also applies, if any.
     pub subject: Option<String>,
 }
 
 impl WorkOrder {
-    /// Returns an order that counts against the network's share only.
+    /// Creates a request that counts only against the per-network quota.
     pub const fn new(priority: WorkPriority, network: Network) -> Self {
         Self { priority, network, subject: None }
     }
 
-    /// Counts the order against the share of an account or a quorum session as well.
+    /// Also counts the task against an account's or quorum session's quota.
     #[must_use]
     pub fn for_subject(self, subject: impl Into<String>) -> Self {
         Self { subject: Some(subject.into()), ..self }
@@ -43,7 +43,7 @@ impl WorkOrder {
 /// Error returned when the blocking pool rejects or cancels a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WorkError {
-    /// The caller's network, account or quorum session has used up its share of the queue.
+    /// The queue quota for the caller's network, account or quorum session is exhausted.
     #[error("the caller's share of the work queue is used up")]
     ShareExceeded,
     /// The queue is full.
@@ -55,17 +55,17 @@ pub enum WorkError {
 }
 
 impl WorkError {
-    /// The number of seconds after which a refused caller can try again: about the time that a full queue takes.
+    /// The `Retry-After` value in seconds: roughly the time to drain a full queue.
     pub const RETRY_AFTER: u64 = 5;
 }
 
-/// A piece of expensive work. It stores its result itself; `execute` on a pool or a slot returns the result.
+/// A type-erased blocking task. Use `execute` to run a closure that returns a value.
 pub type Work = Box<dyn FnOnce() + Send>;
 
-/// Runs expensive work.
+/// A thread pool for CPU-bound tasks.
 pub trait BlockingPool: Send + Sync + 'static {
-    /// Reserves a slot in the queue, or fails at once. A caller that counts an attempt reserves its slot before, so
-    /// that a full queue does not cost an attempt.
+    /// Reserves a queue slot without waiting. Call this before counting an attempt, so that a full queue does not cost
+    /// the user an attempt.
     ///
     /// # Errors
     ///

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{Grade, Proof};
 
-/// An authentication level, from 0 (nothing proved) to 3 (a key that cannot be phished).
+/// An authentication level, from 0 (unauthenticated) to 3 (phishing-resistant).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u8);
 
@@ -17,7 +17,7 @@ impl Level {
         self.0
     }
 
-    /// Returns the level of a program with an app password for this level.
+    /// Returns the level granted by an app password, capped at 3.
     pub const fn for_app_password(level: u8) -> Self {
         Self(if level < 3 { level } else { 3 })
     }
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn visitor_level_needs_email_and_follows_the_strongest_other_factor() {
+    fn visitor_level_is_set_by_strongest_factor_once_email_is_verified() {
         let level = |grades: &[Grade]| {
             let proof = |grade: &Grade| Proof::new(FactorId::from([1; 16]), *grade, Timestamp::from_secs(0));
             Level::for_visitor(&grades.iter().map(proof).collect::<Vec<_>>()).number()
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn email_alone_gives_an_account_level_1_only_without_second_factor() {
+    fn email_code_grants_level_1_unless_account_has_second_factor() {
         let proof = |grade| Proof::new(FactorId::from([1; 16]), grade, Timestamp::from_secs(0));
         let level = |grades: &[Grade], has_second_factor| {
             Level::for_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, false)

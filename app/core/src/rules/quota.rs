@@ -1,4 +1,4 @@
-//! In-memory quotas on what clients hold at the same time: connections, requests, event streams, buffered bytes.
+//! In-memory quotas on concurrent resource use: connections, requests, event streams and buffered bytes.
 
 use std::collections::HashMap;
 use std::hash::Hash;

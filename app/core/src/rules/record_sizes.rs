@@ -1,11 +1,11 @@
 //! The maximum size of each kind of record, in bytes before encryption (which adds 45 bytes).
 //!
-//! The length and number of the texts in a record are limited where it is built. The sizes here follow from those
-//! limits. [`Records`](crate::engine::Records) refuses to write a larger record with an internal error.
+//! These sizes are derived from the field limits enforced where each record is built. Writing a larger record through
+//! [`Records`](crate::engine::Records) fails with an internal error.
 
 const KIB: usize = 1024;
 
-/// For each kind of record: the first part of its key's name, the maximum size in bytes, and what accounts for it.
+/// The store key prefix, maximum size in bytes and rationale for each record type.
 pub const SIZES: &[(&str, usize, &str)] = &[
     (
         "holder",

@@ -5,7 +5,7 @@ use crate::model::{AddressError, EmailAddress};
 /// The sign-up policy (setting `sign_up`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum SignUp {
-    /// Everyone who can read the email of an address.
+    /// Anyone with a verified email address.
     #[default]
     Open,
     /// Only people with an invitation.
@@ -14,10 +14,10 @@ pub enum SignUp {
     Listed(Vec<AllowListEntry>),
 }
 
-/// An entry of the allow list, in the form in which addresses are compared.
+/// A normalised allow list entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AllowListEntry {
-    /// One address, in its lookup form.
+    /// A normalised email address.
     Address(String),
     /// All addresses of one domain, without its subdomains.
     Domain(String),
@@ -29,20 +29,20 @@ impl AllowListEntry {
     /// # Errors
     /// Fails if the text is neither an address nor a domain.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
-        // `*@example.org` is a valid address, but whoever writes it means a pattern.
+        // `*@example.org` is a valid address, but is almost certainly meant as a wildcard.
         if text.contains('*') {
             return Err(AddressError::Malformed);
         }
         let text = text.trim();
         let domain = text.strip_prefix('@').unwrap_or(text);
         if domain.contains('@') {
-            return Ok(Self::Address(text.parse::<EmailAddress>()?.lookup_form()));
+            return Ok(Self::Address(text.parse::<EmailAddress>()?.normalized()));
         }
         let placeholder: EmailAddress = format!("anybody@{domain}").parse()?;
-        Ok(Self::Domain(domain_of(&placeholder.lookup_form()).to_owned()))
+        Ok(Self::Domain(domain_of(&placeholder.normalized()).to_owned()))
     }
 
-    /// Returns whether the entry covers an address, given in its lookup form.
+    /// Returns whether the entry matches a normalised email address.
     pub fn matches(&self, address: &str) -> bool {
         match self {
             Self::Address(listed) => listed == address,
@@ -57,7 +57,7 @@ impl SignUp {
         match self {
             Self::Open => true,
             Self::Closed => false,
-            Self::Listed(list) => list.iter().any(|listed| listed.matches(&address.lookup_form())),
+            Self::Listed(list) => list.iter().any(|listed| listed.matches(&address.normalized())),
         }
     }
 }
@@ -70,8 +70,8 @@ impl SignUp {
     }
 }
 
-fn domain_of(lookup_form: &str) -> &str {
-    lookup_form.rsplit_once('@').map_or("", |(_, domain)| domain)
+fn domain_of(normalized: &str) -> &str {
+    normalized.rsplit_once('@').map_or("", |(_, domain)| domain)
 }
 
 #[cfg(test)]
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn list_allows_its_addresses_and_domains_in_any_spelling() {
+    fn allow_list_matches_normalized_addresses_and_domains() {
         let list =
             ["Ada@Example.org", "@bücher.example", "example.net"].map(|text| AllowListEntry::parse(text).expect(text));
         let sign_up = SignUp::Listed(list.into());
@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn open_allows_every_address_and_closed_none() {
+    fn open_policy_allows_all_and_closed_policy_denies_all() {
         let ada = "ada@example.org".parse().expect("an address");
         assert!(SignUp::Open.allows(&ada) && !SignUp::Closed.allows(&ada));
         assert!(SignUp::Open.allows_change_to(&ada) && SignUp::Closed.allows_change_to(&ada));

@@ -1,33 +1,30 @@
-//! Rate limiting of attempts (RFC 4226 7.3, NIST SP 800-63B-4 3.2.2): every wrong answer counts. After some number of
-//! them each is followed by a wait, which grows until the factor is locked.
+//! Exponential backoff and lockout for failed attempts (RFC 4226 §7.3, NIST SP 800-63B-4 §3.2.2).
 
 use std::time::Duration;
 
 use crate::model::Timestamp;
 
-/// How many failures in a row are allowed, and what happens after them.
+/// A backoff and lockout policy for consecutive failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// The number of failures from which each is followed by a wait.
+    /// The failure count at which backoff starts.
     pub free_attempts: u32,
-    /// The first wait. Each further failure doubles it, up to `longest_wait`.
+    /// The initial backoff. Doubles with each further failure, up to `longest_wait`.
     pub first_wait: Duration,
-    /// The maximum wait below `escalates_at` failures.
+    /// The maximum backoff before escalation.
     pub max_wait: Duration,
-    /// The number of failures from which each doubles the wait beyond `longest_wait`, up to `max_escalated_wait`.
-    /// `u32::MAX`: never.
+    /// The failure count at which backoff resumes doubling, up to `max_escalated_wait`. `u32::MAX` disables this.
     pub escalates_at: u32,
-    /// The maximum wait from `escalates_at` failures on.
+    /// The maximum backoff after escalation.
     pub max_escalated_wait: Duration,
-    /// The number of failures from which no attempt is allowed. `u32::MAX`: never.
+    /// The failure count that triggers a lockout. `u32::MAX` disables lockout.
     pub blocked_at: u32,
     /// How long after the last failure the count expires.
     pub ttl: Duration,
 }
 
 impl Policy {
-    /// Returns the wait that follows failure number `failures`: none below `free_attempts`, then `first_wait` doubling
-    /// up to `longest_wait`, then, from `escalates_at` on, doubling up to `max_escalated_wait`.
+    /// Returns the backoff after `failures` consecutive failures.
     pub fn wait_after(&self, failures: u32) -> Duration {
         if self.escalates_at < u32::MAX
             && let Some(excess) = failures.checked_sub(self.escalates_at)
@@ -38,28 +35,28 @@ impl Policy {
         doublings.map_or(Duration::ZERO, |doublings| backoff(self.first_wait, doublings, self.max_wait))
     }
 
-    /// Returns the number of failures from which the wait no longer grows.
+    /// Returns the failure count at which backoff reaches its maximum.
     pub fn max_wait_reached_at(&self) -> u32 {
         let (from, max_wait) = match self.escalates_at {
             u32::MAX => (self.free_attempts, self.max_wait),
             escalates_at => (escalates_at.max(self.free_attempts), self.max_escalated_wait),
         };
-        // After 32 doublings `backoff` returns the longest wait.
+        // `backoff` saturates after 32 doublings.
         let last = from.saturating_add(32);
         (from..last).find(|failures| self.wait_after(*failures) >= max_wait).unwrap_or(last)
     }
 
-    /// Shortens a wait that is longer than one that begins now, because it was written by a clock that was ahead.
+    /// Clamps a stored backoff that exceeds the policy because of clock skew.
     #[must_use]
     pub fn bounded(&self, state: ThrottleState, now: Timestamp) -> ThrottleState {
         ThrottleState { not_before: state.not_before.min(now + self.wait_after(state.failures)), ..state }
     }
 
-    /// Counts an attempt. All stores use this function.
+    /// Counts an attempt.
     ///
-    /// An allowed attempt counts as a failure at once; a correct answer resets the count afterwards. An attempt during
-    /// a wait or a lockout is refused and not counted. Returns the state to store, which can differ even if the attempt
-    /// was refused, because it is [`bounded`](Self::bounded).
+    /// An allowed attempt is counted as a failure up front; success resets the counter. Attempts during backoff or
+    /// lockout are rejected and not counted. Returns the state to store, which [`bounded`](Self::bounded) may change
+    /// even for a rejected attempt.
     pub fn attempt(&self, before: ThrottleState, now: Timestamp) -> (ThrottleState, Attempt) {
         let before = self.bounded(before, now);
         if before.failures >= self.blocked_at {
@@ -79,23 +76,23 @@ fn backoff(wait: Duration, doublings: u32, max_wait: Duration) -> Duration {
     multiplier.and_then(|multiplier| wait.checked_mul(multiplier)).map_or(max_wait, |wait| wait.min(max_wait))
 }
 
-/// The state of one count: the failures in a row, and when the next attempt is allowed.
+/// An attempt counter: the consecutive failures and when the next attempt is allowed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ThrottleState {
-    /// Wrong answers since the last right one.
+    /// The number of consecutive failures.
     pub failures: u32,
-    /// Attempts before this time are refused.
+    /// Attempts before this time are rejected.
     pub not_before: Timestamp,
 }
 
 impl ThrottleState {
-    /// The state of a count that does not exist, was reset or has expired.
+    /// The state of a missing, reset or expired attempt counter.
     pub const NONE: Self = Self { failures: 0, not_before: Timestamp::from_millis(0) };
 
-    /// Refunds attempt number `attempt`, which was counted and never verified. All stores use this function.
+    /// Refunds attempt number `attempt`, which was counted and never verified.
     ///
-    /// Also lifts the wait that this attempt began. Changes nothing if the count is lower, for instance because it was
-    /// reset.
+    /// Also cancels any backoff that the attempt triggered. Does nothing if the counter is below `attempt`, e.g. after
+    /// a reset.
     #[must_use]
     pub fn refund(self, attempt: u32) -> Self {
         match self.failures {
@@ -109,11 +106,11 @@ impl ThrottleState {
 /// The result of counting an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attempt {
-    /// Allowed. Holds the number of failures, which includes this attempt until its answer turns out to be right.
+    /// The attempt is allowed. Holds the failure count, provisionally including this attempt.
     Allowed(u32),
-    /// Refused until this time.
+    /// Backoff is in effect until this time.
     Wait(Timestamp),
-    /// Refused until the count is reset or expires.
+    /// Locked out until the attempt counter is reset or expires.
     Blocked,
 }
 
@@ -132,14 +129,14 @@ mod tests {
     };
 
     #[test]
-    fn wait_doubles_from_the_fifth_failure_up_to_its_maximum() {
+    fn backoff_doubles_from_fifth_failure_up_to_maximum() {
         let waits: Vec<u64> = (3..=11).map(|n| POLICY.wait_after(n).as_secs()).collect();
         assert_eq!(waits, [0, 0, 30, 60, 120, 240, 480, 900, 900]);
         assert_eq!(POLICY.wait_after(u32::MAX).as_secs(), 900);
     }
 
     #[test]
-    fn wait_doubles_again_after_the_escalation_up_to_its_maximum() {
+    fn backoff_resumes_doubling_after_escalation_threshold() {
         let policy =
             Policy { escalates_at: 50, max_escalated_wait: Duration::from_hours(24), blocked_at: u32::MAX, ..POLICY };
         let waits: Vec<u64> = (48..=58).map(|n| policy.wait_after(n).as_secs() / 60).collect();
@@ -151,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn future_dated_wait_is_clamped_to_the_policy() {
+    fn future_dated_backoff_is_clamped_to_policy() {
         let now = Timestamp::from_secs(1_000);
         let ahead = now + Duration::from_hours(24 * 365);
         let skewed = ThrottleState { failures: 6, not_before: ahead + Duration::from_mins(1) };
@@ -159,7 +156,7 @@ mod tests {
         let until = now + Duration::from_mins(1);
         assert_eq!((stored, outcome), (ThrottleState { failures: 6, not_before: until }, Attempt::Wait(until)));
         assert_eq!(POLICY.attempt(stored, until).1, Attempt::Allowed(7));
-        // A clock that is slightly behind does not end a wait early.
+        // A slightly slow clock must not shorten the backoff.
         let (stored, outcome) = POLICY.attempt(stored, now - Duration::from_millis(50));
         assert!(
             matches!(outcome, Attempt::Wait(at) if at == until - Duration::from_millis(50)),
@@ -168,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn refund_keeps_other_failures_and_their_wait() {
+    fn attempt_refund_preserves_other_failures_and_backoff() {
         let wait = Timestamp::from_secs(60);
         let throttle_state = |failures| ThrottleState { failures, not_before: wait };
         assert_eq!(
@@ -181,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn attempt_during_a_wait_is_not_counted_and_the_fiftieth_failure_blocks() {
+    fn lockout_starts_at_50_failures_excluding_attempts_during_backoff() {
         let mut now = Timestamp::from_secs(1_000);
         let mut state = ThrottleState::NONE;
         for n in 1..=50 {

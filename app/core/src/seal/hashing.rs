@@ -13,7 +13,7 @@ use crate::model::{Argon2Params, Secret};
 #[error("Argon2id hashing failed: {0}")]
 pub struct Argon2Error(argon2::Error);
 
-/// Returns the Argon2id tag of a secret (32 bytes), by which secrets are compared.
+/// Returns the 32-byte Argon2id hash of a secret.
 ///
 /// # Errors
 /// Fails if Argon2 rejects the parameters.
@@ -49,11 +49,11 @@ thread_local! {
     static MEMORY: RefCell<Memory> = const { RefCell::new(Memory(Vec::new())) };
 }
 
-/// The maximum that a thread keeps, in blocks of 1 KiB: 32 MiB. Allocators return larger freed blocks to the system, so
-/// a higher cost allocates and frees its memory at each call.
+/// The per-thread buffer cache limit in 1 KiB blocks (32 MiB). Larger buffers are allocated per call, because
+/// allocators return them to the OS.
 const MAX_CACHED_BLOCKS: usize = 32 * 1024;
 
-/// Argon2's blocks, all zero while they are not in use.
+/// Argon2 working memory, zeroed when idle.
 struct Memory(Vec<Block>);
 
 impl Memory {
@@ -93,7 +93,7 @@ mod tests {
     use data_encoding::HEXLOWER;
 
     use super::*;
-    use crate::factor::recovery_codes::{RecoveryCodes, State, draw};
+    use crate::factor::recovery_codes::{RecoveryCodes, State, generate_code_set};
     use crate::factor::{Factor, Submission, Verdict};
     use crate::model::Timestamp;
     use crate::port::Entropy;
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn second_call_on_a_thread_reuses_the_wiped_memory_of_the_first() {
+    fn thread_local_buffer_is_zeroed_and_reused() {
         let first = hash_secret(b"password", b"somesalt", Argon2Params::CURRENT).expect("a tag");
         let before = memory();
         assert_eq!((before.1, before.2), (19_456, true));
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(memory().1, 0);
     }
 
-    /// RFC 9106 5.3. The vector has a key and associated data, which Postern does not use.
+    /// RFC 9106 §5.3. The vector has a key and associated data, which Postern does not use.
     #[test]
     fn rfc_9106_test_vector_is_reproduced() {
         let params = argon2::ParamsBuilder::new()
@@ -143,7 +143,7 @@ mod tests {
 
     /// The test of the reference implementation (phc-winner-argon2, src/test.c) with t=2, m=8, p=1.
     #[test]
-    fn tag_equals_that_of_the_reference_implementation() {
+    fn hash_matches_reference_implementation() {
         let cost = Argon2Params { memory_kib: 256, passes: 2, lanes: 1 };
         let tag = hash_secret(b"password", b"somesalt", cost).expect("a tag");
         assert_eq!(HEXLOWER.encode(tag.expose()), "9dfeb910e80bad0311fee20f9c0e2b12c17987b4cac90c2ef54d5b3021c68bfe");
@@ -161,9 +161,9 @@ mod tests {
     }
 
     #[test]
-    fn recovery_codes_are_stored_and_verified_at_the_present_cost() {
+    fn recovery_codes_use_current_argon2_params() {
         let (entropy, now) = (SeededEntropy::new(1), Timestamp::from_secs(1_000_000_000));
-        let new_set = draw(|bytes| entropy.fill(bytes));
+        let new_set = generate_code_set(|bytes| entropy.fill(bytes));
         let state = new_set.state(hash_secret, now).expect("a state");
         assert_eq!((state.cost, state.created_at), (Argon2Params::CURRENT, now));
         let stored = state.write();

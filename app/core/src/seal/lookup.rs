@@ -1,4 +1,4 @@
-//! Keyed hashes, by which addresses, networks and codes can be compared without storing them in readable form.
+//! Keyed hashes for looking up email addresses, networks and codes without storing them in plaintext.
 
 use data_encoding::BASE64URL_NOPAD;
 use hmac::{Hmac, KeyInit, Mac};
@@ -15,8 +15,7 @@ impl LookupKey {
         Self(bytes)
     }
 
-    /// Returns the keyed hash of several parts for one purpose. Hashes for different purposes never collide, nor do
-    /// hashes of the same bytes split into different parts.
+    /// Returns the HMAC of `parts`, domain-separated by purpose. Part boundaries affect the result.
     pub fn hash(&self, purpose: &str, parts: &[&[u8]]) -> [u8; 32] {
         let Ok(mut mac) = Hmac::<Sha256>::new_from_slice(self.0.expose()) else {
             unreachable!("HMAC takes keys of every length");
@@ -39,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hashes_differ_by_purpose_key_and_split() {
+    fn hash_depends_on_purpose_key_and_part_boundaries() {
         let key = LookupKey::new(Secret::new([7; 32]));
         assert_eq!(key.hash("a", &[b"bc"]), key.hash("a", &[b"bc"]));
         assert_ne!(key.hash("a", &[b"bc"]), key.hash("ab", &[b"c"]));

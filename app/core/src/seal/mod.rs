@@ -1,5 +1,4 @@
-//! Encryption of records at rest. A record can be decrypted only with a master key, and only under the key that it was
-//! written for.
+//! Encryption at rest. Each record is encrypted under a master key and bound to its store key.
 //!
 //! Records are encrypted with XChaCha20-Poly1305. The encryption key is derived from a master key for the slot of the
 //! record (HKDF-SHA-256, RFC 5869). The record's key is the associated data, so that a record that was moved to another
@@ -33,29 +32,29 @@ const HEADER_LEN: usize = 1 + KEY_ID_LEN + NONCE_LEN;
 /// A master key: 32 random bytes that the operator keeps secret.
 pub type MasterBytes = Secret<[u8; 32]>;
 
-/// Error returned when a sealed record cannot be decrypted.
+/// Error returned when a record cannot be decrypted.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 pub enum UnsealError {
-    /// It was sealed with a master key that this sealer does not have.
+    /// The record's master key is not configured.
     #[error("it is sealed with an unknown master key")]
     UnknownKey,
-    /// It was modified, or was sealed for another store key.
+    /// The record was modified or belongs to another store key.
     #[error("it is damaged, or was sealed for another place")]
     Corrupt,
 }
 
-/// The master key that a record is sealed with.
+/// The master key that a record is encrypted with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyAge {
-    /// The newest one.
+    /// The newest master key.
     Newest,
-    /// One of the others.
+    /// An older configured master key.
     Older,
-    /// None of them.
+    /// A master key that is not configured.
     Unknown,
 }
 
-/// Seals records with the newest master key and opens those of every configured one.
+/// Encrypts records with the newest master key, and decrypts with any configured master key.
 pub struct Sealer {
     masters: Vec<MasterKey>,
 }
@@ -118,7 +117,7 @@ impl Sealer {
     /// Decrypts a record that was read from `record_key`.
     ///
     /// # Errors
-    /// Fails if the master key is unknown, or the record was modified or sealed for another store key.
+    /// Fails if the master key is unknown, or the record was modified or encrypted for another store key.
     pub fn open(&self, record_key: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, UnsealError> {
         let (header, body) = sealed.split_at_checked(HEADER_LEN).ok_or(UnsealError::Corrupt)?;
         if header[0] != VERSION {
@@ -136,13 +135,13 @@ impl Sealer {
         self.masters.iter().map(|master| HEXLOWER.encode(&master.id)).collect()
     }
 
-    /// Returns the number of the master key that a record is sealed with; the newest one has 0.
+    /// Returns the index of the master key that encrypted the record, where 0 is the newest.
     pub fn position(&self, sealed: &[u8]) -> Option<usize> {
         let id = sealed.get(1..=KEY_ID_LEN).unwrap_or_default();
         self.masters.iter().position(|master| master.id == id)
     }
 
-    /// Returns which master key a record is sealed with.
+    /// Returns which master key a record is encrypted with.
     pub fn age(&self, sealed: &[u8]) -> KeyAge {
         match self.position(sealed) {
             Some(0) => KeyAge::Newest,
@@ -151,7 +150,7 @@ impl Sealer {
         }
     }
 
-    /// Returns whether a record is sealed with the newest master key. If not, a key rotation seals it again.
+    /// Returns whether a record is encrypted with the newest master key. If not, key rotation re-encrypts it.
     pub fn is_newest(&self, sealed: &[u8]) -> bool {
         self.age(sealed) == KeyAge::Newest
     }
@@ -196,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_or_truncated_record_does_not_open() {
+    fn tampered_or_truncated_record_fails_to_decrypt() {
         let sealer = sealer(&[1]);
         let record_key = Key::new("ada", "holder");
         let sealed = sealer.seal(&record_key, b"secret", &CountingEntropy(0.into()));
@@ -209,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn newest_key_seals_and_older_keys_open() {
+    fn newest_master_key_encrypts_and_older_keys_still_decrypt() {
         let record_key = Key::new("ada", "holder");
         let old = sealer(&[1]).seal(&record_key, b"secret", &CountingEntropy(0.into()));
         let both = sealer(&[2, 1]);

@@ -10,23 +10,23 @@ use zeroize::Zeroizing;
 use super::hashing::hash_into;
 use crate::model::Argon2Params;
 
-/// The maximum memory of an accepted hash. Every attempt needs that much, so a higher cost could exhaust the machine.
+/// The maximum accepted Argon2 memory cost. Each verification allocates this much, so more could exhaust memory.
 const MAX_MEMORY_KIB: u32 = 1024 * 1024;
 
 /// The hash of a password. `Debug` does not print it.
 #[derive(Clone)]
 pub struct PasswordHash(phc::PasswordHash);
 
-/// Error returned when a text is not an acceptable password hash.
+/// Error returned when the input is not an acceptable password hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PasswordHashError {
-    /// It is not a complete Argon2id hash of version 0x13 in PHC string format.
+    /// The input is not a complete Argon2id v19 hash in PHC string format.
     #[error("expected an Argon2id hash in PHC format")]
     NotArgon2id,
-    /// It was created with less memory or fewer passes than [`Argon2Params::CURRENT`].
+    /// The hash uses less memory or fewer passes than [`Argon2Params::CURRENT`].
     #[error("parameters are weaker than m=19456,t=2")]
     Weak,
-    /// It needs more than 1 GiB of memory.
+    /// The hash's memory cost exceeds 1 GiB.
     #[error("asks for more than 1 GiB of memory at each try")]
     TooMuchMemory,
 }
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn hash_of_another_program_is_accepted() {
+    fn hash_from_argon2_cffi_is_accepted() {
         let hash = PasswordHash::parse(PYTHON_HASH).expect("a hash");
         assert!(hash.matches(b"correct horse") && !hash.matches(b"battery staple"));
     }

@@ -1,5 +1,4 @@
-//! A security key in software. It answers as a browser would, and lets a test change any single part of an answer
-//! before it is signed, so that a refusal can be attributed to that part.
+//! A software WebAuthn authenticator. Tests can tamper with any field of a response before it is signed.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +33,7 @@ pub struct Authenticator {
     pub count: u32,
     /// Whether the counter increases with every signature.
     pub increments_counter: bool,
-    /// Whether the key verifies its user.
+    /// Whether the authenticator performs user verification.
     pub verifies_user: bool,
     /// The backup flags.
     pub backup: u8,
@@ -68,8 +67,7 @@ pub struct RegistrationDraft {
     pub statement: Cbor,
     /// Bytes to add after the attestation object.
     pub object_trailing: Vec<u8>,
-    /// The JSON around the signed data. Members that `response` already has are kept; the others are filled in when the
-    /// answer is signed.
+    /// The outer credential JSON. Missing `response` fields are filled in at signing.
     pub envelope: Value,
 }
 
@@ -85,8 +83,7 @@ pub struct AssertionDraft {
     pub count: u32,
     /// Bytes to add after the authenticator data, which are signed with it.
     pub trailing: Vec<u8>,
-    /// The JSON around the signed data. Members that `response` already has are kept; the others are filled in when the
-    /// answer is signed.
+    /// The outer credential JSON. Missing `response` fields are filled in at signing.
     pub envelope: Value,
 }
 
@@ -105,7 +102,7 @@ impl Authenticator {
         }
     }
 
-    /// Answers the options of a registration. `change` alters the answer before it is signed.
+    /// Creates a registration response. `change` can modify it before signing.
     pub fn create(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut RegistrationDraft)) -> Value {
         let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
@@ -131,7 +128,7 @@ impl Authenticator {
         draft.finish()
     }
 
-    /// Answers the options of an authentication. `change` alters the answer before it is signed.
+    /// Creates an assertion. `change` can modify it before signing.
     pub fn get(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut AssertionDraft)) -> Value {
         let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
@@ -163,7 +160,7 @@ impl Authenticator {
         self.count
     }
 
-    /// Returns the public key, for ES256 on P-256 (RFC 9053 2.1).
+    /// Returns the public key, for ES256 on P-256 (RFC 9053 §2.1).
     fn public_key(&self) -> Cbor {
         let point = self.key().verifying_key().to_sec1_point(false);
         let (x, y) = (point.x().expect("a point").to_vec(), point.y().expect("a point").to_vec());
@@ -174,7 +171,7 @@ impl Authenticator {
 }
 
 impl RegistrationDraft {
-    /// Replaces one member of the public key.
+    /// Replaces one COSE parameter of the public key.
     pub fn set_in_key(&mut self, member: i128, value: Cbor) {
         if let Cbor::Map(key) = &mut self.public_key {
             key.insert(Cbor::Integer(member), value);

@@ -1,4 +1,4 @@
-//! A clock that tests set.
+//! A manually controlled clock for tests.
 
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
@@ -11,7 +11,7 @@ use crate::port::Clock;
 pub struct ManualClock(AtomicI64);
 
 impl ManualClock {
-    /// Returns a clock that shows `now`.
+    /// Creates a clock frozen at `now`.
     pub const fn at(now: Timestamp) -> Self {
         Self(AtomicI64::new(now.as_millis()))
     }

@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn same_seed_gives_the_same_bytes_and_no_block_twice() {
+    fn seeded_output_is_deterministic_and_non_repeating() {
         let (one, two, other) = (SeededEntropy::new(1), SeededEntropy::new(1), SeededEntropy::new(2));
         let draw = |from: &SeededEntropy| {
             let mut bytes = [0; 48];

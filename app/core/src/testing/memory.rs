@@ -23,21 +23,21 @@ pub struct MemoryStore {
     tallies_down: AtomicBool,
     full: AtomicBool,
     calls: AtomicU64,
-    /// The number of calls after which every call fails. 0: none fails.
+    /// The call count after which every call fails. 0 disables this.
     last_call: AtomicU64,
 }
 
 #[derive(Clone, Default)]
 struct Rows {
     records: HashMap<Key, (LoadedRecord, Option<Timestamp>)>,
-    /// The state of each count, and when the count expires.
+    /// Attempt counters and their expiry times.
     counts: HashMap<Key, (ThrottleState, Timestamp)>,
     /// Oldest first.
     windows: HashMap<Key, Vec<Timestamp>>,
     tallies: HashMap<Key, u64>,
     logs: HashMap<Key, Log>,
     jobs: HashMap<JobId, Job>,
-    /// By lane, then by due time.
+    /// Ordered by queue priority, then due time.
     due: BTreeSet<(Lane, Timestamp, u64)>,
     last_number: u64,
 }
@@ -78,8 +78,7 @@ impl MemoryStore {
         self.last_call.store(0, Ordering::SeqCst);
     }
 
-    /// While `full`, writing and deleting records fails but counting works, as on a disk that only has space for small
-    /// rows.
+    /// Simulates a full disk: record writes and deletes fail, but counters still work.
     pub fn set_full(&self, full: bool) {
         self.full.store(full, Ordering::SeqCst);
     }
@@ -88,7 +87,7 @@ impl MemoryStore {
         if self.full.load(Ordering::SeqCst) { Err(StoreError("the disk is full".to_owned())) } else { Ok(()) }
     }
 
-    /// While `down`, changes of sums that are not part of a write fail.
+    /// Makes [`Store::tally`] fail while `down` is set.
     pub fn set_tallies_down(&self, down: bool) {
         self.tallies_down.store(down, Ordering::SeqCst);
     }
@@ -109,8 +108,7 @@ impl MemoryStore {
         self.calls.load(Ordering::SeqCst)
     }
 
-    /// Returns whether these bytes appear in a key or a value, where a copy of the store would reveal them. Ignores
-    /// sums.
+    /// Returns whether any stored key or value, except tallies, contains these bytes. Used to detect plaintext leaks.
     pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
         let found = |text: &[u8]| !bytes.is_empty() && text.windows(bytes.len()).any(|window| window == bytes);
         let key_contains = |key: &Key| found(key.slot().as_bytes()) || found(key.name().as_bytes());
@@ -145,7 +143,7 @@ impl MemoryStore {
     }
 }
 
-/// Returns its values in small pages, so that callers are tested with several.
+/// A scan that returns small batches, to exercise pagination in callers.
 struct MemoryScan(Vec<StoredValue>);
 
 #[async_trait]
@@ -247,7 +245,7 @@ impl Rows {
         }
     }
 
-    /// Returns the job that has been due for longest in a lane, or one that is postponed beyond the maximum.
+    /// Returns the most overdue job of a priority, or a job delayed beyond the maximum.
     fn next_due(&self, lane: Lane, now: Timestamp) -> Option<JobId> {
         let lane_bound = |at: i64| (lane, Timestamp::from_millis(at), 0);
         let mut waiting =

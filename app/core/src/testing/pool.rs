@@ -1,4 +1,4 @@
-//! Pools for expensive work that do not use threads.
+//! Blocking pool test doubles that spawn no threads.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -23,7 +23,7 @@ impl WorkSlot for InlinePool {
     }
 }
 
-/// Refuses all work and counts the refusals.
+/// Rejects all work and counts the refusals.
 #[derive(Debug)]
 pub struct BusyQueue {
     error: WorkError,
@@ -31,12 +31,12 @@ pub struct BusyQueue {
 }
 
 impl BusyQueue {
-    /// Returns a pool that refuses all work with this error.
+    /// Returns a pool that rejects all work with this error.
     pub const fn new(error: WorkError) -> Self {
         Self { error, refused: AtomicU32::new(0) }
     }
 
-    /// Returns how many times work was refused.
+    /// Returns how many times work was rejected.
     pub fn refused(&self) -> u32 {
         self.refused.load(Ordering::SeqCst)
     }

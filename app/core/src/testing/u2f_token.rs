@@ -1,5 +1,5 @@
-//! A U2F key in software. It answers as a U2F client would, and also answers WebAuthn requests for its app id. Tests
-//! can change any single part of an answer before it is signed.
+//! A software U2F token that also supports the WebAuthn `appid` extension. Tests can tamper with any field of a
+//! response before it is signed.
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use p256::ecdsa::signature::Signer;
@@ -43,8 +43,7 @@ pub struct U2fRegistrationDraft {
     pub attestation_key: Vec<u8>,
     /// Bytes to add after the signature.
     pub trailing: Vec<u8>,
-    /// The JSON around it. Members that are already present are kept; the others are filled in when the answer is
-    /// signed.
+    /// The outer response JSON. Missing fields are filled in at signing.
     pub envelope: Value,
 }
 
@@ -60,8 +59,7 @@ pub struct U2fAuthenticationDraft {
     pub count: u32,
     /// Bytes to add after the signature.
     pub trailing: Vec<u8>,
-    /// The JSON around it. Members that are already present are kept; the others are filled in when the answer is
-    /// signed.
+    /// The outer response JSON. Missing fields are filled in at signing.
     pub envelope: Value,
 }
 
@@ -71,7 +69,7 @@ impl U2fToken {
         Self { key: Authenticator { verifies_user: false, ..Authenticator::new(seed) } }
     }
 
-    /// Answers the registration request `{appId, challenge}`. `change` alters the answer before it is signed.
+    /// Creates a registration response for `{appId, challenge}`. `change` can modify it before signing.
     pub fn register(&self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Value {
         let mut draft = U2fRegistrationDraft {
             client_data: client("navigator.id.finishEnrollment", request, origin),
@@ -88,7 +86,7 @@ impl U2fToken {
         draft.finish()
     }
 
-    /// Answers the sign request `{appId, challenge, keyHandle}`. `change` alters the answer before it is signed.
+    /// Creates a sign response for `{appId, challenge, keyHandle}`. `change` can modify it before signing.
     pub fn sign(&mut self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fAuthenticationDraft)) -> Value {
         let mut draft = U2fAuthenticationDraft {
             client_data: client("navigator.id.getAssertion", request, origin),
@@ -102,8 +100,7 @@ impl U2fToken {
         draft.finish(&self.key.key())
     }
 
-    /// Answers the options of a WebAuthn authentication as a browser does with a U2F key: for the app id, if the
-    /// options contain the `appid` extension.
+    /// Creates a WebAuthn assertion, signed for the AppID if the options contain the `appid` extension.
     pub fn get(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut AssertionDraft)) -> Value {
         let app_id = options["publicKey"]["extensions"]["appid"].as_str().map(str::to_owned);
         self.key.get(options, origin, |draft| {

@@ -1,11 +1,11 @@
-//! Recovery codes, as people copy them from paper.
+//! Property tests for parsing hand-copied recovery codes.
 
 use postern_core::factor::recovery_codes::RecoveryCode;
 use proptest::prelude::*;
 
 use crate::spelling::spelled;
 
-/// Replaces 0 and 1 by letters that people confuse with them.
+/// Replaces 0 and 1 with look-alike letters.
 fn with_lookalikes(code: &str) -> String {
     code.replace('0', "o").replacen('1', "l", 1).replace('1', "i")
 }

@@ -1,4 +1,4 @@
-//! A sealed record decrypts only if it is unmodified and both master key and store key match.
+//! A record decrypts only if it is unmodified and both the master key and the store key match.
 
 use postern_core::model::Secret;
 use postern_core::port::Key;
@@ -29,7 +29,7 @@ proptest! {
     }
 
     #[test]
-    fn record_with_a_changed_byte_or_another_length_does_not_open(
+    fn tampered_or_resized_record_fails_to_decrypt(
         plaintext in proptest::collection::vec(any::<u8>(), 0..300),
         index in any::<proptest::sample::Index>(),
         change in 1..=u8::MAX,

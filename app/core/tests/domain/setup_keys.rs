@@ -1,4 +1,4 @@
-//! Setup keys and `otpauth:` URIs. The vault's modules must accept the same texts and read the same values.
+//! Tests for setup keys and `otpauth:` URIs. The vault's JavaScript must parse them identically.
 
 use data_encoding::BASE32_NOPAD;
 use postern_core::factor::oath::{Algorithm, OathKey};
@@ -86,7 +86,7 @@ fn table() -> Table {
     serde_json::from_str(include_str!("setup_keys.json")).expect("a table")
 }
 
-/// Returns the name that the vault's modules have for the same error.
+/// Returns the error's name in the vault's JavaScript.
 fn reason(error: SetupError) -> &'static str {
     match error {
         SetupError::Scheme => "scheme",
@@ -133,7 +133,7 @@ fn valid_uris_parse_and_invalid_uris_name_the_bad_field() {
 }
 
 #[test]
-fn uris_are_written_as_the_vault_writes_them() {
+fn uri_serialization_matches_javascript_vault() {
     for example in table().written_uris {
         assert_eq!(*provisioning(&example.setup_key()).uri.expose(), example.uri);
     }

@@ -1,11 +1,11 @@
-//! Generates text as people type and paste it.
+//! Generators for messy user input.
 
 use proptest::prelude::*;
 
 /// White space, dashes and invisible characters.
 const FILLERS: &str = " \t\r\n-\u{85}\u{a0}\u{ad}\u{2013}\u{2212}\u{200b}\u{200e}\u{feff}";
 
-/// Returns a text with fillers around and between its characters, and with letters in either case.
+/// Randomises the case of a string and inserts ignorable separators.
 pub fn spelled(text: String) -> impl Strategy<Value = String> {
     let filler = proptest::sample::select(FILLERS.chars().collect::<Vec<_>>());
     let gap = prop_oneof![3 => Just(None), 1 => filler.prop_map(Some)];

@@ -8,16 +8,16 @@ use proptest::prelude::*;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 
-/// An event that affects a count.
+/// An event that affects an attempt counter.
 #[derive(Clone, Copy, Debug)]
 enum Event {
     /// An attempt, this many milliseconds after the previous event.
     Attempt(u64),
-    /// An attempt exactly when a wait ends, or a millisecond earlier.
+    /// An attempt exactly when the backoff ends, or a millisecond earlier.
     AttemptAtEnd { early: bool },
-    /// The answer of the last attempt turns out to be right.
+    /// The last attempt succeeds.
     Success,
-    /// An attempt that is counted by a clock which is this many seconds ahead. The clock is right again afterwards.
+    /// A single attempt made with the clock skewed forward by this many seconds.
     AttemptAhead(u32),
 }
 
@@ -55,8 +55,7 @@ fn policy() -> impl Strategy<Value = Policy> {
     )
 }
 
-/// Returns the wait after this many failures in a row, calculated from the policy's fields with one doubling per
-/// failure.
+/// Reference implementation of the backoff after this many consecutive failures.
 fn expected_wait(policy: &Policy, failures: u32) -> Duration {
     let doubled = |wait: Duration, times: u32, longest: Duration| {
         (0..times.min(64)).fold(wait, |wait, _| (wait * 2).min(longest)).min(longest)
@@ -74,12 +73,12 @@ fn expected_wait(policy: &Policy, failures: u32) -> Duration {
 
 proptest! {
     #[test]
-    fn waits_match_the_policy_for_any_history(
+    fn backoff_matches_policy_for_any_attempt_sequence(
         policy in policy(),
         events in proptest::collection::vec(event(), 1..80),
     ) {
         let (mut now, mut state) = (NOW, ThrottleState::NONE);
-        // The number of failures in a row, and the time from which the current wait counts, by the correct clock.
+        // Expected state: the consecutive failures and the unskewed start of the current backoff.
         let (mut failures, mut since) = (0, NOW);
         for event in events {
             let mut clock = now;
@@ -103,14 +102,14 @@ proptest! {
                     prop_assert!(failures < policy.blocked_at, "{:?} beyond the last attempt", event);
                     prop_assert!(clock >= retry_at, "{:?} is allowed {:?} before its wait ends", event, clock.until(retry_at));
                     prop_assert_eq!((number, after.failures), (failures + 1, failures + 1));
-                    // After an attempt by a clock that was ahead, the full wait counts from the correct time.
+                    // After a clock-skewed attempt, the backoff restarts from the correct time.
                     (failures, since) = (failures + 1, now);
                 }
                 Attempt::Wait(until) => {
                     prop_assert_eq!(after.failures, failures, "an attempt inside a wait is not counted");
                     prop_assert!(clock < until && until <= clock + expected_wait(&policy, failures));
                     prop_assert!(until >= retry_at, "the reported wait is too short");
-                    // An attempt at that time, by the same clock, is allowed.
+                    // A retry at the reported time is allowed.
                     prop_assert_eq!(policy.attempt(after, until).1, Attempt::Allowed(failures + 1));
                 }
                 Attempt::Blocked => prop_assert!(failures >= policy.blocked_at),

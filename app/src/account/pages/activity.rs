@@ -2,7 +2,7 @@
 
 use postern_core::model::EventKind;
 
-/// `name` is that of the factor concerned; it is empty for a sign-in with an email code only.
+/// Returns an event's localised description. `name` is the factor name, empty for an email-only sign-in.
 pub(super) fn describe_event(kind: EventKind, name: &str) -> String {
     match kind {
         EventKind::AccountMade => t!("activity-account-created"),

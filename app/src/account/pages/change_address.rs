@@ -14,14 +14,14 @@ const PAGE: Page = Page::ChangeAddress;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load)
+        .page(PAGE, load_page)
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form::<VerifyCode>(PAGE, &[])
         .form::<ResendCode>(PAGE, &[])
         .form::<CancelCode>(PAGE, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let current = state.account_address()?.to_string();

@@ -1,4 +1,4 @@
-//! `/account/delete`: deletes the account once its owner has typed its address.
+//! `/account/delete`: deletes the account after the user confirms by entering their email address.
 
 use super::flash::redirect_if_factor_missing;
 use super::overview::ExportData;
@@ -10,10 +10,10 @@ use postern_core::model::Timestamp;
 const PAGE: Page = Page::DeleteAccount;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load).form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
+    Routes::new().page(PAGE, load_page).form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     let address = state.account_address()?.to_string();
@@ -32,7 +32,7 @@ async fn delete(address: Input, release: Input) -> UiResult {
     Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn))
 }
 
-/// If `is_reserved`, nobody can sign up with the address again unless the owner releases it.
+/// If `is_reserved`, the email address stays blocked for sign-up after deletion unless the user releases it.
 #[component]
 pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));

@@ -6,10 +6,10 @@ use crate::ui::prelude::*;
 use postern_core::model::Refusal;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::EndSessions, load).form::<EndOthers>(Page::Account, &[])
+    Routes::new().page(Page::EndSessions, load_page).form::<EndOthers>(Page::Account, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let state = request()?.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let others = state.sessions().len().saturating_sub(1);

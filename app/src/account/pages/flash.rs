@@ -7,7 +7,7 @@ use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::model::{Refusal, Timestamp};
 
-/// The outcomes of this feature's forms. Forms of other features report an [`Outcome`].
+/// Success results of the account forms. Other features use [`Outcome`].
 #[derive(Serialize, Deserialize)]
 pub(super) enum AccountOutcome {
     FactorRenamed,
@@ -46,7 +46,7 @@ impl AccountOutcome {
     }
 }
 
-/// Returns the note that the account page shows for a flash message.
+/// Converts a flash message into the banner shown on the account page.
 pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
     if let Some(refusal) = flash.refusal() {
         return Some(describe(refusal, now, &DefaultWording));
@@ -68,7 +68,7 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
     }))
 }
 
-/// Shows a refusal for lack of a factor on the account page, where one can be added. Passes other errors on.
+/// Redirects missing-factor errors to the account page, where a factor can be added. Other errors are propagated.
 pub(super) fn redirect_if_factor_missing(error: UseCaseError) -> UiResult {
     match error {
         UseCaseError::Refused(refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded)) => {

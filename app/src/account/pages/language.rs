@@ -1,4 +1,4 @@
-//! The form of the language menu, which is in the footer of every page.
+//! The form handler for the language menu in the page footer.
 
 use http::header::SET_COOKIE;
 
@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
 async fn choose_language(language: String, page: String) -> UiResult {
     let (accounts, site) = (expect_context::<Accounts>(), site());
     let language = language.parse().map_err(|_| UiError::BadRequest)?;
-    // A refusal means that the account's session has ended. The cookie is set anyway.
+    // Set the cookie even if the account update is rejected because the session has ended.
     if let Some(visit) = extract::<CurrentSession>().await?.visit()
         && visit.is_signed_in()
         && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&visit, language).await

@@ -28,15 +28,15 @@ const MAX_EVENTS_PER_KIND: usize = 5;
 const VISIBLE_EVENTS: usize = 8;
 
 /// With this many recovery codes or fewer, the page recommends new ones.
-const FEW_CODES: usize = 3;
+const LOW_RECOVERY_CODES_THRESHOLD: usize = 3;
 
-/// Returns whether the gate protects any application. Its rules can be reloaded at run time.
+/// Returns whether forward auth protects any application. A callback, because the rules can be reloaded at run time.
 #[derive(Clone)]
 pub struct HasApplications(pub Arc<dyn Fn() -> bool + Send + Sync>);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load)
+        .page(PAGE, load_page)
         .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
         .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
         .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
@@ -53,7 +53,7 @@ pub struct Overview {
     pub level: u8,
     pub created_at: Timestamp,
     pub flash: FlashMessage,
-    /// The host of the application that the browser came from.
+    /// The host of the protected application that redirected the user here.
     pub application: Option<String>,
     pub suspended: Vec<FactorItem>,
     /// The usable second factors, without recovery codes.
@@ -72,7 +72,7 @@ pub struct FactorItem {
     pub record: FactorRecord,
     pub kind_name: String,
     pub fingerprint: Option<String>,
-    /// Whether this session has verified it, which tells the owner which key is theirs.
+    /// Whether this session verified the factor. Helps users recognise their own security key.
     pub is_used_here: bool,
 }
 
@@ -83,18 +83,18 @@ pub struct CodesLeft {
     pub created_at: Timestamp,
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
     let flash = context.flash(PAGE).await?;
     if state.must_enrol {
-        // The first card is the email code, which has been verified.
+        // Skip the first card: the email factor is already verified.
         let (cards, session) = (cards(&state, PAGE, None).split_off(1), session_view(&state)?);
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
-    // With a flash message, a sign-in or an enrolment has led here instead of back to the application.
+    // A flash message means that sign-in or enrolment redirected here, so offer a link back to the application.
     let application = if flash.is_some() { context.return_host().await? } else { None };
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
     let (catalog, HasApplications(has_applications)) = (catalog(), expect_context());
@@ -147,7 +147,7 @@ async fn approve_key(fingerprint: Input) -> UiResult {
     Ok(AccountOutcome::KeyApproved.redirect())
 }
 
-/// Treats a malformed handle like that of a session that has already ended.
+/// Ends another session. A malformed handle is treated as an already ended session.
 #[server(prefix = "/forms", endpoint = "account/end-session")]
 async fn end_session(session: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
@@ -157,7 +157,7 @@ async fn end_session(session: Input) -> UiResult {
     Ok(AccountOutcome::SessionEnded.redirect())
 }
 
-/// Revokes the trust in one browser, or in all if `browser` is empty.
+/// Revokes one trusted browser, or all of them if `browser` is empty.
 #[server(prefix = "/forms", endpoint = "account/distrust")]
 async fn revoke_trust(browser: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
@@ -189,7 +189,7 @@ pub async fn export_data() -> UiResult {
     Ok(Reply::file("postern-account.json", &accounts.export(&context.visit).await?))
 }
 
-/// Replaces the page until a required second factor has been added.
+/// Shown instead of the account page until the user enrols a mandatory second factor.
 #[component]
 pub(super) fn EnrolmentRequiredPage(cards: Vec<CardView>, session: SessionView, is_recovery: bool) -> impl IntoView {
     let lede = if is_recovery { t!("recovery-enrol-intro") } else { t!("account-required-intro") };
@@ -294,7 +294,7 @@ fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
         let button = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label=t!("account-get-codes") /> };
         (message!("account-offer-codes"), button.into_any())
     } else {
-        // The first kind in the catalogue is the easiest to start with.
+        // Suggest the first factor kind in the catalogue, which is the easiest to set up.
         let link = addable_kinds(catalog, &[]).first().map(|(kind, page)| {
             view! { <p><ButtonLink label=kind.label().set_up href=page.path() /></p> }
         });
@@ -303,7 +303,7 @@ fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
     view! { <Card class="offer"><h2>{message.title}</h2><p>{message.text}</p>{button}</Card> }.into_any()
 }
 
-/// Returns the kinds of which the account may enrol another factor, with their pages.
+/// Returns the factor kinds that the user can still add, with their enrolment pages.
 fn addable_kinds<'c>(catalog: &'c FactorCatalog, factors: &[FactorItem]) -> Vec<(&'c dyn FactorModule, Page)> {
     let count = |kind| factors.iter().filter(|factor| factor.record.kind == kind).count();
     let addable = catalog.iter().filter(|module| module.can_add(count(module.kind())));
@@ -364,7 +364,7 @@ fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -
         }
     });
     let kind = (record.name != kind_name).then(|| view! { {kind_name}", " });
-    let added = with_day(&t!("account-added", time = SLOT), enrolled_at(&record));
+    let added = embed_date(&t!("account-added", time = SLOT), enrolled_at(&record));
     let (id, refused, remove) = (record.id, refused_name.is_some(), remove_link(&record));
     let value = refused_name.unwrap_or_else(|| record.name.clone());
     let described = t!("account-save-name-label", name = &record.name);
@@ -401,7 +401,7 @@ fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -
 #[component]
 fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoView {
     let list = list_card(factors.into_iter().map(|FactorItem { record, kind_name, fingerprint, .. }| {
-        let added = with_time(&t!("account-added", time = SLOT), enrolled_at(&record), now);
+        let added = embed_time(&t!("account-added", time = SLOT), enrolled_at(&record), now);
         view! {
             <li class="row">
                 <Door state=FactorCardState::Closed />
@@ -434,18 +434,18 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_factor: bool) -> impl IntoView {
         None if has_factor => view! { <p>{t!("account-no-codes")}</p>{generate(t!("account-get-codes"))} }.into_any(),
         None => view! { <p>{t!("account-no-codes")}" "{t!("account-codes-later")}</p> }.into_any(),
         Some(CodesLeft { left, total, created_at }) => {
-            let few = left <= FEW_CODES;
+            let is_running_low = left <= LOW_RECOVERY_CODES_THRESHOLD;
             let dots = (0..total).map(|n| if n < left { "dot" } else { "dot spent" });
             view! {
                 <div class="left-of">
                     <p>
                         <strong>{t!("account-codes-left", count = left, total = total)}</strong>" "
-                        <span class="quiet">{with_day(&t!("account-codes-created", time = SLOT), created_at)}</span>
+                        <span class="quiet">{embed_date(&t!("account-codes-created", time = SLOT), created_at)}</span>
                     </p>
                     <p class="dots" aria-hidden="true">{dots.map(|dot| view! { <span class=dot /> }).collect_view()}</p>
-                    {few.then(|| view! { <p class="few"><strong>{t!("account-few-codes")}</strong></p> })}
+                    {is_running_low.then(|| view! { <p class="few"><strong>{t!("account-few-codes")}</strong></p> })}
                 </div>
-                <Disclosure summary=t!("account-renew") open=few>
+                <Disclosure summary=t!("account-renew") open=is_running_low>
                     <p class="quiet">{t!("account-renew-text")}</p>
                     {generate(t!("account-renew-now"))}
                 </Disclosure>
@@ -482,8 +482,8 @@ fn Sessions(
                     <h3>{browser}</h3>
                     <p class="quiet small">
                         {t!("account-from", network = &origin.network)}", "
-                        {with_time(&t!("account-started", time = SLOT), origin.at, now)}", "
-                        {with_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
+                        {embed_time(&t!("account-started", time = SLOT), origin.at, now)}", "
+                        {embed_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
                     </p>
                 </div>
                 {end}
@@ -513,8 +513,8 @@ fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoVi
                 <div class="row-words">
                     <h3>{browser}</h3>
                     <p class="quiet small">
-                        {with_time(&t!("account-last-active", time = SLOT), trusted.last_used, now)}", "
-                        {with_day(&t!("account-trusted-until", time = SLOT), trusted.expires_at)}
+                        {embed_time(&t!("account-last-active", time = SLOT), trusted.last_used, now)}", "
+                        {embed_date(&t!("account-trusted-until", time = SLOT), trusted.expires_at)}
                     </p>
                 </div>
                 <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Quiet hidden described />
@@ -537,7 +537,7 @@ fn AppPasswords(passwords: Vec<AppPassword>, now: Timestamp) -> impl IntoView {
 
 #[component]
 fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
-    let created = with_day(&t!("app-password-created", time = SLOT), password.created_at);
+    let created = embed_date(&t!("app-password-created", time = SLOT), password.created_at);
     let used = last_used(password.last_use.as_ref().map(|last| last.at), now);
     let network = password.last_use.map(|LastUse { network, .. }| view! { " "{t!("account-from", network = network)} });
     let expiry = password.expires_at.map(|at| {
@@ -546,7 +546,7 @@ fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
         } else {
             t!("app-password-expired", time = SLOT)
         };
-        view! { ", "{with_day(&text, at)} }
+        view! { ", "{embed_date(&text, at)} }
     });
     view! {
         <li class="row">
@@ -640,13 +640,13 @@ fn enrolled_at(record: &FactorRecord) -> Timestamp {
 }
 
 fn last_used(at: Option<Timestamp>, now: Timestamp) -> AnyView {
-    at.map_or_else(|| t!("account-not-used").into_any(), |at| with_time(&t!("account-used", time = SLOT), at, now))
+    at.map_or_else(|| t!("account-not-used").into_any(), |at| embed_time(&t!("account-used", time = SLOT), at, now))
 }
 
-fn with_time(sentence: &str, at: Timestamp, now: Timestamp) -> AnyView {
+fn embed_time(sentence: &str, at: Timestamp, now: Timestamp) -> AnyView {
     embed(sentence, view! { <RelativeTime at now /> })
 }
 
-fn with_day(sentence: &str, at: Timestamp) -> AnyView {
+fn embed_date(sentence: &str, at: Timestamp) -> AnyView {
     embed(sentence, view! { <Day at /> })
 }

@@ -12,27 +12,27 @@ use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
 const PAGE: Page = Page::RemoveFactor;
 
 pub fn routes() -> Routes {
-    // Refusals are shown on the account page, because the factor may no longer exist.
-    Routes::new().page(PAGE, load).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+    // Errors are shown on the account page, because the factor may no longer exist.
+    Routes::new().page(PAGE, load_page).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    // Links name the factor in the query; the forms of the factor pages pass it in a flash message.
+    // The factor ID comes from the query string (links) or from a flash message (form redirects).
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
         return Ok(Reply::redirect(Page::Account));
     };
-    let Some(record) = removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
+    let Some(record) = find_removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
     let required = assurance::required_grade_without(state.holder(), id);
     let warning = match (required, assurance::grade(record)) {
         (Grade::Mail, _) => Some(message!("remove-factor-is-last")),
         (Grade::Code, Grade::Key) => Some(message!("recovery-last-approved-key")),
         _ => None,
     };
-    // Once the last second factor is gone, the email code alone keeps the session valid.
+    // Removing the last second factor keeps the session alive, because email verification is then sufficient.
     let ends_session = required > Grade::Mail && state.relies_only_on(id);
     let (name, label) = (record.name.clone(), catalog().label(&record.kind));
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
@@ -43,12 +43,12 @@ async fn remove_factor(factor: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let record = factor.text().parse().ok().and_then(|id| removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
+    let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
     accounts.holders.remove_factor(&context.visit, record.id).await?;
     Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
 }
 
-fn removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
+fn find_removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
     state.enrolled().filter(|record| is_second_factor(record)).chain(state.suspended()).find(|record| record.id == id)
 }
 

@@ -1,7 +1,7 @@
 //! `/not-me`: the target of "This wasn't me" links. Opening it changes nothing, because mail scanners follow links.
 
 use super::activity::describe_event;
-use crate::account::reports::{Reports, RestoreRequirement, TicketDetails};
+use crate::account::reports::{ReportLinkDetails, Reports, RestoreRequirement};
 use crate::email::ReportEffects;
 use crate::i18n::{Message, time};
 use crate::session::Notes;
@@ -12,12 +12,12 @@ use postern_core::model::Refusal;
 
 const PAGE: Page = Page::ReportChange;
 
-/// The session note with the ticket and the effects of a report, so that the result page needs no ticket in its URL.
-const RESULT_NOTE: &str = "/not-me/report";
+/// Session storage key for the link token and the report's effects. Keeps the token out of the result page's URL.
+const RESULT_SESSION_KEY: &str = "/not-me/report";
 
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
-        .page(PAGE, load)
+        .page(PAGE, load_page)
         .form::<Report>(PAGE, &[])
         .form::<RestoreAddress>(PAGE, &[])
         .provide(reports)
@@ -25,25 +25,25 @@ pub fn routes(reports: Reports, notes: Notes) -> Routes {
 }
 
 pub enum Stage {
-    Confirm(TicketDetails),
+    Confirm(ReportLinkDetails),
     Done(ReportEffects),
     AlreadyReported,
     Expired,
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, reports) = context::<Reports>()?;
-    let refused =
+    let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
         match reports.preview(&context.visit, &ticket).await {
-            Err(UseCaseError::Refused(refusal)) => (ticket, refused(&refusal)),
+            Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
             details => (ticket, Stage::Confirm(details?)),
         }
     } else if let Some(refusal) = context.flash(PAGE).await?.unwrap_or_default().refusal() {
-        (String::new(), refused(refusal))
+        (String::new(), stage_for_error(refusal))
     } else {
-        let result = expect_context::<Notes>().get(&context.visit, RESULT_NOTE).await?;
+        let result = expect_context::<Notes>().get(&context.visit, RESULT_SESSION_KEY).await?;
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
@@ -62,15 +62,15 @@ async fn load() -> UiResult {
 async fn report(ticket: Input) -> UiResult {
     let (mut context, reports) = context::<Reports>()?;
     let result = (ticket.text(), reports.report(&context.visit, ticket.text()).await?);
-    // The report may have ended the session of this browser too.
+    // Reporting the change may have revoked the current session too.
     if reports.holders.load_visit_state(&context.visit).await.is_err() {
         context = context.replace_with_visitor_session().await?;
     }
-    metrics::best_effort("report", expect_context::<Notes>().put(&context.visit, RESULT_NOTE, &result).await);
+    metrics::best_effort("report", expect_context::<Notes>().put(&context.visit, RESULT_SESSION_KEY, &result).await);
     Ok(Reply::redirect(PAGE))
 }
 
-/// Restores the address, or continues on the sign-in page, which asks for an older factor.
+/// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
 #[server(prefix = "/forms", endpoint = "not-me/restore")]
 async fn restore_address(ticket: Input) -> UiResult {
     let (context, reports) = context::<Reports>()?;
@@ -83,7 +83,7 @@ async fn restore_address(ticket: Input) -> UiResult {
     Ok(Reply::redirect(Page::SignIn))
 }
 
-/// `restore` is set if the link was sent to an address that has been replaced.
+/// `restore` is set if the link was sent to a previous email address of the account.
 #[component]
 pub(super) fn ReportPage(
     stage: Stage,
@@ -117,8 +117,8 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
     view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
 }
 
-fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
-    let TicketDetails { kind, at, network, effects } = details;
+fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
+    let ReportLinkDetails { kind, at, network, effects } = details;
     let event = describe_event(kind, &t!("report-unnamed-factor"));
     let hidden = vec![(field!(Report.ticket), ticket)];
     let consequences = std::iter::once(t!("report-ends-sessions"))

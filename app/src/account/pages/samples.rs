@@ -9,7 +9,7 @@ use super::remove_factor::RemoveFactorPage;
 use super::report::{ReportPage, Stage};
 use super::save_visit::SaveVisitPage;
 use crate::account::from_visit::ClaimableFactor;
-use crate::account::reports::{RestoreRequirement, TicketDetails};
+use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
 use crate::factors::email::EmailCode;
@@ -263,7 +263,7 @@ fn report(samples: &mut Samples) {
     let effects =
         |needs_recovery| ReportEffects { sessions_ended: 3, suspended: suspended(), app_passwords: 1, needs_recovery };
     let details =
-        |kind| TicketDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+        |kind| ReportLinkDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),
         ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),

@@ -1,4 +1,4 @@
-//! `/account/keep`: creates an account from a visit, with the factors that the visitor selects.
+//! `/account/keep`: creates an account from an anonymous session, keeping the selected factors.
 
 use crate::account::from_visit::ClaimableFactor;
 use crate::account::service::Accounts;
@@ -12,10 +12,10 @@ use postern_core::model::{FactorId, Refusal, Timestamp};
 const PAGE: Page = Page::SaveVisit;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load).form::<CreateAccount>(PAGE, &[])
+    Routes::new().page(PAGE, load_page).form::<CreateAccount>(PAGE, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let context = request()?;
     if context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::Account));
@@ -48,7 +48,7 @@ pub(super) fn SaveVisitPage(
 ) -> impl IntoView {
     let email = factors.extract_if(.., |factor| factor.record.kind == email_code::KIND).next();
     let back = view! { <ButtonLink label=t!("save-account-back") href=back.path() kind=Kind::Quiet /> };
-    let content = if let Some((note, next)) = blocker(flash.refusal(), email.as_ref(), support.as_deref()) {
+    let content = if let Some((note, next)) = blocking_reason(flash.refusal(), email.as_ref(), support.as_deref()) {
         let next = next.map(|(label, page)| view! { <ButtonLink label href=page.path() /> });
         view! { <Note note /><div class="actions">{next}{back}</div> }.into_any()
     } else {
@@ -71,8 +71,8 @@ pub(super) fn SaveVisitPage(
     view! { <SingleColumn class="keep"><Heading title=t!("save-account-heading") lede />{content}</SingleColumn> }
 }
 
-/// Returns why no account can be created, with the label and target of the next step.
-fn blocker(
+/// Returns the reason account creation is blocked, if any, with a link to the next step.
+fn blocking_reason(
     refusal: Option<&Refusal>,
     email: Option<&ClaimableFactor>,
     support: Option<&str>,

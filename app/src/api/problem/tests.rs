@@ -1,11 +1,11 @@
-//! Tests that every refusal has the same name in responses and in the log.
+//! Tests for converting errors to problem documents.
 
 use postern_core::model::{FactorKind, NextAttempt, SendLimit};
 
 use super::*;
 
 #[test]
-fn refusal_has_the_code_of_its_problem_type() {
+fn logged_error_code_matches_problem_type() {
     let until = Timestamp::from_secs(20);
     for refusal in [
         Refusal::NoSession,

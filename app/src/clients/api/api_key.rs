@@ -1,5 +1,5 @@
-//! API keys: request, activation, rotation and options. Version 3 of serverless-mfa-api-go sends the key and secret of
-//! a client with each of these requests, and expects other members in the responses.
+//! API key endpoints: request, activation, rotation and options. serverless-mfa-api-go v3 authenticates these requests
+//! with an existing API key and expects different response fields.
 
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
@@ -35,10 +35,10 @@ impl FromRequestParts<Clients> for GatewayRequest {
     }
 }
 
-/// The address for a new API key.
+/// A request for a new API key.
 #[derive(Deserialize, ToSchema)]
 struct AskApiKey {
-    /// The key is sent to this address, which owns it.
+    /// The owner's email address, to which the API key is sent.
     #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
     email: String,
 }
@@ -47,10 +47,10 @@ struct AskApiKey {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct MadeApiKey {
-    /// The address of the client.
+    /// The owner's email address.
     #[schema(format = "email", example = "ops@shop.example")]
     email: String,
-    /// The new key. It has to be activated.
+    /// The new API key. It must be activated before use.
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key_value: String,
     /// Creation time.
@@ -60,9 +60,9 @@ struct MadeApiKey {
 
 /// Request an API key
 ///
-/// The key is sent to the address by email. It has to be activated within 24 hours, or it is deleted. Emails are
-/// limited: one every 30 seconds from one network to one address, 5 an hour for both, 20 an hour for an address and for
-/// a network. The response does not depend on the address.
+/// The key is sent by email and expires unless activated within 24 hours. Rate limits: one email every 30 seconds and 5
+/// an hour per network and recipient pair; 20 an hour per recipient; 20 an hour per network. The response does not
+/// reveal whether the email address is known.
 #[utoipa::path(
     post,
     path = "/api-key",
@@ -99,10 +99,10 @@ async fn request_key(
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ActivateApiKey {
-    /// The address of the request. Case does not matter.
+    /// The email address that the API key was sent to. Case-insensitive.
     #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
     email: String,
-    /// The key from the email: 20 bytes in hexadecimal, in either case. `apiKeyValue` is an alias of this member.
+    /// The emailed API key: 20 bytes in hexadecimal, case-insensitive. Also accepted as `apiKeyValue`.
     #[serde(alias = "apiKeyValue")]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key: String,
@@ -113,8 +113,8 @@ struct ActivateApiKey {
 #[serde(rename_all = "camelCase")]
 #[schema(as = ApiSecret)]
 struct Activated {
-    /// 32 random bytes as base64 (RFC 4648, 4). It is shown only once: the server stores a verifier and not the secret,
-    /// without which nobody can decrypt the client's records.
+    /// 32 random bytes as base64 (RFC 4648 §4). Shown only once: the server stores only a hash, and the client's
+    /// records cannot be decrypted without the secret.
     #[schema(pattern = "^[A-Za-z0-9+/]{43}=$", example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
     api_secret: String,
     /// Only for clients that send `x-mfa-apikey`.
@@ -123,7 +123,7 @@ struct Activated {
     details: Option<AboutApiKey>,
 }
 
-/// The key that was activated, and when.
+/// Details of the activated API key.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct AboutApiKey {
@@ -177,13 +177,12 @@ async fn activate(
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct RotateApiKey {
-    /// The key whose records move. Clients that send the old pair as `x-mfa-apikey` and `x-mfa-apisecret` can leave it
-    /// out.
+    /// The API key being replaced. Optional if the old credentials are sent in `x-mfa-apikey` and `x-mfa-apisecret`.
     #[schema(required = true, value_type = String, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     old_key_id: Option<String>,
     #[schema(required = true, value_type = String, example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
     old_key_secret: Option<String>,
-    /// The key that they move to.
+    /// The replacement API key.
     #[schema(example = "3a7bd3e2360a3d29eea436fcfb7e44c735d117c4")]
     new_key_id: String,
     #[schema(example = "OnvT4jYKPSnupDb8+35Ex104PR6AOV8FtqbqKkHUmjk=")]
@@ -199,7 +198,7 @@ struct Rotated {
     totp_complete: u64,
     #[schema(example = 0)]
     totp_incomplete: u64,
-    /// Users with security keys, of WebAuthn and U2F.
+    /// The number of WebAuthn and U2F users moved.
     #[schema(example = 340)]
     webauthn_complete: u64,
     #[schema(example = 0)]
@@ -300,11 +299,11 @@ async fn status() -> StatusCode {
 #[serde(rename_all = "camelCase")]
 #[schema(as = ClientOptions)]
 struct Options {
-    /// The HTTP status for malformed or rate-limited codes. 429 selects the defaults, 400 and 429; 401 is for clients
-    /// that handle no other status.
+    /// The HTTP status for rate-limited one-time codes. With 429, malformed codes return 400. With 401, both return
+    /// 401, for clients that handle no other status.
     #[schema(minimum = 401, maximum = 429, example = 429)]
     throttled_status: u16,
-    /// The hours for which a user is kept without a confirmed factor.
+    /// Hours until a user with no confirmed factor is deleted.
     #[schema(minimum = 24, maximum = 168, example = 24)]
     enrolment_hours: u16,
 }
@@ -351,7 +350,7 @@ async fn options(caller: Caller) -> Json<Options> {
 
 /// Change the options of a client
 ///
-/// They move to the new key in a rotation.
+/// Options carry over when the API key is rotated.
 #[utoipa::path(
     put,
     path = "/options",

@@ -1,4 +1,4 @@
-//! Authentication by headers, user ids, and the response to a successful verification.
+//! Helpers shared by the client API handlers: header authentication, user ID parsing and the success response.
 
 use axum::extract::{FromRequestParts, OptionalFromRequestParts};
 use http::request::Parts;
@@ -22,7 +22,7 @@ impl FromRequestParts<Clients> for Caller {
     }
 }
 
-/// `None` without an API key. Wrong credentials are still rejected.
+/// Extracts `None` if no API key header is sent. Invalid credentials are still rejected.
 impl OptionalFromRequestParts<Clients> for Caller {
     type Rejection = Problem;
 
@@ -39,7 +39,7 @@ pub fn user_id(id: &str) -> Result<SubjectId, Refusal> {
     id.parse().map_err(|_| Refusal::NotEnrolled)
 }
 
-/// The verification succeeded. The members are for older clients: failures have another HTTP status.
+/// A successful verification. The fields are constant and exist for compatibility with older clients.
 #[derive(Serialize, ToSchema)]
 pub struct Valid {
     #[schema(pattern = "^Valid$", example = "Valid")]

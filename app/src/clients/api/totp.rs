@@ -1,4 +1,4 @@
-//! TOTP for the users of clients.
+//! TOTP endpoints of the client API.
 
 use data_encoding::BASE64;
 use postern_core::factor::totp::Setting;
@@ -15,8 +15,7 @@ pub fn routes() -> OpenApiRouter<Clients> {
     router.routes(routes!(validate)).routes(routes!(waiting)).routes(routes!(unblock))
 }
 
-/// The settings of the codes (RFC 6238), and the names that the user's app shows. Some apps ignore the settings and use
-/// the defaults.
+/// TOTP parameters (RFC 6238) and the labels shown in the authenticator app. Some apps ignore non-default parameters.
 #[derive(Deserialize, ToSchema)]
 struct BeginClientTotp {
     /// The issuer: 1 to 128 characters, none of them a colon, a control character or a bidirectional override. The
@@ -36,30 +35,30 @@ struct BeginClientTotp {
     /// The hash function of the HMAC. The default is SHA1.
     #[schema(value_type = Option<Algorithm>)]
     algorithm: Option<String>,
-    /// The digits of a code, 6 or 8. The default is 6.
+    /// The code length: 6 (default) or 8 digits.
     #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
     digits: Option<u8>,
-    /// The seconds of a time step. The default is 30.
+    /// The time step in seconds. The default is 30.
     #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 30, maximum = 60, example = 30)]
     period: Option<u64>,
 }
 
-/// A new secret that is not confirmed yet, as a key, a link and an image.
+/// A pending TOTP enrolment: the secret as base32, as an `otpauth:` URI and as a QR code.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ClientTotp {
     /// Identifies the user in all further requests.
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
-    /// The key as base32 without padding (RFC 4648, 6): 20, 32 or 64 random bytes for SHA1, SHA256, SHA512.
+    /// The key as base32 without padding (RFC 4648 §6): 20, 32 or 64 random bytes for SHA1, SHA256, SHA512.
     #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
     totp_key: String,
-    /// The link as a QR code: a PNG picture as a `data:` URL.
+    /// A QR code of the `otpauth:` URI, as a PNG `data:` URL.
     #[schema(pattern = "^data:image/png;base64,", example = "data:image/png;base64,iVBORw0KGgo…")]
     image_url: String,
-    /// An `otpauth:` link, as authenticator apps read it.
+    /// The `otpauth:` provisioning URI for authenticator apps.
     #[schema(
         format = "uri",
         example = "otpauth://totp/Shop:ada%40shop.example?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Shop"
@@ -108,11 +107,11 @@ struct Code {
     code: String,
 }
 
-/// Verify a code of a user
+/// Verify a user's TOTP code
 ///
-/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late (RFC 6238,
-/// 5.2). After 5 wrong codes in a row the next attempt has to wait 30 seconds. The wait doubles with each further wrong
-/// code, up to 15 minutes, and after 50 wrong codes up to 24 hours. A correct code and `unblock` reset the count.
+/// The first correct code confirms the enrolment. Codes are single-use, and one time step of clock drift is allowed
+/// (RFC 6238 §5.2). After 5 consecutive failures a 30-second backoff applies. It doubles with each failure, up to 15
+/// minutes (24 hours after 50 failures). A correct code or `unblock` resets the count.
 #[utoipa::path(
     post,
     path = "/totp/{uuid}/validate",
@@ -149,18 +148,18 @@ struct Waiting {
 struct ClientWait {
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
-    /// The wrong codes since the last correct one.
+    /// The number of consecutive failed attempts.
     #[schema(minimum = 50, example = 52)]
     wrong_codes: u32,
-    /// Codes before this time are refused.
+    /// When the backoff ends. Earlier attempts are rejected.
     #[schema(format = "date-time", example = "2026-12-24T18:30:00.000Z")]
     waits_until: String,
 }
 
-/// List the users who have to wait
+/// List throttled users
 ///
-/// Returns the users who have to wait after 50 wrong codes or more, 100 at most. Somebody may be guessing their codes.
-/// `unblock` ends a wait.
+/// Returns up to 100 users who are in backoff after 50 or more failed attempts, which may indicate a brute-force
+/// attack. `unblock` clears the backoff.
 #[utoipa::path(
     get,
     path = "/totp/waiting",
@@ -178,10 +177,9 @@ async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     Ok(Json(Waiting { users: users.collect() }))
 }
 
-/// Reset a user's wrong codes
+/// Reset a user's failed attempts
 ///
-/// Resets the count of wrong codes and ends the wait. For a service that has verified its user by other means.
-/// Repeating the call has no further effect.
+/// Clears the failure count and the backoff. Use it after verifying the user by other means. Idempotent.
 #[utoipa::path(
     post,
     path = "/totp/{uuid}/unblock",

@@ -1,4 +1,4 @@
-//! Raw FIDO U2F for the users of clients.
+//! Legacy FIDO U2F endpoints of the client API.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::factor::security_key::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
@@ -18,8 +18,8 @@ pub fn routes() -> OpenApiRouter<Clients> {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct BeginU2f {
-    /// An `https:` URL, or `http://localhost`, of at most 512 ASCII characters (FIDO AppID and Facet Specification,
-    /// 3.1). The page that uses the key has to be of this origin; lists of facets are not fetched.
+    /// An `https:` URL, or `http://localhost`, of at most 512 ASCII characters (FIDO AppID and Facet Specification
+    /// §3.1). It must match the calling page's origin; trusted facet lists are not fetched.
     #[schema(
         pattern = "^(https://([A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?\\.){0,4}[A-Za-z]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?|http://localhost)\
             (:([0-9]{1,4}|[1-5][0-9]{4}|6[0-4][0-9]{3}))?(/[!-~]{0,150})?$",
@@ -28,7 +28,7 @@ struct BeginU2f {
     app_id: String,
 }
 
-/// The request for the browser, and the new user.
+/// A U2F registration challenge and the new user's UUID.
 #[derive(Serialize, ToSchema)]
 struct U2fChallenge {
     /// The uuid of the new user.
@@ -37,7 +37,7 @@ struct U2fChallenge {
     challenge: RegisterRequest,
 }
 
-/// RegisterRequest of the FIDO U2F JavaScript API, with its application.
+/// A FIDO U2F JavaScript API `RegisterRequest`, plus the AppID.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct RegisterRequest {
@@ -45,14 +45,14 @@ struct RegisterRequest {
     version: &'static str,
     #[schema(example = "https://shop.example")]
     app_id: String,
-    /// 32 random bytes, as unpadded websafe base64. Valid once, for 5 minutes.
+    /// 32 random bytes, as unpadded websafe base64. Single-use; expires after 5 minutes.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
     challenge: String,
 }
 
 /// Begin the registration of a U2F key
 ///
-/// Adds a user, who is removed after 24 hours without a key.
+/// Creates a user, who is deleted unless a security key is registered within 24 hours.
 #[utoipa::path(
     post,
     path = "/u2f",
@@ -84,7 +84,7 @@ struct SignResult<T> {
 
 /// Register the U2F key
 ///
-/// Applies every check of FIDO U2F Raw Message Formats, 4.3 and 7: type, challenge and origin of the client data, the
+/// Applies every check of FIDO U2F Raw Message Formats §4.3 and 7: type, challenge and origin of the client data, the
 /// point on P-256, and the signature by the certificate's key. The issuer of the certificate is not checked.
 #[utoipa::path(
     put,
@@ -109,7 +109,7 @@ async fn finish(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// SignRequest of the FIDO U2F JavaScript API, with its user.
+/// A FIDO U2F JavaScript API `SignRequest`, plus the user's UUID.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct SignRequest {
@@ -119,7 +119,7 @@ struct SignRequest {
     version: &'static str,
     #[schema(example = "https://shop.example")]
     app_id: String,
-    /// 32 random bytes, as unpadded websafe base64. Valid once, for 5 minutes.
+    /// 32 random bytes, as unpadded websafe base64. Single-use; expires after 5 minutes.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
     challenge: String,
     /// The key handle: 1 to 255 bytes, as unpadded websafe base64.
@@ -127,7 +127,7 @@ struct SignRequest {
     key_handle: String,
 }
 
-/// Begin the authentication by a U2F key
+/// Begin U2F authentication
 #[utoipa::path(
     post,
     path = "/u2f/{uuid}/auth",
@@ -153,11 +153,11 @@ async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<
     }))
 }
 
-/// Verify the answer of a U2F key
+/// Verify a U2F assertion
 ///
-/// Applies every check of FIDO U2F Raw Message Formats, 5.4 and 7: user presence, signature and counter. Refused
-/// answers are counted for each user: after 5 in a row the next one has to wait 30 seconds, doubling up to 15 minutes;
-/// from 50 in a row on the wait doubles further, up to 24 hours.
+/// Checks user presence, signature and counter (FIDO U2F Raw Message Formats §5.4 and §7). After 5 consecutive failures
+/// for a user, a 30-second backoff applies. It doubles with each failure, up to 15 minutes (24 hours after 50
+/// failures).
 #[utoipa::path(
     put,
     path = "/u2f/{uuid}/auth",
@@ -220,15 +220,15 @@ struct U2fRegistration {
     sign_result: RegisterResponse,
 }
 
-/// RegisterResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other members are ignored.
+/// RegisterResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other fields are ignored.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 #[expect(dead_code, reason = "schema only")]
 struct RegisterResponse {
-    /// The key's registration response (FIDO U2F Raw Message Formats, 4.3).
+    /// The key's registration response (FIDO U2F Raw Message Formats §4.3).
     #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "BQQ")]
     registration_data: String,
-    /// The client data in JSON (7): `typ`, `challenge`, `origin`.
+    /// The client data JSON (FIDO U2F Raw Message Formats §7): `typ`, `challenge`, `origin`.
     #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
     client_data: String,
 }
@@ -241,18 +241,18 @@ struct U2fSignature {
     sign_result: SignResponse,
 }
 
-/// SignResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other members are ignored.
+/// SignResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other fields are ignored.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 #[expect(dead_code, reason = "schema only")]
 struct SignResponse {
-    /// The key's authentication response: presence, count and signature (FIDO U2F Raw Message Formats, 5.4).
+    /// The key's authentication response: presence, count and signature (FIDO U2F Raw Message Formats §5.4).
     #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "AQAAAAE")]
     signature_data: String,
-    /// The client data in JSON (7): `typ`, `challenge`, `origin`.
+    /// The client data JSON (FIDO U2F Raw Message Formats §7): `typ`, `challenge`, `origin`.
     #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
     client_data: String,
-    /// The key handle of the request. It may be left out.
+    /// The key handle from the `SignRequest`. Optional.
     #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "a2V5")]
     key_handle: Option<String>,
 }

@@ -1,4 +1,4 @@
-//! WebAuthn for the users of clients, for any relying party.
+//! WebAuthn endpoints of the client API. The caller specifies the relying party in request headers.
 
 use axum::extract::FromRequestParts;
 use data_encoding::BASE64URL_NOPAD;
@@ -39,11 +39,11 @@ struct WithUuid<O> {
     options: O,
 }
 
-/// Begin the registration of a key
+/// Begin security key registration
 ///
-/// Without `x-mfa-UserUUID`, or with an unknown one, a user is added, who is removed after 24 hours without a key. Keys
-/// that the user has for this relying party are excluded. The challenge is valid once, for 5 minutes, and only with the
-/// same `x-mfa-RPID` and `x-mfa-RPOrigin`. A user has at most 20 keys.
+/// Creates a user if `x-mfa-UserUUID` is missing or unknown; that user is deleted unless a key is registered within 24
+/// hours. Existing credentials for this relying party are excluded. The challenge is single-use, expires after 5
+/// minutes and is bound to `x-mfa-RPID` and `x-mfa-RPOrigin`. A user can have up to 20 security keys.
 #[utoipa::path(
     post,
     path = "/webauthn/register",
@@ -62,17 +62,17 @@ async fn begin_registration(caller: Caller, headers: HeaderMap) -> ApiResult<Jso
     Ok(Json(WithUuid { uuid, options }))
 }
 
-/// The registered key.
+/// The registered security key.
 #[derive(Serialize, ToSchema)]
 struct ClientKey {
-    /// Identifies the key: SHA-256 of its credential id, as unpadded base64url.
+    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
 }
 
 /// Register a security key
 ///
-/// Applies every check of WebAuthn Level 3, 7.1, with the relying party of the challenge.
+/// Applies every check of WebAuthn Level 3 §7.1, with the relying party of the challenge.
 #[utoipa::path(
     put,
     path = "/webauthn/register",
@@ -95,10 +95,10 @@ async fn finish_registration(
     Ok(Json(ClientKey { key_handle_hash: key.hash() }))
 }
 
-/// Begin the authentication of a user
+/// Begin WebAuthn authentication
 ///
 /// Accepts any of the user's keys for this relying party. U2F keys are requested with the `appid` extension (WebAuthn
-/// Level 3, 10.1.1), if all of them have the same application id. The challenge is valid once, for 5 minutes.
+/// Level 3 §10.1.1), if all of them have the same application id. The challenge is valid once, for 5 minutes.
 #[utoipa::path(
     post,
     path = "/webauthn/login",
@@ -115,23 +115,22 @@ async fn begin_login(caller: Caller, Ceremony(params, id): Ceremony) -> ApiResul
     Ok(Json(caller.begin_login(&params, &id).await?))
 }
 
-/// The key that was used.
+/// The security key that signed the assertion.
 #[derive(Serialize, ToSchema)]
 struct ClientKeyPassed {
     /// The credential id as unpadded base64url, at most 1023 bytes.
     #[serde(rename = "credentialId")]
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
     credential_id: String,
-    /// Identifies the key: SHA-256 of its credential id, as unpadded base64url.
+    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
 }
 
-/// Verify the answer of a key
+/// Verify a WebAuthn assertion
 ///
-/// Applies every check of WebAuthn Level 3, 7.2, with the relying party of the challenge. Refused answers are counted
-/// for each user: after 5 in a row the next one has to wait 30 seconds, doubling up to 15 minutes; from 50 in a row on
-/// the wait doubles further, up to 24 hours.
+/// Applies every check in WebAuthn Level 3 §7.2. After 5 consecutive failures for a user, a 30-second backoff applies.
+/// It doubles with each failure, up to 15 minutes (24 hours after 50 failures).
 #[utoipa::path(
     put,
     path = "/webauthn/login",
@@ -174,9 +173,9 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Remove a key of a user
+/// Remove a user's security key
 ///
-/// The user is removed with the last key. `u2f` instead of a hash removes the user's U2F keys.
+/// Removing the last key also removes the user. Pass `u2f` instead of a hash to remove all the user's U2F keys.
 #[utoipa::path(
     delete,
     path = "/webauthn/credential/{key_handle_hash}",
@@ -195,7 +194,7 @@ async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The headers of a ceremony with an existing user. They are checked before the body is read.
+/// Extracts the WebAuthn parameters and user ID from the headers, before the body is read.
 struct Ceremony(CeremonyParams, SubjectId);
 
 impl<S: Sync> FromRequestParts<S> for Ceremony {
@@ -226,7 +225,7 @@ fn ceremony_params(headers: &HeaderMap) -> Result<CeremonyParams, Refusal> {
     })
 }
 
-/// Returns the user header if it is printable ASCII as sent; [`header`] would also trim Unicode white space.
+/// Returns `x-mfa-UserUUID`, checking for printable ASCII before [`header`] trims Unicode white space.
 fn user_header(headers: &HeaderMap) -> Result<String, Refusal> {
     let raw = headers.get(USER_HEADER).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
     if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER_HEADER) } else { Err(invalid(USER_HEADER)) }
@@ -269,50 +268,48 @@ struct CeremonyHeaders {
         example = "Shop"
     )]
     rp_display_name: String,
-    /// A domain in lower case, without scheme and port (WebAuthn Level 3, 5.4.2).
+    /// The RP ID: a lower-case domain without scheme or port (WebAuthn Level 3 §5.4.2).
     #[param(
         rename = "x-mfa-RPID",
         pattern = r"^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.){0,3}[a-z]([a-z0-9-]{0,61}[a-z0-9])?$",
         example = "shop.example"
     )]
     rp_id: String,
-    /// The origin of the page that calls the browser's API: `https://host[:port]`, or
-    /// `http://localhost[:port]`. Its host is the relying party's id, or below it. Android apps have
-    /// `android:apk-key-hash:` and the hash of their certificate.
+    /// The calling page's origin: `https://host[:port]` or `http://localhost[:port]`. The host must be the RP ID or a
+    /// subdomain of it. Android apps use `android:apk-key-hash:` followed by their certificate hash.
     #[param(
         rename = "x-mfa-RPOrigin",
         pattern = r"^((https://[a-z0-9.-]{1,200}|http://localhost)(:[0-9]{1,5})?|android:apk-key-hash:[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048])$",
         example = "https://login.shop.example"
     )]
     rp_origin: String,
-    /// The user name: 1 to 255 characters, none of them a control character or a bidirectional override.
+    /// The user name: 1 to 255 characters, without control characters or bidirectional overrides.
     #[param(
         rename = "x-mfa-Username",
         pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
         example = "ada@shop.example"
     )]
     username: String,
-    /// The display name of the user: 1 to 255 characters, none of them a control character or a bidirectional override.
+    /// The display name of the user: 1 to 255 characters, without control characters or bidirectional overrides.
     #[param(
         rename = "x-mfa-UserDisplayName",
         pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
         example = "Ada"
     )]
     user_display_name: String,
-    /// For older clients. It is ignored.
+    /// Ignored. Accepted for compatibility with older clients.
     #[param(rename = "x-mfa-RPIcon", required = false)]
     rp_icon: String,
-    /// For older clients. It is ignored.
+    /// Ignored. Accepted for compatibility with older clients.
     #[param(rename = "x-mfa-UserIcon", required = false)]
     user_icon: String,
 }
 
-/// The user, who may be new.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct OptionalUserHeader {
-    /// The user, who is added if there is none with this uuid. Without it a new user gets a uuid.
+    /// The user's UUID. An unknown user is created. If omitted, a UUID is generated.
     #[param(
         rename = "x-mfa-UserUUID",
         required = false,
@@ -322,12 +319,11 @@ struct OptionalUserHeader {
     user_uuid: String,
 }
 
-/// The kind of key that is requested.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct ResidentKeyHeader {
-    /// Whether the key is to be discoverable: `residentKey` of WebAuthn Level 3, 5.4.6. The default is `preferred`.
+    /// Whether to create a discoverable credential (`residentKey`, WebAuthn Level 3 §5.4.6). Defaults to `preferred`.
     #[param(
         rename = "x-mfa-ResidentKey",
         required = false,
@@ -337,12 +333,11 @@ struct ResidentKeyHeader {
     resident_key: String,
 }
 
-/// How the user is verified by the key.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct UserVerificationHeader {
-    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3, 5.8.6. The default
+    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3 §5.8.6. The default
     /// is `preferred`.
     #[param(
         rename = "x-mfa-UserVerification",
@@ -353,22 +348,21 @@ struct UserVerificationHeader {
     user_verification: String,
 }
 
-/// The user, who may not exist.
+/// Like `UserHeader`, but also accepts values that are not UUIDs.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct AnyUserHeader {
-    /// The uuid of the user from the registration, also of a U2F key.
+    /// The user's UUID, as returned by WebAuthn or U2F registration.
     #[param(rename = "x-mfa-UserUUID", pattern = r"^[!-~]{1,255}$", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     user_uuid: String,
 }
 
-/// The user.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct UserHeader {
-    /// The uuid of the user from the registration, also of a U2F key.
+    /// The user's UUID, as returned by WebAuthn or U2F registration.
     #[param(rename = "x-mfa-UserUUID", format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     user_uuid: String,
 }

@@ -1,5 +1,4 @@
-//! Disables an API key: at `/clients/disable` for its owner, at `/clients/disable-by-secret` for anybody with its
-//! secret.
+//! Pages for disabling an API key, either as its owner or by presenting the API secret.
 
 use std::sync::Arc;
 
@@ -7,7 +6,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientId, Timestamp};
 
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, none_if_refused, owner_context, pair_fields, refusal_note,
+    CredentialFields, KeyOutcome, SCRIPTS, abbreviate, credential_inputs, none_if_refused, owner_context, refusal_note,
 };
 use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::service::Clients;
@@ -20,23 +19,23 @@ use crate::ui::prelude::*;
 
 const PAGE: Page = Page::DisableClient;
 
-/// Session note that holds the id of the client to disable, while the address is verified again.
+/// Session storage key for the selected client ID, kept while the owner re-verifies their email address.
 const SELECTED_CLIENT: &str = "/clients/disable/which";
 
-/// The path of the email code forms below `/forms`.
-const SCOPE: &str = "clients/disable";
+/// Path prefix, under `/forms`, for this page's email verification forms.
+const FORM_SCOPE: &str = "clients/disable";
 
 pub fn routes() -> Routes {
-    code_forms(SCOPE, PAGE, CodeForm::DisableApiKey)
-        .page(PAGE, load)
+    code_forms(FORM_SCOPE, PAGE, CodeForm::DisableApiKey)
+        .page(PAGE, load_page)
         .form::<Disable>(PAGE, &[field!(Disable.client)])
         .form::<SendCode>(PAGE, &[field!(SendCode.client)])
-        .page(Page::DisableBySecret, load_by_secret)
+        .page(Page::DisableBySecret, load_disable_by_secret_page)
         .form::<DisableBySecret>(Page::DisableBySecret, &[field!(DisableBySecret.key)])
 }
 
 pub enum Step {
-    /// A visitor has to verify this address again first.
+    /// The user must first re-verify this email address.
     SendCode(String),
     EnterCode(SentCodeView),
     Confirm,
@@ -46,7 +45,7 @@ fn notes(clients: &Clients) -> Notes {
     Notes::new(Arc::clone(&clients.backend))
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
     let (visit, state) = (&context.visit, context.state().await?);
     let flash = context.flash(PAGE).await?.unwrap_or_default();
@@ -97,7 +96,7 @@ async fn send_code(client: Input) -> UiResult {
 pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = match flash.outcome() {
         Some(Outcome::SteppedUp | Outcome::AddressVerified) => Some(NoteView::done(message!("clients-confirmed"))),
-        _ => refusal_note(&flash, Fields::Key, now),
+        _ => refusal_note(&flash, CredentialFields::Key, now),
     };
     let link = view! { <a href=Page::RotateClient.path()>{t!("clients-disable-instead", "link")}</a> };
     let (key, hidden) = (client.key.to_string(), vec![(field!(Disable.client), client.id.to_string())]);
@@ -132,8 +131,8 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
                 {note.map(|note| view! { <Note note /> })}
                 <CodeEntryCard
                     sent
-                    verify={action::<email::VerifyCode>(SCOPE)}
-                    resend={action::<email::ResendCode>(SCOPE)}
+                    verify={action::<email::VerifyCode>(FORM_SCOPE)}
+                    resend={action::<email::ResendCode>(FORM_SCOPE)}
                 />
                 <p class="way-out"><a href=Page::Clients.path()>{t!("clients-back")}</a></p>
             }
@@ -143,7 +142,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
     view! { <SingleColumn class="clients act">{content}</SingleColumn> }
 }
 
-async fn load_by_secret() -> UiResult {
+async fn load_disable_by_secret_page() -> UiResult {
     let flash = request()?.flash(Page::DisableBySecret).await?.unwrap_or_default();
     Ok(Reply::page(t!("clients-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
 }
@@ -157,7 +156,7 @@ async fn disable_by_secret(key: Input, secret: Input) -> UiResult {
 
 #[component]
 pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = refusal_note(&flash, Fields::Pair, now);
+    let note = refusal_note(&flash, CredentialFields::Pair, now);
     let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
     view! {
         <SingleColumn class="clients act">
@@ -166,7 +165,7 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
             <Card>
                 <p>{t!("clients-disable-what")}</p>
                 <PostForm once=true action=DisableBySecret::PATH class="stack">
-                    {pair_fields(names, [t!("clients-key"), t!("clients-secret")], &flash)}
+                    {credential_inputs(names, [t!("clients-key"), t!("clients-secret")], &flash)}
                     <div class="actions">
                         <Submit label=t!("clients-disable-now") kind=Kind::Danger />
                         <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />

@@ -5,7 +5,7 @@ use postern_core::model::{ClientState, EmailAddress, Timestamp};
 
 use super::secret::Activate;
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, none_if_refused, owner_context, refusal_note,
+    CredentialFields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, none_if_refused, owner_context, refusal_note,
 };
 use crate::clients::service::{Clients, OwnedClient};
 use crate::email::CodeForm;
@@ -16,12 +16,12 @@ use crate::ui::prelude::*;
 
 const PAGE: Page = Page::Clients;
 
-/// The path of the email code forms below `/forms`.
-const SCOPE: &str = "clients";
+/// Path prefix, under `/forms`, for this page's email verification forms.
+const FORM_SCOPE: &str = "clients";
 
 pub fn routes() -> Routes {
-    email::forms(SCOPE, PAGE, CodeForm::ApiKeys)
-        .page(PAGE, load)
+    email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
+        .page(PAGE, load_page)
         .form::<SignIn>(PAGE, &[])
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
@@ -30,7 +30,7 @@ pub fn routes() -> Routes {
 pub enum Stage {
     EnterAddress(AddressForm),
     EnterCode(SentCodeView),
-    /// The verified address has an account, and this is not a session of it.
+    /// The email address belongs to an account, so the user must sign in.
     SignIn(EmailAddress),
     Keys(KeyList),
 }
@@ -42,7 +42,7 @@ pub struct KeyList {
     pub needs_gateway: bool,
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
     let state = context.state().await?;
     if state.must_enrol {
@@ -83,7 +83,7 @@ async fn request_key() -> UiResult {
     Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))
 }
 
-/// Sets the HTTP status of throttled and malformed codes.
+/// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
 #[server(prefix = "/forms", endpoint = "clients/options")]
 async fn set_status(client: Input, status: Input) -> UiResult {
     let (_, clients, owner) = owner_context().await?;
@@ -104,7 +104,7 @@ fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
         None if flash.outcome() == Some(Outcome::AddressVerified) => {
             NoteView::done(message!("clients-address-verified"))
         }
-        None => refusal_note(flash, Fields::Key, now)?,
+        None => refusal_note(flash, CredentialFields::Key, now)?,
     })
 }
 
@@ -117,7 +117,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     let (head, content) = match stage {
         Stage::EnterAddress(form) => (
             head(t!("clients-title"), t!("clients-verify-first"), form.note.clone()),
-            view! { <AddressCard send={action::<email::SendCode>(SCOPE)} form hint=t!("clients-address-hint") /> }
+            view! { <AddressCard send={action::<email::SendCode>(FORM_SCOPE)} form hint=t!("clients-address-hint") /> }
                 .into_any(),
         ),
         Stage::EnterCode(sent) => (
@@ -125,9 +125,9 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
             view! {
                 <CodeEntryCard
                     sent
-                    verify={action::<email::VerifyCode>(SCOPE)}
-                    resend={action::<email::ResendCode>(SCOPE)}
-                    another={action::<email::UseAnotherAddress>(SCOPE)}
+                    verify={action::<email::VerifyCode>(FORM_SCOPE)}
+                    resend={action::<email::ResendCode>(FORM_SCOPE)}
+                    another={action::<email::UseAnotherAddress>(FORM_SCOPE)}
                 />
             }
             .into_any(),
@@ -165,17 +165,17 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
 
 #[component]
 fn OtherAddress() -> impl IntoView {
-    view! { <ButtonForm action={action::<email::UseAnotherAddress>(SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
+    view! { <ButtonForm action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
 }
 
 fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let (value, refused) =
         (flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
-    // The most likely next step gets the primary button; with keys in the list there is none.
-    let next_is_key = refused || flash.get() == Some(KeyOutcome::Sent);
+    // Highlight the most likely next action, if any, with the primary button style.
+    let should_activate_next = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
     let request = (!needs_gateway).then(|| {
-        let kind = filled_if(keys.is_empty() && !next_is_key);
+        let kind = filled_if(keys.is_empty() && !should_activate_next);
         view! { <ButtonForm once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
     });
     let rows = if keys.is_empty() {
@@ -206,10 +206,10 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
                         autocomplete="off"
                         hint=t!("clients-key-hint")
                         refused
-                        autofocus=next_is_key
+                        autofocus=should_activate_next
                         mono=true
                     >
-                        <Submit label=t!("clients-activate-now") kind=filled_if(next_is_key) />
+                        <Submit label=t!("clients-activate-now") kind=filled_if(should_activate_next) />
                     </TextField>
                 </PostForm>
             </div>
@@ -220,7 +220,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
 
 #[component]
 fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
-    let OwnedClient { client, usage, throttled_users: waiting } = owned;
+    let OwnedClient { client, usage, throttled_users: count } = owned;
     let (key, state, is_unsaved) = (client.key.to_string(), client.state(), client.unsaved_secrets() > 0);
     let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved;
     let badge = match state {
@@ -239,7 +239,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
         {client.disabled_at.map(|at| (", ", with_time(t!("clients-disabled-at", time = SLOT), at)))}
     };
     let users = t!("clients-user-counts", apps = usage.totp, keys = usage.keys);
-    let waiting = (waiting > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = waiting)}</p> });
+    let throttled = (count > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = count)}</p> });
     let unsaved = is_unsaved.then(|| {
         let hidden = vec![(field!(Activate.key), key.clone())];
         view! {
@@ -270,7 +270,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
                 </div>
                 <p class="quiet small">{history}</p>
                 <p class="quiet small">{users}", "{t!("clients-failure-count", count = usage.failures)}</p>
-                {waiting}
+                {throttled}
                 {unsaved}
                 <Disclosure summary><p class="key one-piece"><code>{key}</code></p>{status}{disable}</Disclosure>
             </div>

@@ -1,4 +1,4 @@
-//! The pages on which people manage API keys.
+//! API key management pages.
 
 mod disable;
 mod keys;

@@ -1,8 +1,8 @@
-//! `/clients/rotate`: moves the users of one API key to another. The two secrets authorize it.
+//! `/clients/rotate`: the API key rotation page. Requires both the old and the new API secret.
 
 use postern_core::model::Timestamp;
 
-use super::shared::{Fields, SCRIPTS, pair_fields, refusal_note};
+use super::shared::{CredentialFields, SCRIPTS, credential_inputs, refusal_note};
 use crate::clients::rotation::Rotation;
 use crate::clients::service::{ApiCredentials, Clients};
 use crate::ui::prelude::*;
@@ -10,10 +10,10 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::RotateClient;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
+    Routes::new().page(PAGE, load_page).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let flash = request()?.flash(PAGE).await?.unwrap_or_default();
     Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
@@ -29,7 +29,7 @@ async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: I
 
 #[component]
 pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = refusal_note(&flash, Fields::Pairs, now);
+    let note = refusal_note(&flash, CredentialFields::Pairs, now);
     let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
     let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
     view! {
@@ -41,11 +41,11 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
                 <PostForm once=true action=Rotate::PATH class="stack">
                     <fieldset class="pair">
                         <legend>{t!("clients-rotate-old")}</legend>
-                        {pair_fields(old, [t!("clients-old-key"), t!("clients-old-secret")], &flash)}
+                        {credential_inputs(old, [t!("clients-old-key"), t!("clients-old-secret")], &flash)}
                     </fieldset>
                     <fieldset class="pair">
                         <legend>{t!("clients-rotate-new")}</legend>
-                        {pair_fields(new, [t!("clients-new-key"), t!("clients-new-secret-field")], &flash)}
+                        {credential_inputs(new, [t!("clients-new-key"), t!("clients-new-secret-field")], &flash)}
                     </fieldset>
                     <div class="actions">
                         <Submit label=t!("clients-rotate-now") />
@@ -67,16 +67,16 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
     };
     let counts =
         |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
-    let apps = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
-    let keys = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
+    let totp_counts = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
+    let webauthn_counts = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
     view! {
         <SingleColumn class="clients act">
             <Heading title />
             <Note note />
             <Card>
                 <Facts>
-                    <Fact name=t!("clients-moved-apps")>{apps}</Fact>
-                    <Fact name=t!("clients-moved-keys")>{keys}</Fact>
+                    <Fact name=t!("clients-moved-apps")>{totp_counts}</Fact>
+                    <Fact name=t!("clients-moved-keys")>{webauthn_counts}</Fact>
                 </Facts>
                 <div class="actions">
                     {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=PAGE.path() /> })}

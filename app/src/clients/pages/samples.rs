@@ -1,4 +1,4 @@
-//! Samples of the pages about API keys.
+//! Test fixtures that render the API key pages in each state.
 
 use postern_core::model::{
     Activation, AddressError, Client, NextAttempt, OutgoingRotation, Refusal, Secret, SendLimit, Timestamp, Usage,
@@ -18,27 +18,27 @@ use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 
 const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
-const ADA: &str = "ada@example.org";
+const OWNER_EMAIL: &str = "ada@example.org";
 
 fn in_secs(secs: i64) -> Timestamp {
     Timestamp::from_secs(at().unix_secs().cast_signed() + secs)
 }
 
 fn client(key: &str) -> Client {
-    let (key, address) = (key.parse().expect("valid key"), ADA.parse().expect("valid address"));
+    let (key, address) = (key.parse().expect("valid key"), OWNER_EMAIL.parse().expect("valid address"));
     let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
     Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
 }
 
-/// Returns a key in each state.
+/// Returns a list with one API key in each lifecycle state.
 fn list() -> KeyList {
     let other_client = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
     let rotated =
-        |done_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at: done_at, target: None });
+        |finished_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at, target: None });
     let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
-    let row = |client, used: Option<i64>, [totp, keys, failures]: [u64; 3], waiting| {
-        let client = Client { last_used_at: used.map(in_secs), ..client };
-        OwnedClient { client, usage: Usage { totp, keys, failures }, throttled_users: waiting }
+    let row = |client, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
+        let client = Client { last_used_at: last_used_secs.map(in_secs), ..client };
+        OwnedClient { client, usage: Usage { totp, keys, failures }, throttled_users }
     };
     let keys = vec![
         row(client(KEY), Some(-70), [1_204, 87, 31], 2),
@@ -50,7 +50,7 @@ fn list() -> KeyList {
     KeyList { owner: client(KEY).address, keys, is_account: false, needs_gateway: false }
 }
 
-fn sent(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
+fn sent_code_view(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
     let code = EmailCode {
         to: client(KEY).address,
         digits: 6,
@@ -73,8 +73,8 @@ pub fn samples(samples: &mut Samples) {
         ("ask", no_flash(), address_stage(no_flash())),
         ("ask-bad", no_flash(), address_stage(bad_address)),
         ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), address_stage(no_flash())),
-        ("sent", no_flash(), Stage::EnterCode(sent(next, None))),
-        ("sent-wrong", no_flash(), Stage::EnterCode(sent(next, Some(Refusal::Wrong { next, hint: None })))),
+        ("sent", no_flash(), Stage::EnterCode(sent_code_view(next, None))),
+        ("sent-wrong", no_flash(), Stage::EnterCode(sent_code_view(next, Some(Refusal::Wrong { next, hint: None })))),
         ("has-account", no_flash(), Stage::SignIn(client(KEY).address)),
         ("none", Outcome::AddressVerified.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
@@ -122,10 +122,10 @@ pub fn samples(samples: &mut Samples) {
         ("confirm", no_flash(), Step::Confirm),
         ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),
         ("suspended", Refusal::Suspended.into(), Step::Confirm),
-        ("prove", no_flash(), Step::SendCode(ADA.to_owned())),
-        ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(ADA.to_owned())),
-        ("sent", no_flash(), Step::EnterCode(sent(next, None))),
-        ("sent-void", no_flash(), Step::EnterCode(sent(NextAttempt::Never, None))),
+        ("prove", no_flash(), Step::SendCode(OWNER_EMAIL.to_owned())),
+        ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(OWNER_EMAIL.to_owned())),
+        ("sent", no_flash(), Step::EnterCode(sent_code_view(next, None))),
+        ("sent-void", no_flash(), Step::EnterCode(sent_code_view(NextAttempt::Never, None))),
     ] {
         let page = || view! { <DisablePage client=client(KEY) step flash now /> };
         samples.add(format!("clients-disable-{name}"), Page::DisableClient, page);

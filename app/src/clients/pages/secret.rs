@@ -73,7 +73,7 @@ pub fn SecretPage(
     }
 }
 
-/// Returns an example command for a shell, which takes the secret from the variable `API_SECRET`.
+/// Returns an example `curl` command that reads the secret from `$API_SECRET`.
 fn example(origin: &str, key: &str) -> String {
     format!(
         "curl {origin}/api/v1/mfa/totp \\\n  -H \"x-mfa-apikey: {key}\" \\\n  -H \"x-mfa-apisecret: $API_SECRET\" \\\n  -H \"content-type: application/json\" \\\n  -d '{{\"label\": \"ada\"}}'"
@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn example_contains_key_and_reads_secret_from_variable() {
+    fn curl_example_contains_api_key_and_reads_secret_from_env() {
         let example = example("https://door.example.org", "3f9a12c4");
         assert!(example.contains("x-mfa-apikey: 3f9a12c4") && example.contains("x-mfa-apisecret: $API_SECRET"));
         assert!(example.starts_with("curl https://door.example.org/api/v1/mfa/totp "), "{example}");

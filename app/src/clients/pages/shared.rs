@@ -1,4 +1,4 @@
-//! Messages and fields that several pages about API keys use.
+//! Messages and form fields shared by the API key pages.
 
 use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -25,7 +25,7 @@ impl KeyOutcome {
     }
 }
 
-/// As [`context`], with the address whose API keys the session manages.
+/// Like [`context`], but also returns the API key owner's verified email address.
 pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)> {
     let (context, clients) = context::<Clients>()?;
     let owner = clients.owner(&*context.state().await?).await?;
@@ -36,27 +36,27 @@ pub fn none_if_refused<T>(result: Result<T>) -> Result<Option<T>> {
     if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
 }
 
-/// The fields of the form that was refused.
+/// Which credential fields a form has. Selects the wording of its error messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fields {
+pub enum CredentialFields {
     /// An API key.
     Key,
     /// An API key and its secret.
     Pair,
-    /// Two such pairs. The message does not reveal which of them is wrong.
+    /// The old and new API keys with their secrets. Errors do not reveal which pair is wrong.
     Pairs,
 }
 
-impl Wording for Fields {
+impl Wording for CredentialFields {
     fn missing(&self) -> Message {
         if *self == Self::Key { message!("clients-no-key-typed") } else { message!("clients-fields-missing") }
     }
 }
 
-pub fn refusal_note(flash: &FlashMessage, fields: Fields, now: Timestamp) -> Option<NoteView> {
+pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timestamp) -> Option<NoteView> {
     let wait = |title, text, until| NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
     Some(match flash.refusal_as()? {
-        ClientRefusal::InvalidCredentials if fields == Fields::Pairs => {
+        ClientRefusal::InvalidCredentials if fields == CredentialFields::Pairs => {
             NoteView::refused(message!("clients-wrong-pairs"))
         }
         ClientRefusal::InvalidCredentials => NoteView::refused(message!("clients-wrong-pair")),
@@ -85,7 +85,7 @@ pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
 }
 
 /// Renders the fields for an API key and its secret. The secret is never echoed.
-pub fn pair_fields(
+pub fn credential_inputs(
     [key, secret]: [&'static str; 2],
     [label, secret_label]: [String; 2],
     flash: &FlashMessage,

@@ -57,16 +57,18 @@ async fn send(
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
     let now = codes.backend.now();
-    let SendReceipt { to, expires_at: ends, resend_at } = sent;
-    let body =
-        OtpSent { sent_to: to.masked(), expires_in: now.secs_until(ends), retry_after: now.secs_until(resend_at) };
+    let SendReceipt { to, expires_at, resend_at } = sent;
+    let body = OtpSent {
+        sent_to: to.masked(),
+        expires_in: now.secs_until(expires_at),
+        retry_after: now.secs_until(resend_at),
+    };
     Ok((StatusCode::ACCEPTED, Json(body)))
 }
 
 /// Verify a code from an email
 ///
-/// A code is accepted once. If the level of the session rises, the session gets a new cookie and the old one stops
-/// working.
+/// A code is single-use. If the assurance level increases, the session cookie is rotated.
 #[utoipa::path(
     post,
     path = "/api/v1/otp/verify",
@@ -86,7 +88,7 @@ async fn verify(
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = codes.verify(&visit, &otp.code()?).await;
-    // Once a new code can be requested, an exhausted one is reported as missing.
+    // After the resend cooldown, a code with no attempts left is reported as missing.
     if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
     {
         return Err(Refusal::NoPendingCode.into());

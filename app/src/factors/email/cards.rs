@@ -8,32 +8,32 @@ use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
 
-/// The form that asks for an address.
+/// View state for the email address form.
 #[derive(Clone, Debug, Default)]
 pub struct AddressForm {
-    /// The text that was entered before a refusal.
+    /// The previous input, shown again after an error.
     pub value: String,
     pub note: Option<NoteView>,
-    /// Whether the address itself was refused.
+    /// Whether the email address failed validation.
     pub is_invalid: bool,
 }
 
 impl AddressForm {
-    /// `flash` is the message of the last form, which may have been another form.
+    /// Builds the view state from the last flash message, which may come from a different form.
     pub fn new(flash: Option<&FlashMessage>, now: Timestamp, wording: &dyn Wording) -> Self {
-        let (typed, refusal) = (flash.and_then(|flash| flash.echoed("address")), flash.and_then(FlashMessage::refusal));
+        let (input, refusal) = (flash.and_then(|flash| flash.echoed("address")), flash.and_then(FlashMessage::refusal));
         Self {
-            value: typed.unwrap_or_default().to_owned(),
+            value: input.unwrap_or_default().to_owned(),
             note: refusal.map(|refusal| describe(refusal, now, wording)),
-            is_invalid: typed.is_some() && refusal.is_some_and(Refusal::is_about_input),
+            is_invalid: input.is_some() && refusal.is_some_and(Refusal::is_input_error),
         }
     }
 }
 
-/// A code that was sent.
+/// View state for a pending email code.
 #[derive(Clone, Debug)]
 pub struct SentCodeView {
-    /// The unmasked address, as this browser entered it or is signed in with it.
+    /// The recipient's email address. Not masked, because this user entered it or is signed in with it.
     pub address: String,
     /// The number of digits of the code.
     pub digits: u8,
@@ -42,14 +42,14 @@ pub struct SentCodeView {
     /// Seconds until another code can be sent; 0 if it can be sent immediately.
     pub resend_in_secs: u64,
     pub note: Option<NoteView>,
-    /// Whether the entered code was refused.
+    /// Whether the entered code was rejected.
     pub is_invalid: bool,
-    /// Whether the code has expired or was answered incorrectly too often.
-    pub is_void: bool,
+    /// Whether the code has expired or has no attempts left.
+    pub needs_resend: bool,
 }
 
 impl SentCodeView {
-    /// `flash` is the message of the last form.
+    /// Builds the view state from the pending code and the last flash message.
     pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
         let is_resent = flash.and_then(FlashMessage::outcome) == Some(Outcome::CodeResent);
         let refusal = if now >= code.expires_at {
@@ -67,13 +67,13 @@ impl SentCodeView {
             expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
             note: note.or_else(|| is_resent.then(|| NoteView::info(message!("email-code-new-code")))),
-            is_invalid: refusal.is_some_and(Refusal::is_about_input),
-            is_void: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
+            is_invalid: refusal.is_some_and(Refusal::is_input_error),
+            needs_resend: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
         }
     }
 }
 
-/// The field for the address, with its button.
+/// The email address input and its submit button.
 #[component]
 pub fn AddressCard(
     #[prop(into)] send: String,
@@ -82,18 +82,18 @@ pub fn AddressCard(
     #[prop(into)] hint: String,
     #[prop(default = "email")] autocomplete: &'static str,
 ) -> impl IntoView {
-    let AddressForm { value: typed, is_invalid: is_marked, .. } = form;
+    let AddressForm { value: input, is_invalid: has_error, .. } = form;
     view! {
         <Card>
             <PostForm once=true action=send>
                 <TextField
                     label=label
                     name="address"
-                    value=typed
+                    value=input
                     kind="email"
                     autocomplete=autocomplete
                     hint=hint
-                    refused=is_marked
+                    refused=has_error
                     autofocus=true
                 >
                     <Submit label=t!("email-code-send") />
@@ -103,7 +103,7 @@ pub fn AddressCard(
     }
 }
 
-/// Returns the step-up form of an account without a second factor.
+/// Returns the email step-up form, used for accounts without a second factor.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let send = request.send_action();
     let (note, form) = match &request.choice.delivery {
@@ -122,18 +122,18 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     ChallengeForm { note: note.map(|note| view! { <Note note /> }).into_any(), form }
 }
 
-/// The field for the code or, if the code is void, the button that sends a new one.
+/// The code input, or just a resend button if the code is no longer valid.
 #[component]
 pub fn CodeEntryCard(
     sent: SentCodeView,
     #[prop(into)] verify: String,
     #[prop(into)] resend: String,
-    /// The form that discards the code, if the user may choose another address.
+    /// The form action for switching to a different email address, if allowed.
     #[prop(optional, into)]
     another: Option<String>,
 ) -> impl IntoView {
-    // The button is filled only if a new code is needed and can be sent immediately.
-    let kind = if sent.is_void && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
+    // Resend is the primary button only if a new code is needed and can be sent immediately.
+    let kind = if sent.needs_resend && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
     let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };
     let buttons = view! {
         <div class="actions">
@@ -141,7 +141,7 @@ pub fn CodeEntryCard(
             {another.map(|action| view! { <ButtonForm action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
         </div>
     };
-    if sent.is_void {
+    if sent.needs_resend {
         return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
     }
     let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
@@ -170,7 +170,7 @@ pub fn CodeEntryCard(
     }.into_any()
 }
 
-/// The messages for a refused address.
+/// Error messages for the email address form.
 pub struct AddressWording;
 
 impl Wording for AddressWording {
@@ -179,7 +179,7 @@ impl Wording for AddressWording {
     }
 }
 
-/// The messages for a refused code from an email.
+/// Error messages for the email code form.
 struct CodeWording {
     digits: u8,
 }

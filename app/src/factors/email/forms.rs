@@ -4,29 +4,29 @@ use super::service::EmailCodes;
 use crate::email::CodeForm;
 use crate::ui::prelude::*;
 
-/// The page that a form belongs to, and the email that it sends.
+/// The page to redirect to and the type of code email to send.
 #[derive(Clone, Copy)]
-struct Target(Page, CodeForm);
+struct FormTarget(Page, CodeForm);
 
-/// Returns `/forms/{scope}/send`, `/another`, and the [`code_forms`].
+/// Returns the `/forms/{scope}/send` and `/forms/{scope}/another` routes, plus [`code_forms`].
 pub fn forms(scope: &str, page: Page, form: CodeForm) -> Routes {
     Routes::new()
         .form_at::<SendCode>(scope, page, &[field!(SendCode.address)])
         .form_at::<UseAnotherAddress>(scope, page, &[])
-        .provide(Target(page, form))
+        .provide(FormTarget(page, form))
         .merge(code_forms(scope, page, form))
 }
 
-/// Returns `/forms/{scope}/check` and `/resend`, for a page that chooses the address itself.
+/// Returns the verify and resend routes, for pages that already know the email address.
 pub fn code_forms(scope: &str, page: Page, form: CodeForm) -> Routes {
     let forms = Routes::new().form_at::<VerifyCode>(scope, page, &[]).form_at::<ResendCode>(scope, page, &[]);
-    forms.provide(Target(page, form))
+    forms.provide(FormTarget(page, form))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/send")]
 pub async fn send_code(address: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let Target(page, form) = expect_context();
+    let FormTarget(page, form) = expect_context();
     codes.send(&context.visit, form, address.required()?).await?;
     Ok(Reply::redirect(page))
 }
@@ -34,7 +34,7 @@ pub async fn send_code(address: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "{scope}/resend")]
 pub async fn resend_code() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let Target(page, form) = expect_context();
+    let FormTarget(page, form) = expect_context();
     codes.resend(&context.visit, form).await?;
     Ok(Reply::done(Outcome::CodeResent, page))
 }
@@ -42,7 +42,7 @@ pub async fn resend_code() -> UiResult {
 #[server(prefix = "/forms", endpoint = "{scope}/check")]
 pub async fn verify_code(code: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let Target(page, _) = expect_context();
+    let FormTarget(page, _) = expect_context();
     codes.verify(&context.visit, &code.code()?).await?;
     Ok(Reply::done(Outcome::AddressVerified, page))
 }
@@ -50,7 +50,7 @@ pub async fn verify_code(code: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "{scope}/another")]
 pub async fn use_another_address() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let Target(page, form) = expect_context();
+    let FormTarget(page, form) = expect_context();
     codes.cancel(&context.visit, form.purpose()).await?;
     if context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::ChangeAddress));

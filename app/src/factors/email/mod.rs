@@ -1,4 +1,4 @@
-//! One-time codes sent by email: the first factor of every account, and its step-up until it has a second one.
+//! Email one-time codes: every account's first factor, also used for step-up until a second factor is enrolled.
 
 mod api;
 pub mod cards;
@@ -30,7 +30,7 @@ impl FactorMethod for EmailFactor {
     }
 
     async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
-        // A mailbox is never the second factor of a sign-in.
+        // Email cannot be used as the second factor at sign-in.
         if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
@@ -48,8 +48,8 @@ impl ChallengeSender for EmailFactor {
 
     async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery> {
         Ok(match EmailCodes::new(holders.clone()).pending(to.visit, Purpose::Prove).await? {
-            Some(SentCode { to, digits, expires_at: ends, resend_at, next_attempt: next }) => {
-                Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at: ends, resend_at, next_attempt: next })
+            Some(SentCode { to, digits, expires_at, resend_at, next_attempt: next }) => {
+                Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at, resend_at, next_attempt: next })
             }
             None => Delivery::NotSent { to: State::read(&to.factor.state)?.address.to_string() },
         })
@@ -73,7 +73,7 @@ impl FactorModule for EmailFactor {
         Some(page::PAGE)
     }
 
-    /// An account has exactly one address.
+    /// An account has exactly one email address.
     fn can_add(&self, _count: usize) -> bool {
         false
     }

@@ -14,10 +14,10 @@ const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub(super) fn routes() -> Routes {
-    forms(SCOPE, PAGE, CodeForm::ConfirmAddress).page(PAGE, load)
+    forms(SCOPE, PAGE, CodeForm::ConfirmAddress).page(PAGE, load_page)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
@@ -52,7 +52,7 @@ fn EmailCodePage(
             }
             .into_any()
         }
-        // With a verified address, this refusal means that another tab has already used the code.
+        // If the email address is verified, `NoPendingCode` means that another tab has already used the code.
         (None, Some((address, at)), refusal @ (None | Some(Refusal::NoPendingCode))) if !edits_address => {
             let note = match flash.outcome() {
                 Some(Outcome::AddressVerified) => Some(NoteView::done(message!("email-code-verified"))),

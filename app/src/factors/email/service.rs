@@ -18,11 +18,11 @@ use postern_core::rules::throttle::Attempt;
 /// Limits a session to one email every 30 seconds.
 const RESEND_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
 
-/// The number of digits of a code: normally, and after many wrong guesses at codes for its address.
+/// The default code length. [`LONG_DIGITS`] applies after many failed attempts for an email address.
 const SHORT_DIGITS: u8 = 6;
 const LONG_DIGITS: u8 = 8;
 
-/// A code that was just sent.
+/// Details of a newly sent email code.
 #[derive(Clone, Debug)]
 pub struct SendReceipt {
     pub to: EmailAddress,
@@ -30,7 +30,7 @@ pub struct SendReceipt {
     pub resend_at: Timestamp,
 }
 
-/// An email code that was sent and not accepted yet.
+/// A pending email code.
 pub type EmailCode = SentCode<EmailAddress>;
 
 /// Sends and verifies email codes.
@@ -50,7 +50,7 @@ impl EmailCodes {
     /// an account.
     ///
     /// # Errors
-    /// Refuses an invalid address, a foreign one for [`Purpose::Prove`] in an account, and requests over a rate limit.
+    /// Fails if the address is invalid, a rate limit is hit, or a signed-in user tries to verify another address.
     pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let outcome = self.try_send(visit, form, address).await;
         log_result(visit, &KIND, AuthEvent::CodeRequested, outcome)
@@ -66,23 +66,25 @@ impl EmailCodes {
         let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
-        let (handle, ends) = (visit.session.handle, visit.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
+        let (handle, expires_at) =
+            (visit.session.handle, visit.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
-        let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at: ends };
+        let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
         let key = keys::email_code(handle, purpose);
-        let sealed = self.backend.records.seal(&key, &pending)?;
+        let ciphertext = self.backend.records.seal(&key, &pending)?;
         // The record outlives the code, so that the page can say that the code has expired.
-        let write = Write::new(key, Expect::Anything, sealed, Some(visit.session.expires_at));
+        let write = Write::new(key, Expect::Anything, ciphertext, Some(visit.session.expires_at));
         let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
         self.backend.store.write(write.effects(effects), now).await?;
-        let envelope = Envelope { to: to.clone(), created_at: now, ttl: now.until(ends), requested_by: Some(handle) };
+        let envelope =
+            Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
         self.emails.enqueue(Lane::Urgent, &message).await?;
-        Ok(SendReceipt { to, expires_at: ends, resend_at: now + RESEND_LIMIT.span })
+        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span })
     }
 
-    /// Sends a new code to the address that received the last one. If there is none, a code of [`Purpose::Prove`] goes
-    /// to the holder's confirmed address.
+    /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email
+    /// address.
     ///
     /// # Errors
     /// [`Refusal::NoPendingCode`] if there is no such address; otherwise as [`Self::send`].
@@ -97,8 +99,7 @@ impl EmailCodes {
         self.send(visit, form, &address.to_string()).await
     }
 
-    /// Returns the session's last code for a purpose, also if it has expired; `None` if none was sent or it was
-    /// accepted.
+    /// Returns the session's pending code for `purpose`, even if it has expired.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is corrupt.
@@ -110,10 +111,10 @@ impl EmailCodes {
         let failures =
             self.backend.store.throttle_state(&keys::email_code_attempts(handle, purpose), now).await?.failures;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&pending.address), now).await?.failures;
-        let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { next_try(failures) };
+        let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
         let resend_at = resend_at(&pending, now);
-        let PendingEmailCode { address: to, digits, expires_at: ends, .. } = pending;
-        Ok(Some(EmailCode { to, digits, expires_at: ends, resend_at, next_attempt: next }))
+        let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
+        Ok(Some(EmailCode { to, digits, expires_at, resend_at, next_attempt: next }))
     }
 
     /// Deletes the session's code, so that another address can be entered.
@@ -126,13 +127,13 @@ impl EmailCodes {
         Ok(())
     }
 
-    /// Verifies a code that proves an address, and makes it the holder's address.
+    /// Verifies an email code and records its recipient as the user's verified address.
     ///
     /// # Errors
-    /// Refuses a wrong, expired or exhausted code, and one for an address that is not the account's.
+    /// Fails if the code is wrong, expired or out of attempts, or was not sent to the account's address.
     pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
         let outcome = match self.consume(visit, Purpose::Prove, code).await {
-            Ok(address) => self.prove_address(visit, address).await,
+            Ok(address) => self.record_verified_address(visit, address).await,
             Err(error) => Err(error),
         };
         log_result(visit, &KIND, AuthEvent::Verified, outcome)
@@ -150,17 +151,16 @@ impl EmailCodes {
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
         let stored = stored.ok_or(Refusal::NoPendingCode)?;
-        let verified = self.verify_counted(handle, purpose, code, (failures, stored), now).await;
+        let verified = self.verify_and_delete_code(handle, purpose, code, (failures, stored), now).await;
         engine::refund_on_error(&*self.backend.store, &attempts_key, failures, verified, now).await
     }
 
     /// Verifies a code, and consumes it if it is correct.
     ///
-    /// Each guess is also counted for the address, before anything is compared. So at most
-    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes for one address are verified, however many such codes
-    /// were requested in advance. The code is deleted on condition that its record is the one that was verified, so
-    /// that only one of several concurrent requests with the right code succeeds.
-    async fn verify_counted(
+    /// Attempts are counted per email address before comparing, so an attacker gets at most
+    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code is
+    /// consumed with a compare-and-delete, so only one concurrent request can succeed.
+    async fn verify_and_delete_code(
         &self,
         handle: SessionHandle,
         purpose: Purpose,
@@ -169,35 +169,34 @@ impl EmailCodes {
         now: Timestamp,
     ) -> Result<EmailAddress> {
         let (store, key) = (&*self.backend.store, keys::email_code(handle, purpose));
-        let (pending, revision) = self.backend.records.open_stored::<PendingEmailCode>(&key, &stored)?;
+        let (pending, revision) = self.backend.records.decrypt_stored::<PendingEmailCode>(&key, &stored)?;
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
         }
         let guesses = self.failures_key(&pending.address);
-        // There is no record to load at this key, and the policy never refuses an attempt.
+        // This only increments the counter: the store key holds no record, and the policy never throttles.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
-        let Attempt::Allowed(guess) = attempt else { return Err(InternalError::Contended.into()) };
-        if is_too_short(&pending, guess - 1) {
-            store.refund_attempt(&guesses, guess, now).await?;
+        let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
+        if is_too_short(&pending, attempt_number - 1) {
+            store.refund_attempt(&guesses, attempt_number, now).await?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
         if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
-            return Err(Refusal::Wrong { next: next_try(failures), hint: None }.into());
+            return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
         let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
-        if !engine::refund_on_error(store, &guesses, guess, deleted, now).await? {
-            store.refund_attempt(&guesses, guess, now).await?;
+        if !engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await? {
+            store.refund_attempt(&guesses, attempt_number, now).await?;
             return Err(Refusal::NoPendingCode.into());
         }
-        // The code is consumed, so an error from here on must not refuse it. If the count cannot be reset, codes for
-        // the address become longer earlier than they should.
+        // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
         if let Err(error) = store.reset_attempts(&guesses).await {
             tracing::warn!(%error, "failed to reset the failure count of an email address");
         }
         Ok(pending.address)
     }
 
-    async fn prove_address(&self, visit: &Visit, address: EmailAddress) -> Result<Passed> {
+    async fn record_verified_address(&self, visit: &Visit, address: EmailAddress) -> Result<Passed> {
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         self.holders
             .update(visit, |holder, tx| {
@@ -216,7 +215,7 @@ impl EmailCodes {
             .await
     }
 
-    /// Refuses a session that may not request codes for this address: an account proves only its own.
+    /// Prevents a signed-in user from requesting a verification code for an address other than their own.
     async fn check_may_request_code(
         &self,
         visit: &Visit,
@@ -231,7 +230,7 @@ impl EmailCodes {
         if has_address(&holder, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
-    /// Counts an email with a code against all limits that apply.
+    /// Applies the rate limits for sending a code email.
     async fn apply_rate_limits(
         &self,
         visit: &Visit,
@@ -251,15 +250,15 @@ impl EmailCodes {
             _ => None,
         };
         match device {
-            // A browser that signed in to this account before has its own limit, so that others cannot use it up.
+            // Known browsers have a separate rate limit, so that an attacker cannot exhaust it.
             Some(device) => self.emails.count_device_send(to, device, now).await,
             None => self.emails.count_send(to, visit.network, now).await,
         }
     }
 
-    /// Returns the key that counts wrong codes for an address since the last right one.
+    /// Returns the store key of an email address's consecutive-failure counter.
     pub(crate) fn failures_key(&self, address: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("address", &address.lookup_form()), "guesses")
+        Key::new(self.backend.lookup.name("address", &address.normalized()), "guesses")
     }
 
     fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {
@@ -274,20 +273,18 @@ impl EmailCodes {
     }
 }
 
-/// Returns whether a code is void because it is short, while codes for its address must be long after so many wrong
-/// guesses.
+/// Returns whether a short code is no longer acceptable because its email address has too many failed attempts.
 const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
     guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < LONG_DIGITS
 }
 
-/// Returns when another email may be requested. A code sent in the future was recorded by a clock that was ahead, and
-/// counts as sent now.
+/// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.
 fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
     pending.sent_at.min(now) + RESEND_LIMIT.span
 }
 
-/// Returns how many attempts a code has left after this many failures. Without any left it is void.
-fn next_try(failures: u32) -> NextAttempt {
+/// Returns the attempts remaining after `failures` wrong codes.
+fn remaining_attempts(failures: u32) -> NextAttempt {
     match limits::EMAIL_CODE.blocked_at.saturating_sub(failures) {
         0 => NextAttempt::Never,
         left => NextAttempt::Left(left),

@@ -13,21 +13,21 @@ pub fn routes() -> OpenApiRouter<HotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
 }
 
-/// Settings of the codes (RFC 4226). Some apps ignore all of them except the counter.
+/// HOTP parameters (RFC 4226). Some authenticator apps ignore everything but the counter.
 #[derive(Deserialize, ToSchema)]
 struct BeginHotp {
     /// The hash function of the HMAC. The default is SHA1.
     #[schema(value_type = Option<Algorithm>)]
     algorithm: Option<String>,
-    /// The digits of a code, 6 or 8. The default is 6.
+    /// The code length, 6 or 8 digits. The default is 6.
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
     #[serde(default, deserialize_with = "optional_integer")]
     digits: Option<u8>,
-    /// The first counter. The default is 0.
+    /// The initial counter value. The default is 0.
     #[schema(minimum = 0, maximum = 9_223_372_036_854_775_807_i64, example = 0)]
     #[serde(default, deserialize_with = "optional_integer")]
     initial_count: Option<u64>,
-    /// How many codes can be skipped (RFC 4226, 7.4). The default is 5.
+    /// How many codes can be skipped (RFC 4226, 7.4). The default is 10.
     #[schema(minimum = 5, maximum = 10, example = 5)]
     #[serde(default, deserialize_with = "optional_integer")]
     resync_threshold: Option<u64>,
@@ -40,7 +40,7 @@ struct BeginHotp {
     account: Option<String>,
 }
 
-/// A new secret that is not confirmed yet, and its first counter.
+/// A pending HOTP enrolment and its initial counter value.
 #[derive(Serialize, ToSchema)]
 #[schema(as = HotpEnrolment)]
 struct HotpEnrolmentResponse {
@@ -84,8 +84,8 @@ async fn begin(
 
 /// Verify a code of the counter token
 ///
-/// The first correct code confirms the secret. Each code is accepted once, and skipped codes are no longer accepted. If
-/// the level of the session rises, the session gets a new cookie and the old one stops working.
+/// The first correct code confirms the secret. Each code is single-use, and skipped codes are no longer accepted. If
+/// the assurance level increases, the session cookie is rotated.
 #[utoipa::path(
     post,
     path = "/api/v1/hotp/verify",
@@ -113,14 +113,14 @@ struct TwoOtps {
     /// 6 or 8 digits. Spaces and dashes are ignored.
     #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "755 224")]
     otp: String,
-    /// The next code of the token.
+    /// The code that the token shows after `otp`.
     #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "287 082")]
     next_otp: String,
 }
 
 /// Synchronize a counter token
 ///
-/// Finds the counter from two consecutive codes among the next 100 (RFC 4226, 7.4). This is one attempt, and it
+/// Searches the next 100 counter values for two consecutive codes (RFC 4226 §7.4). Counts as one attempt; a match also
 /// verifies the token.
 #[utoipa::path(
     post,
@@ -165,7 +165,7 @@ async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit)
 
 /// Remove the counter token
 ///
-/// Removes it whether or not it is confirmed.
+/// Removes the HOTP token, even if its enrolment is still pending.
 #[utoipa::path(
     delete,
     path = "/api/v1/hotp",

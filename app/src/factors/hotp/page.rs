@@ -62,7 +62,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
     };
     let wording = CodeWording { format: setting.format(), wrong, bad_setting: message!("hotp-bad-setting") };
     let note = page.note(&status, &wording);
-    // A refusal marks only the form that was sent.
+    // Show the error only on the form that was submitted.
     let (sent, idle) = (page.answer(&wording), AnswerState::new(None, page.next_attempt, page.now, &wording));
     let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
     let (algorithm, digits, counter) = (setting.algorithm.name(), setting.digits, setting.initial_count.to_string());
@@ -82,7 +82,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
         }
         HotpStatus::Enrolled(mut tokens) => {
             let (record, _) = tokens.remove(0);
-            // Hints are given during enrolment only, so any wrong code may mean that the token is out of sync.
+            // Counter drift is only diagnosed during enrolment, so offer resynchronisation after any wrong code.
             let open = was_resync || matches!(page.flash.refusal(), Some(Refusal::Wrong { .. }));
             let (name, look_ahead) = (Some(record.name.clone()), setting.resync_threshold);
             let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);

@@ -39,7 +39,7 @@ impl HotpService {
     ///
     /// # Errors
     ///
-    /// Refuses as [`verify`](Self::verify) does.
+    /// Same as [`verify`](Self::verify).
     pub async fn resync(&self, visit: &Visit, code: &Code, next: &Code) -> Result<Passed> {
         self.holders.verify(visit.into(), &KIND, &Submission::Pair(code, next)).await
     }

@@ -26,20 +26,20 @@ pub fn code(input: &str) -> Result<Code> {
     input.parse().map_err(|_| Refusal::NotACode.into())
 }
 
-/// A new secret that is not confirmed yet, as a link, a key and an image.
+/// A pending enrolment: the secret as an `otpauth:` URI, in base32 and as a QR code.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Enrolment)]
 pub struct EnrolmentResponse {
-    /// An `otpauth:` link, as authenticator apps read it.
+    /// The `otpauth:` provisioning URI for authenticator apps.
     #[schema(
         format = "uri",
         example = "otpauth://totp/Postern:ada%40example.org?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Postern"
     )]
     uri: String,
-    /// The key as base32 without padding (RFC 4648, 6).
+    /// The shared secret in unpadded base32 (RFC 4648 §6).
     #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
     secret: String,
-    /// The link as a QR code (SVG).
+    /// The provisioning URI as an SVG QR code.
     #[schema(example = "<svg xmlns=\"http://www.w3.org/2000/svg\">…</svg>")]
     qr_svg: String,
     /// Always false: the secret has to be confirmed with a code.

@@ -1,4 +1,4 @@
-//! Messages for refused TOTP and HOTP codes.
+//! Messages for rejected TOTP and HOTP codes.
 
 use super::service::CodeFormat;
 use crate::i18n::{CountdownMessage, Message, time};
@@ -6,7 +6,7 @@ use crate::ui::components::NoteText;
 use crate::ui::refusals::Wording;
 use postern_core::model::Hint;
 
-/// The messages for refused codes. Each kind has its own for wrong codes and settings.
+/// Error messages for OTP forms. `wrong` and `bad_setting` differ between TOTP and HOTP.
 pub struct CodeWording {
     pub format: CodeFormat,
     pub wrong: Message,
@@ -68,12 +68,16 @@ impl Wording for CodeWording {
     }
 
     fn bad_setting(&self, member: &str) -> Message {
-        if member == crate::holders::NAME_MEMBER { message!("refusal-bad-name") } else { self.bad_setting.clone() }
+        if member == crate::holders::FACTOR_NAME_FIELD {
+            message!("refusal-bad-name")
+        } else {
+            self.bad_setting.clone()
+        }
     }
 }
 
 impl CodeFormat {
-    /// Lists the settings that differ from those that the app used.
+    /// Lists the configured OTP parameters that the authenticator app ignored.
     fn ignored_by_app(self, algorithm: &str, digits: u8, period: Option<u64>) -> String {
         let ignored = [
             (algorithm != self.algorithm.name()).then(|| self.algorithm.name().to_owned()),

@@ -1,4 +1,4 @@
-//! What authenticator apps (TOTP) and hardware tokens (HOTP) share: the service, the page and its forms, API types.
+//! The service, page, forms and API types shared by TOTP and HOTP.
 
 pub(crate) mod api;
 pub(super) mod messages;

@@ -11,17 +11,17 @@ use postern_core::model::{FactorKind, Hint, NextAttempt, Refusal, Timestamp};
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
 
-/// The page of TOTP or HOTP.
+/// The parts of the page that differ between TOTP and HOTP.
 pub trait OathPage: OathSetting {
     const PAGE: Page;
 
-    /// Returns the message after a successful form.
+    /// Returns the success message for a form submission.
     fn success_message(outcome: Outcome) -> Option<Message>;
 
     fn view(status: Status<Self>, page: PageState) -> AnyView;
 }
 
-/// Tells a shared form which kind it serves.
+/// Context that tells the shared form handlers whether they are serving TOTP or HOTP.
 #[derive(Clone)]
 struct FormScope {
     kind: FactorKind,
@@ -29,10 +29,10 @@ struct FormScope {
     holders: Holders,
 }
 
-/// Adds the page and the shared forms to the `forms` of one kind.
+/// Adds the page route and the shared form routes to the factor-specific `forms`.
 pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
     forms
-        .page(S::PAGE, load::<S>)
+        .page(S::PAGE, load_page::<S>)
         .form_at::<Check>(S::KIND, S::PAGE, &[])
         .form_at::<StartOver>(S::KIND, S::PAGE, &[])
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
@@ -41,7 +41,7 @@ pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
         .provide(OathService::<S>::new(holders.clone()))
 }
 
-/// View state of the page, apart from the factors.
+/// View state shared by the TOTP and HOTP pages.
 #[derive(Clone)]
 pub struct PageState {
     pub kind: FactorKind,
@@ -53,12 +53,12 @@ pub struct PageState {
 }
 
 impl PageState {
-    /// Returns what was entered in a field of the refused form, or the default.
+    /// Returns the previously submitted value of `field`, or `default`.
     pub fn value(&self, field: &str, default: impl ToString) -> String {
         self.flash.echoed(field).map_or_else(|| default.to_string(), str::to_owned)
     }
 
-    /// Returns the name of the setting that was refused.
+    /// Returns the name of the field that failed validation.
     pub fn bad_setting(&self) -> Option<&str> {
         if let Refusal::BadSetting(name) = self.flash.refusal()? { Some(name) } else { None }
     }
@@ -72,7 +72,7 @@ impl PageState {
         AnswerState::new(self.flash.refusal(), self.next_attempt, self.now, wording)
     }
 
-    /// Returns the note above the card. Rate limits matter only where there is a code field.
+    /// Returns the status banner. Backoff is only reported if the page has a code input.
     pub fn note<S: OathPage>(&self, status: &Status<S>, wording: &dyn Wording) -> Option<NoteView> {
         let refusal = match status {
             Status::None => self.flash.refusal().map(|refusal| describe(refusal, self.now, wording)),
@@ -82,7 +82,7 @@ impl PageState {
     }
 }
 
-async fn load<S: OathPage>() -> UiResult {
+async fn load_page<S: OathPage>() -> UiResult {
     let (context, service) = context::<OathService<S>>()?;
     let flash = context.flash(S::PAGE).await?.unwrap_or_default();
     let (state, outcome) = (context.state().await?, flash.outcome());
@@ -135,7 +135,7 @@ pub(super) async fn rename(name: Input) -> UiResult {
     Ok(Reply::done(Outcome::Renamed, scope.page))
 }
 
-/// Removes the factor of a visitor. An account has to confirm first.
+/// Removes the factor. Signed-in users are redirected to a confirmation page instead.
 #[server(prefix = "/forms", endpoint = "{kind}/remove")]
 pub(super) async fn remove() -> UiResult {
     let (context, scope) = context::<FormScope>()?;

@@ -1,4 +1,4 @@
-//! The states that the samples of both pages share.
+//! Sample page states shared by TOTP and HOTP.
 
 use std::time::Duration;
 
@@ -50,7 +50,7 @@ pub fn common() -> Vec<(&'static str, FlashMessage)> {
     ]
 }
 
-/// Adds a sample. The words `choose`, `scan`, `several` and `account` in its name select the state of the holder.
+/// Adds a sample page. The keywords `choose`, `scan`, `several` and `account` in `name` select the user's state.
 pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: FlashMessage) {
     use FactorCardState::{Closed, Next, Passed};
     let secret = Secret::new(b"Hello!\xde\xad\xbe\xef".repeat(2));

@@ -12,7 +12,7 @@ use postern_core::model::{
 };
 use postern_core::rules::limits;
 
-/// The settings of TOTP or HOTP, and how they are stored.
+/// TOTP or HOTP parameters, with conversion to and from the stored factor state.
 pub trait OathSetting: Copy + Default + Send + Sync + 'static {
     const KIND: FactorKind;
     /// How many factors of this kind an account may have.
@@ -24,7 +24,7 @@ pub trait OathSetting: Copy + Default + Send + Sync + 'static {
 
     fn new_state(self, secret: Secret<Vec<u8>>, account: String) -> FactorState;
 
-    /// Returns the settings of a stored factor, and its secret as apps read it.
+    /// Decodes a stored factor into its OTP parameters and provisioning data.
     ///
     /// # Errors
     ///
@@ -32,16 +32,16 @@ pub trait OathSetting: Copy + Default + Send + Sync + 'static {
     fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)>;
 }
 
-/// The settings that an app has to support.
+/// The OTP parameters that an authenticator app must support.
 #[derive(Clone, Copy, Debug)]
 pub struct CodeFormat {
     pub algorithm: Algorithm,
     pub digits: u8,
-    /// Seconds; `None` for HOTP.
+    /// The TOTP time step in seconds; `None` for HOTP.
     pub period: Option<u64>,
 }
 
-/// A secret that waits for its first code.
+/// A pending enrolment.
 #[derive(Debug)]
 pub struct Enrolment<S> {
     pub id: FactorId,
@@ -50,17 +50,17 @@ pub struct Enrolment<S> {
     pub expires_at: Timestamp,
 }
 
-/// A holder's factors of one kind.
+/// A user's enrolment status for one factor kind.
 #[derive(Debug)]
 pub enum Status<S> {
     None,
     Pending(Enrolment<S>),
-    /// Oldest first, never empty.
+    /// The confirmed factors, oldest first. Never empty.
     Enrolled(Vec<(FactorRecord, S)>),
 }
 
 impl<S: OathSetting> Status<S> {
-    /// Returns the settings of the pending or the oldest factor, or the defaults.
+    /// Returns the OTP parameters of the pending enrolment or oldest factor, falling back to the defaults.
     pub(crate) fn setting(&self) -> S {
         match self {
             Self::None => S::default(),
@@ -86,16 +86,16 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// # Errors
     ///
-    /// Refuses an invalid label, a session that may not add factors, and a holder who has such a factor already.
+    /// Fails if the label is invalid, the session may not add factors, or the user is already enrolled.
     pub async fn begin_enrolment(&self, visit: &Visit, setting: S, account: Option<&str>) -> Result<Enrolment<S>> {
         self.begin_named_enrolment(visit, setting, account, None).await
     }
 
-    /// Like [`Self::begin_enrolment`]. With a name, an account can add up to [`OathSetting::MAX_FACTORS`].
+    /// Like [`Self::begin_enrolment`], but a `name` allows up to [`OathSetting::MAX_FACTORS`] factors per account.
     ///
     /// # Errors
     ///
-    /// Also refuses an invalid name.
+    /// Fails like [`Self::begin_enrolment`], or if `name` is invalid.
     pub async fn begin_named_enrolment(
         &self,
         visit: &Visit,
@@ -108,7 +108,7 @@ impl<S: OathSetting> OathService<S> {
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
         let secret = setting.format().algorithm.new_secret(|bytes| self.holders.backend.entropy.fill(bytes));
         let state = |holder: &Holder| {
-            let account = account.clone().map_or_else(|| default_account(holder), Ok)?;
+            let account = account.clone().map_or_else(|| default_account_label(holder), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
         self.read(&self.holders.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
@@ -118,7 +118,7 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// # Errors
     ///
-    /// Refuses a wrong or used code, and any code if the factor is missing, rate-limited or locked.
+    /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
     pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
         self.holders.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
     }
@@ -127,7 +127,7 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// # Errors
     ///
-    /// Refuses if there is none, or if the session needs a step-up.
+    /// Fails if no factor is enrolled or the session needs a step-up.
     pub async fn remove(&self, visit: &Visit) -> Result<()> {
         let state = self.holders.load_visit_state(visit).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
@@ -157,7 +157,7 @@ impl<S: OathSetting> OathService<S> {
     }
 }
 
-fn default_account(holder: &Holder) -> Result<String> {
+fn default_account_label(holder: &Holder) -> Result<String> {
     let Some(email) = holder.find_by_kind(&email_code::KIND) else { return Ok("visitor".to_owned()) };
     Ok(email_code::State::read(&email.state)?.address.to_string())
 }

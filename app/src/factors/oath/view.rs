@@ -10,14 +10,14 @@ use crate::ui::prelude::*;
 use postern_core::factor::oath::Algorithm;
 use postern_core::model::{FactorKind, FactorRecord, Hint};
 
-/// The form that creates a secret. Its children are the settings that only one kind has.
+/// The form that starts an enrolment. `children` are the TOTP- or HOTP-specific fields.
 #[component]
 pub fn SettingsCard(
     page: PageState,
     action: &'static str,
     summary: String,
     warning: String,
-    /// Whether one of the children differs from its default.
+    /// Whether any field in `children` has a non-default value.
     is_customized: bool,
     children: Children,
 ) -> impl IntoView {
@@ -60,13 +60,13 @@ fn radio(name: &'static str, value: String, checked: bool) -> impl IntoView {
     }
 }
 
-/// The QR code and the key of a pending enrolment, with the form for its first code.
+/// Shows a pending enrolment's QR code, secret and confirmation form.
 #[component]
 pub fn EnrolmentCard<S: OathSetting>(
     page: PageState,
     enrolment: Enrolment<S>,
     answer: AnswerState,
-    /// Describes the settings.
+    /// A summary of the OTP parameters.
     setting: String,
     hint: AnyView,
     #[prop(optional)] children: Option<Children>,
@@ -74,7 +74,7 @@ pub fn EnrolmentCard<S: OathSetting>(
     let (uri, key) = (enrolment.provisioning.uri.expose().clone(), enrolment.provisioning.key.expose().clone());
     let (digits, expires_in_secs) = (enrolment.setting.format().digits, page.now.secs_until(enrolment.expires_at));
     let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
-    // The app ignores a setting, so the user has to start over with the default.
+    // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
     let needs_new_setting = match page.hint() {
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
         hint => matches!(hint, Some(Hint::Setting { .. })),
@@ -113,7 +113,7 @@ pub fn EnrolmentCard<S: OathSetting>(
     }
 }
 
-/// The forms of confirmed factors. Its children describe them.
+/// The verify, rename and remove forms for enrolled factors. `children` show the factor details.
 #[component]
 pub fn ConfirmedCard(
     page: PageState,
@@ -136,7 +136,7 @@ pub fn ConfirmedCard(
             let (value, refused) = (page.value(field, name), page.flash.echoed(field).is_some());
             view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
         }
-        // The account page lists each factor with its own forms.
+        // Multiple factors are managed on the account page.
         None => view! { <p><ButtonLink label=t!("oath-change") href=Page::Account.path() kind=Kind::Outlined /></p> }
             .into_any(),
     };
@@ -175,7 +175,7 @@ pub fn FactorFacts(
     }
 }
 
-/// The forms that rename and remove the only factor of its kind.
+/// The rename and remove forms, shown when exactly one factor is enrolled.
 #[component]
 fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: String) -> impl IntoView {
     let (rename, remove, name) = (action::<Rename>(&kind), action::<Remove>(&kind), field!(Rename.name));
@@ -194,9 +194,9 @@ fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: Str
     }
 }
 
-/// Renders the challenge for a code. `wrong` is the message after a wrong code.
+/// Renders the OTP challenge form. `wrong` is the error message for an incorrect code.
 pub fn challenge(request: ChallengeRequest<'_>, label: String, wrong: Message) -> ChallengeForm {
-    // A challenge reveals only the number of digits of a confirmed factor.
+    // Only the code length is disclosed here; the other parameters are placeholders.
     let digits = request.choice.digits;
     let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
     let answer = request.state(&CodeWording { format, wrong, bad_setting: message!("oath-bad-setting") });

@@ -20,7 +20,7 @@ pub(crate) use page::after_setup;
 pub(crate) use page::samples;
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
-/// The messages for refused recovery codes.
+/// The messages for rejected recovery codes.
 pub struct RecoveryWording;
 
 impl Wording for RecoveryWording {

@@ -20,7 +20,7 @@ async fn generate_codes() -> UiResult {
     show_new_codes(&context, &service, None).await
 }
 
-/// Replaces the old codes, after the owner has saved the new ones.
+/// Activates the new recovery codes once the user confirms having saved them.
 #[server(prefix = "/forms", endpoint = "account/keep-codes")]
 async fn activate_codes(set: Input) -> UiResult {
     let (context, service) = context::<RecoveryCodeService>()?;
@@ -28,15 +28,15 @@ async fn activate_codes(set: Input) -> UiResult {
     Ok(Reply::done(Outcome::CodesRenewed, Page::Account))
 }
 
-/// Responds after a factor was added to an account: with its first recovery codes, or else the account page.
+/// Responds to a completed enrolment: shows initial recovery codes if there are none, or redirects to the account page.
 pub(crate) async fn after_setup(context: &RequestContext, holders: &Holders, factor: FactorId) -> UiResult {
-    // The state of the request does not contain the new factor.
+    // Reload, because the state cached for this request predates the new factor.
     let state = holders.load_visit_state(&context.visit).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", context.set_flash(Page::Account, &flash).await);
     if state.recovery_codes_left()?.is_none() {
-        // The factor stays added if this fails. The account page offers to create the codes later.
+        // Best effort: the factor stays enrolled, and recovery codes can be generated later from the account page.
         match show_new_codes(context, &RecoveryCodeService::new(holders.clone()), Some(name.to_owned())).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
@@ -53,7 +53,7 @@ async fn show_new_codes(context: &RequestContext, service: &RecoveryCodeService,
     Ok(Reply::page(t!("recovery-codes-title"), &["copy.js", "save.js"], page))
 }
 
-/// The downloaded file contains all elements with `data-line`. The printed sheet also has the logo.
+/// Shows new recovery codes. Elements marked `data-line` are included in the downloaded file.
 #[component]
 fn RecoveryCodesPage(
     set: NewRecoveryCodes,

@@ -1,4 +1,4 @@
-//! Use cases of recovery codes: create a set, and verify a code.
+//! Recovery code generation and verification.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,15 +7,15 @@ use crate::email::AccountChange;
 use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log, log_result};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
-use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
+use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
 use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
 use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
 
-/// The maximum number of new sets for one account. A set takes ten times the work of verifying a code.
-const RENEWAL_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
+/// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
+const REGENERATION_RATE_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
 
 /// A set of codes, to be shown once.
 #[derive(Debug)]
@@ -38,23 +38,23 @@ impl RecoveryCodeService {
         Self { holders }
     }
 
-    /// Creates a new set. An existing set stays valid until the owner confirms that the new one is saved.
+    /// Generates new recovery codes. Existing codes stay valid until the user confirms having saved the new ones.
     ///
     /// # Errors
     ///
-    /// Refuses if the account has no other second factor, needs a step-up, or has created too many sets.
+    /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
     pub async fn generate(&self, visit: &Visit) -> Result<NewRecoveryCodes> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        // Checked here too, before the expensive work.
+        // Check early to avoid needless hashing. The transaction checks again.
         self.holders.authorize(AccountAction::Manage, visit, state.holder(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
-        self.count_renewal(visit, state.now).await?;
+        self.check_regeneration_rate_limit(visit, state.now).await?;
         let (entropy, now) = (Arc::clone(&self.holders.backend.entropy), state.now);
         let work = move || {
-            let generated = draw(|bytes| entropy.fill(bytes));
+            let generated = generate_code_set(|bytes| entropy.fill(bytes));
             let codes = generated.codes().map(RecoveryCode::grouped).collect();
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
@@ -99,7 +99,7 @@ impl RecoveryCodeService {
                     matches && tx.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
-                // The record keeps its id, so that a session that was opened with an old code stays valid.
+                // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, tx.now);
                 let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
                 assurance::add_factor(holder, renewed, grade, visit.session.handle, tx.now);
@@ -110,16 +110,15 @@ impl RecoveryCodeService {
         Ok(())
     }
 
-    async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Result<()> {
+    async fn check_regeneration_rate_limit(&self, visit: &Visit, now: Timestamp) -> Result<()> {
         let key = keys::recovery_renewals(visit.session.holder);
-        match self.holders.backend.store.count(&key, &RENEWAL_LIMIT, now).await? {
+        match self.holders.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
         }
     }
 
-    /// Verifies a code: counts the attempt, hashes the entered code with the salt of the stored code that it names,
-    /// compares it and consumes it.
+    /// Counts the attempt, then hashes, verifies and consumes a recovery code.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
         log_result(request.visit, &KIND, AuthEvent::Verified, outcome)
@@ -127,27 +126,27 @@ impl RecoveryCodeService {
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let now = self.holders.backend.now();
-        // Reserved before the attempt is counted, so that a full queue does not count as a failed attempt.
+        // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
         let permit =
             self.holders.backend.blocking_pool.reserve(work_order(request.visit, WorkPriority::Verification))?;
         let context = self.holders.verification(request);
-        let counted = engine::count_attempt(&context, &KIND, now).await?;
+        let attempt = engine::count_attempt(&context, &KIND, now).await?;
         let hashing = async {
-            let holder = counted.holder(&context)?;
+            let holder = attempt.holder(&context)?;
             let record = holder.as_ref().and_then(|holder| holder.find_by_kind(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
             let unhashed = state.hash_input(code);
             Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
         };
-        let hashed = engine::refund_if_unverified(&context, &KIND, &counted, hashing.await, now).await?;
+        let hashed = engine::refund_if_unverified(&context, &KIND, &attempt, hashing.await, now).await?;
         let Some(hashed) = hashed else {
-            return engine::refuse_not_enrolled(&context, &KIND).await;
+            return engine::reject_not_enrolled(&context, &KIND).await;
         };
-        self.holders.verify_counted(request, &KIND, &Submission::Recovery(&hashed), counted, now).await
+        self.holders.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
 }
 
-/// Returns the queueing parameters for CPU-intensive work of the visit's holder.
+/// Returns the blocking pool's scheduling parameters for this user's hashing job.
 fn work_order(visit: &Visit, priority: WorkPriority) -> WorkOrder {
     WorkOrder::new(priority, visit.network).for_subject(format!("holder {}", visit.session.holder))
 }

@@ -11,17 +11,17 @@ pub fn routes() -> OpenApiRouter<TotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
 }
 
-/// Settings of the codes (RFC 6238). Some apps ignore them and use the defaults.
+/// TOTP parameters (RFC 6238). Some authenticator apps ignore them and use the defaults.
 #[derive(Deserialize, ToSchema)]
 struct BeginTotp {
     /// The hash function of the HMAC. The default is SHA1.
     #[schema(value_type = Option<Algorithm>)]
     algorithm: Option<String>,
-    /// The digits of a code, 6 or 8. The default is 6.
+    /// The code length, 6 or 8 digits. The default is 6.
     #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
     #[serde(default, deserialize_with = "optional_integer")]
     digits: Option<u8>,
-    /// The seconds of a time step. The default is 30.
+    /// The time step in seconds. The default is 30.
     #[schema(minimum = 30, maximum = 60, example = 30)]
     #[serde(default, deserialize_with = "optional_integer")]
     interval: Option<u64>,
@@ -32,8 +32,8 @@ struct BeginTotp {
         example = "ada@example.org"
     )]
     account: Option<String>,
-    /// The name of a further authenticator app, 1 to 40 characters. Without a name, an account that has one gets 409;
-    /// with a name it can have 5.
+    /// A name for the authenticator app, 1 to 40 characters. An account can have up to 5 apps, but adding another
+    /// without a name returns 409.
     #[schema(
         pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Spare phone"
@@ -70,8 +70,8 @@ async fn begin(
 
 /// Verify a code of an authenticator app
 ///
-/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late. If the
-/// level of the session rises, the session gets a new cookie and the old one stops working.
+/// The first correct code confirms the enrolment. Codes are single-use, and one time step of clock drift is allowed. If
+/// the assurance level increases, the session cookie is rotated.
 #[utoipa::path(
     post,
     path = "/api/v1/totp/verify",
@@ -96,7 +96,7 @@ async fn verify(
 
 /// Remove the authenticator app
 ///
-/// Removes it whether or not it is confirmed; of several, the one that was added last.
+/// Removes the most recently added authenticator app, even if its enrolment is still pending.
 #[utoipa::path(
     delete,
     path = "/api/v1/totp",

@@ -34,7 +34,7 @@ impl OathPage for Setting {
     }
 }
 
-/// `app` names a further authenticator app of an account.
+/// Starts a TOTP enrolment. `app` is the name for an additional authenticator app.
 #[server(prefix = "/forms", endpoint = "totp/begin")]
 async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
     let (context, service) = context::<TotpService>()?;
@@ -45,7 +45,7 @@ async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> Ui
 
 #[component]
 fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
-    // The codes of several apps change at the same time, unless an interval was chosen.
+    // One countdown serves all authenticator apps; it is accurate unless their periods differ.
     let setting = status.setting();
     let (wrong, bad_setting) = (message!("totp-wrong"), message!("totp-bad-setting"));
     let wording = CodeWording { format: setting.format(), wrong, bad_setting };

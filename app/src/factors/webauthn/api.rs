@@ -28,7 +28,7 @@ struct BeginRegistration {
 
 /// Start to register a security key
 ///
-/// The challenge is valid for 5 minutes and for one response. Several registrations can run at the same time.
+/// The challenge is single-use and valid for 5 minutes. Several registrations can run at the same time.
 #[utoipa::path(
     post,
     path = "/api/v1/security-keys/registration",
@@ -64,7 +64,7 @@ struct KeySummary {
 /// Register a security key
 ///
 /// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified.
-/// If the level of the session rises, the session gets a new cookie and the old one stops working.
+/// If the assurance level increases, the session cookie is rotated.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/registration",
@@ -89,7 +89,7 @@ async fn finish_registration(
 
 /// Start to verify a security key
 ///
-/// The challenge is valid for 5 minutes and for one response.
+/// The challenge is single-use and valid for 5 minutes.
 #[utoipa::path(
     post,
     path = "/api/v1/security-keys/authentication",
@@ -122,8 +122,8 @@ pub struct Verified {
 
 /// Verify a security key
 ///
-/// Checks the assertion (WebAuthn Level 3, 7.2). If the key may have been copied, its owner is notified. If the level
-/// of the session rises, the session gets a new cookie and the old one stops working.
+/// Verifies the assertion (WebAuthn §7.2). The user is notified if the security key may be cloned. If the assurance
+/// level increases, the session cookie is rotated.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/authentication",
@@ -185,7 +185,7 @@ async fn rename(
 
 /// Remove a security key
 ///
-/// Ends the other sessions that were started with it. The level of this session may fall.
+/// Ends other sessions authenticated with this security key. The current session's assurance level may drop.
 #[utoipa::path(
     delete,
     path = "/api/v1/security-keys/{id}",
@@ -211,13 +211,13 @@ struct VaultKeys {
     keys: Vec<VaultKey>,
 }
 
-/// A security key and the vault that it opens.
+/// A security key and the vault it can unlock.
 #[derive(Serialize, ToSchema)]
 struct VaultKey {
     /// The credential's id, as unpadded base64url.
     #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]+$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
     credential_id: Bytes,
-    /// How the key can be reached (WebAuthn Level 3, 5.8.4).
+    /// The authenticator transports (WebAuthn §5.8.4).
     #[schema(example = json!(["usb"]))]
     transports: Vec<String>,
     /// The ID of a vault, encrypted by the browser, as unpadded base64url. Null if the key opens no vault.
@@ -246,7 +246,7 @@ async fn list_vault_keys(
     Ok(Json(VaultKeys { keys: keys.collect() }))
 }
 
-/// The vault that a key opens from now on.
+/// A request to link a vault to a security key.
 #[derive(Deserialize, ToSchema)]
 struct StoreVaultId {
     /// The credential's id, as unpadded base64url.
@@ -263,7 +263,7 @@ struct StoreVaultId {
 
 /// Let a key open a vault
 ///
-/// The browser encrypts the ID of the vault with a secret of the key. It is deleted with the key.
+/// Stores a vault ID, encrypted in the browser with the security key's PRF output. Removing the key deletes it.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/vault-ids",

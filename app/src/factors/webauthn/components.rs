@@ -11,7 +11,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
     let text =
         if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
-    let above = view! {
+    let banner = view! {
         <NoScript>{text}</NoScript>
         <ScriptNotes note origin=request.origin />
     };
@@ -22,13 +22,13 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
             <TrustBrowser days=request.trust_days />
         </CeremonyForm>
     };
-    ChallengeForm { note: above.into_any(), form: form.into_any() }
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
 }
 
-/// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that
-/// no account has the passkey that was just used.
+/// Returns the passkey sign-in form. If `is_unknown`, the client script signals to the password manager that the last
+/// passkey used is not registered.
 pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static str, origin: &str) -> ChallengeForm {
-    let above = view! {
+    let banner = view! {
         <ScriptNotes note origin />
         {is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
     };
@@ -37,13 +37,13 @@ pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static s
             <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
         </CeremonyForm>
     };
-    ChallengeForm { note: above.into_any(), form: form.into_any() }
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
 }
 
 /// The script that reads [`Passkeys`].
 pub const PASSKEYS_SCRIPT: &str = "passkeys.js";
 
-/// The passkeys of an account, for the browser's password managers.
+/// Embeds the account's passkey list so that the client script can sync it with password managers.
 #[component]
 pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
     details.map(|PasskeyDetails { user, name, credentials }| {
@@ -51,15 +51,15 @@ pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
     })
 }
 
-/// A form with a field that only a script can fill in. It is hidden until the script shows it.
+/// A WebAuthn form. It stays hidden until JavaScript, which fills in the response, reveals it.
 #[component]
 pub fn CeremonyForm(
     #[prop(into)] action: String,
-    /// The URL from which the script requests the options of the ceremony.
+    /// The URL from which the client script fetches the WebAuthn options.
     options: &'static str,
-    /// `create` or `get`.
+    /// The `navigator.credentials` method to call: `create` or `get`.
     ceremony: &'static str,
-    /// Whether the browser also offers its passkeys in a field with `autocomplete="webauthn"`.
+    /// Whether to enable passkey autofill (conditional mediation).
     #[prop(optional)]
     autofill: bool,
     children: Children,
@@ -82,12 +82,12 @@ pub fn CeremonyForm(
     }
 }
 
-/// The note about the last form, and templates of the notes with which the script can replace it.
+/// The status banner, plus templates for the messages that the client script can show in its place.
 #[component]
 pub fn ScriptNotes(
     note: Option<NoteView>,
     #[prop(into)] origin: String,
-    /// Whether the page registers keys, which can fail in more ways.
+    /// Whether to include the registration-only error messages.
     #[prop(optional)]
     registers: bool,
 ) -> impl IntoView {
@@ -125,9 +125,9 @@ pub fn NoScript(children: Children) -> impl IntoView {
     }
 }
 
-/// The messages for refused security keys.
+/// Error messages for security key forms.
 pub(super) struct KeyWording {
-    /// The name of the key that responded, if it is known.
+    /// The name of the security key used, if known.
     pub key_name: Option<String>,
     /// Whether the page is sign-in or step-up, where keys cannot be registered or removed.
     pub in_challenge: bool,

@@ -17,14 +17,14 @@ const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", P
 
 pub(super) fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load)
+        .page(PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
         .form::<Authenticate>(PAGE, &[])
         .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
         .form::<Remove>(PAGE, &[])
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let (context, service) = context::<SecurityKeys>()?;
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
@@ -45,7 +45,7 @@ async fn register(name: Input, answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     let holders = expect_context::<Holders>();
     let name = checked_name(name.text())?;
-    // Comes first, because the script submits the form without a response if a step-up is needed.
+    // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     holders.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
@@ -81,7 +81,7 @@ async fn remove(key: Input) -> UiResult {
     Ok(Reply::done(Outcome::Removed, PAGE))
 }
 
-/// Returns the note for the result of the last form or, without one, for a back-off or lockout.
+/// Returns the status banner for the last form submission, or for an active backoff or lockout.
 fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, now: Timestamp) -> Option<NoteView> {
     let success = match flash.outcome() {
         Some(Outcome::KeyAdded) => keys.iter().max_by_key(|key| key.record.added_at).map(|key| {
@@ -104,7 +104,7 @@ fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, now: Timest
     success.map(NoteView::done).or_else(|| AnswerState::new(flash.refusal(), next, now, &wording).note)
 }
 
-/// Returns the name that was rejected for the key with this id, or for a new key.
+/// Returns the invalid name submitted for security key `id`, or for a new key if `id` is `None`.
 fn rejected_name(flash: &FlashMessage, id: Option<&str>) -> Option<String> {
     let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.echoed(field!(Rename.key)) == id;
     flash.echoed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
@@ -127,7 +127,7 @@ fn SecurityKeysPage(
         (_, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
     };
     let next = next.filter(|_| is_verified);
-    // A page has at most one primary button: the next step, or else the key.
+    // Show only one primary button. The next-step link takes precedence over the verify button.
     let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
     let list = (count > 0).then(|| {
         let cards = keys.into_iter().map(|key| key_card(key, &flash)).collect_view();
@@ -203,7 +203,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
         .discoverable
         .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
     let rejected = rejected_name(flash, Some(&id.to_string()));
-    let (refused, typed) = (rejected.is_some(), rejected.unwrap_or_else(|| name.clone()));
+    let (refused, name_input) = (rejected.is_some(), rejected.unwrap_or_else(|| name.clone()));
     let (rename_label, remove_label) =
         (t!("webauthn-save-name-label", key = &name), t!("webauthn-remove-now-label", key = &name));
     view! {
@@ -226,7 +226,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
                             label=t!("webauthn-new-name")
                             name=field!(Rename.name)
                             id=format!("name-{id}")
-                            value=typed
+                            value=name_input
                             autocomplete="off"
                             maxlength=40
                             refused
@@ -252,7 +252,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
     }
 }
 
-/// Describes how a key is connected, as in `USB, NFC`.
+/// Formats authenticator transports for display, such as `USB, NFC`.
 fn describe_transports(transports: &[String]) -> String {
     let label = |name: &String| match name.as_str() {
         "usb" => Some("USB".to_owned()),

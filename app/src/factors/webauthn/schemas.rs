@@ -1,5 +1,4 @@
-//! OpenAPI schemas of the JSON that browsers receive and send (WebAuthn Level 3). The factors write and read this JSON
-//! with types of their own.
+//! OpenAPI schemas for WebAuthn Level 3 JSON. They are for documentation only; other types do the serialisation.
 #![expect(dead_code, reason = "these types only describe JSON and are never constructed")]
 
 use utoipa::ToSchema;
@@ -11,19 +10,19 @@ pub struct CreationOptions {
     public_key: PublicKeyCredentialCreationOptionsJSON,
 }
 
-/// WebAuthn Level 3, 5.1 and 5.4. Members that are not sent have the specification's defaults.
+/// Credential creation options (WebAuthn §5.4). Omitted fields take the specification's defaults.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct PublicKeyCredentialCreationOptionsJSON {
     rp: PublicKeyCredentialRpEntity,
     user: PublicKeyCredentialUserEntityJSON,
-    /// 32 random bytes in unpadded base64url, valid once within 5 minutes (13.4.3).
+    /// A single-use challenge, valid for 5 minutes: 32 random bytes in unpadded base64url (WebAuthn §13.4.3).
     #[schema(pattern = "^[A-Za-z0-9_-]+$", min_length = 22, example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
     challenge: String,
-    /// The accepted algorithms, best first (5.3).
+    /// The accepted algorithms, best first (WebAuthn §5.3).
     #[schema(min_items = 1)]
     pub_key_cred_params: Vec<PublicKeyCredentialParameters>,
-    /// Milliseconds.
+    /// The timeout in milliseconds.
     #[schema(nullable = false, minimum = 1, example = 300_000)]
     timeout: Option<u32>,
     /// Keys that are already registered.
@@ -31,29 +30,29 @@ pub struct PublicKeyCredentialCreationOptionsJSON {
     exclude_credentials: Option<Vec<PublicKeyCredentialDescriptorJSON>>,
     #[schema(nullable = false)]
     authenticator_selection: Option<AuthenticatorSelectionCriteria>,
-    /// The attestation preference (5.4.7).
+    /// The attestation preference (WebAuthn §5.4.7).
     #[schema(nullable = false, example = "none")]
     attestation: Option<String>,
-    /// Extension inputs by name (9.3).
+    /// Extension inputs by name (WebAuthn §9.3).
     #[schema(nullable = false, value_type = Option<Object>)]
     extensions: Option<serde_json::Map<String, serde_json::Value>>,
 }
 
-/// The relying party (5.4.2).
+/// The relying party (WebAuthn §5.4.2).
 #[derive(ToSchema)]
 pub struct PublicKeyCredentialRpEntity {
-    /// The host of the origin, or a parent domain.
+    /// The RP ID: the origin's host or a parent domain.
     #[schema(example = "mfa.example.org")]
     id: String,
     #[schema(example = "Postern")]
     name: String,
 }
 
-/// The user of the key (5.4.3).
+/// The user account for the credential (WebAuthn §5.4.3).
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct PublicKeyCredentialUserEntityJSON {
-    /// Up to 64 random bytes in unpadded base64url (14.6.1).
+    /// The user handle: up to 64 random bytes in unpadded base64url (WebAuthn §14.6.1).
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 86)]
     id: String,
     #[schema(example = "ada@example.org")]
@@ -62,7 +61,7 @@ pub struct PublicKeyCredentialUserEntityJSON {
     display_name: String,
 }
 
-/// A credential type and algorithm (5.3).
+/// A credential type and algorithm (WebAuthn §5.3).
 #[derive(ToSchema)]
 pub struct PublicKeyCredentialParameters {
     #[schema(rename = "type", example = "public-key")]
@@ -72,7 +71,7 @@ pub struct PublicKeyCredentialParameters {
     alg: i64,
 }
 
-/// Identifies a key (5.8.3).
+/// A credential descriptor (WebAuthn §5.8.3).
 #[derive(ToSchema)]
 pub struct PublicKeyCredentialDescriptorJSON {
     #[schema(rename = "type", example = "public-key")]
@@ -80,21 +79,21 @@ pub struct PublicKeyCredentialDescriptorJSON {
     /// The credential's id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364)]
     id: String,
-    /// The transports of the key (5.8.4).
+    /// The authenticator transports (WebAuthn §5.8.4).
     #[schema(nullable = false, example = json!(["usb"]))]
     transports: Option<Vec<String>>,
 }
 
-/// Requirements for the key (5.4.4).
+/// Authenticator requirements (WebAuthn §5.4.4).
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct AuthenticatorSelectionCriteria {
-    /// `discouraged`, `preferred` or `required` (5.4.6).
+    /// `discouraged`, `preferred` or `required` (WebAuthn §5.4.6).
     #[schema(nullable = false, example = "preferred")]
     resident_key: Option<String>,
     #[schema(nullable = false)]
     require_resident_key: Option<bool>,
-    /// `discouraged`, `preferred` or `required` (5.8.6).
+    /// `discouraged`, `preferred` or `required` (WebAuthn §5.8.6).
     #[schema(nullable = false, example = "preferred")]
     user_verification: Option<String>,
 }
@@ -106,24 +105,24 @@ pub struct RequestOptions {
     public_key: PublicKeyCredentialRequestOptionsJSON,
 }
 
-/// WebAuthn Level 3, 5.1 and 5.5.
+/// Credential request options (WebAuthn §5.5).
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct PublicKeyCredentialRequestOptionsJSON {
-    /// 32 random bytes in unpadded base64url, valid once within 5 minutes (13.4.3).
+    /// A single-use challenge, valid for 5 minutes: 32 random bytes in unpadded base64url (WebAuthn §13.4.3).
     #[schema(pattern = "^[A-Za-z0-9_-]+$", min_length = 22, example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
     challenge: String,
-    /// Milliseconds.
+    /// The timeout in milliseconds.
     #[schema(nullable = false, minimum = 1, example = 300_000)]
     timeout: Option<u32>,
     #[schema(example = "mfa.example.org")]
     rp_id: String,
-    /// The keys that can be used.
+    /// The credentials allowed for this authentication.
     allow_credentials: Vec<PublicKeyCredentialDescriptorJSON>,
-    /// `discouraged`, `preferred` or `required` (5.8.6).
+    /// `discouraged`, `preferred` or `required` (WebAuthn §5.8.6).
     #[schema(example = "preferred")]
     user_verification: String,
-    /// Extension inputs by name (9.3).
+    /// Extension inputs by name (WebAuthn §9.3).
     #[schema(nullable = false, value_type = Option<Object>)]
     extensions: Option<serde_json::Map<String, serde_json::Value>>,
 }
@@ -143,17 +142,17 @@ pub struct RegistrationResponseJSON {
     response: AuthenticatorAttestationResponseJSON,
 }
 
-/// The response of the key (5.2.1), in unpadded base64url.
+/// The attestation response (WebAuthn §5.2.1). Binary fields are unpadded base64url.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct AuthenticatorAttestationResponseJSON {
-    /// The client data as JSON (5.8.1).
+    /// The client data as JSON (WebAuthn §5.8.1).
     #[schema(rename = "clientDataJSON", pattern = "^[A-Za-z0-9_-]*$")]
     client_data_json: String,
-    /// The attestation object as CBOR (6.5).
+    /// The attestation object as CBOR (WebAuthn §6.5).
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     attestation_object: String,
-    /// The transports of the key (5.8.4).
+    /// The authenticator transports (WebAuthn §5.8.4).
     #[schema(example = json!(["usb", "nfc"]))]
     transports: Option<Vec<String>>,
 }
@@ -174,27 +173,27 @@ pub struct AuthenticationResponseJSON {
     client_extension_results: Option<AuthenticationExtensionsClientOutputsJSON>,
 }
 
-/// Extension outputs (5.1). Others are ignored.
+/// Client extension outputs (WebAuthn §5.1). Unknown extensions are ignored.
 #[derive(ToSchema)]
 pub struct AuthenticationExtensionsClientOutputsJSON {
-    /// Whether a U2F key signed with the app id of the request (10.1.1).
+    /// Whether a U2F key signed with the AppID of the request (WebAuthn §10.1.1).
     #[schema(example = true)]
     appid: Option<bool>,
 }
 
-/// The response of the key (5.2.2), in unpadded base64url.
+/// The assertion response (WebAuthn §5.2.2). Binary fields are unpadded base64url.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct AuthenticatorAssertionResponseJSON {
-    /// The client data as JSON (5.8.1).
+    /// The client data as JSON (WebAuthn §5.8.1).
     #[schema(rename = "clientDataJSON", pattern = "^[A-Za-z0-9_-]*$")]
     client_data_json: String,
-    /// The authenticator data (6.1).
+    /// The authenticator data (WebAuthn §6.1).
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     authenticator_data: String,
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     signature: String,
-    /// The `user.id` of the registration, if the key returns it.
+    /// The WebAuthn user handle (`user.id`), if the key returns it.
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     user_handle: Option<String>,
 }

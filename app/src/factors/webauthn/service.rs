@@ -1,4 +1,4 @@
-//! Registration, authentication and management of security keys. A ceremony is stored under the handle of its session.
+//! Security key registration, authentication and management. Pending WebAuthn ceremonies are stored per session.
 
 use std::sync::Arc;
 
@@ -25,23 +25,23 @@ use postern_core::model::{
 };
 use postern_core::rules::limits;
 
-/// A security key of a holder, with its decoded state.
+/// A registered security key with its decoded state.
 #[derive(Clone, Debug)]
 pub struct Key {
     pub record: FactorRecord,
     pub state: State,
 }
 
-/// A key that was registered.
+/// The result of registering a security key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyAdded {
     pub id: FactorId,
     pub name: String,
-    /// Whether the level of the session rose, so that the session needs a new id.
+    /// Whether the assurance level increased, which requires rotating the session ID.
     pub elevated: bool,
 }
 
-/// A registration ceremony, and the name that was given when it began.
+/// A pending registration and the name requested for the security key.
 #[derive(Serialize, Deserialize)]
 struct NamedRegistration {
     ceremony: RegistrationCeremony,
@@ -51,9 +51,9 @@ struct NamedRegistration {
 /// The data that password managers need to sync their passkeys with an account (WebAuthn Level 3, 5.1.10).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PasskeyDetails {
-    /// The `user.id` of all keys of the account, in unpadded base64url.
+    /// The account's WebAuthn user handle, in unpadded base64url.
     pub user: String,
-    /// The name under which the passkeys are listed: the account's address.
+    /// The user name shown in password managers: the account's email address.
     pub name: String,
     /// The credential ids of all keys, in unpadded base64url.
     pub credentials: Vec<String>,
@@ -74,7 +74,7 @@ impl SecurityKeys {
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
     ///
     /// # Errors
-    /// Refuses an invalid name, a session that needs a step-up, and too many keys or challenges.
+    /// Fails if the name is invalid, a step-up is needed, or there are too many security keys or challenges.
     pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
         let state = self.holders.load_visit_state(visit).await?;
@@ -98,15 +98,15 @@ impl SecurityKeys {
         Ok(options)
     }
 
-    /// Registers the key that responded. `name` replaces the name that the ceremony began with; without either, a name
-    /// is generated.
+    /// Completes a security key registration. `name` overrides the name given at the start; if neither is set, a
+    /// default is generated.
     ///
-    /// In the session of an account, the registration counts as passing the key. Otherwise the first key would lock out
-    /// the session that adds it. A forged response gains nothing by that, as its author could also register a key of
-    /// their own. For a visitor it does not count, because nothing proves without attestation that a key signed.
+    /// For signed-in users, registration also counts as verification; otherwise adding the first key would lock the
+    /// session out. Forging a response gains nothing, since the attacker could register their own key anyway. Anonymous
+    /// users must verify separately, because registration without attestation does not prove possession.
     ///
     /// # Errors
-    /// Refuses an invalid response or name, a session that needs a step-up, a known credential, and too many keys.
+    /// Fails if the response or name is invalid, a step-up is needed, or the key is a duplicate or over the limit.
     pub async fn finish_registration(
         &self,
         visit: &Visit,
@@ -118,7 +118,7 @@ impl SecurityKeys {
     }
 
     async fn register(&self, visit: &Visit, response: &RegistrationResponse, name: Option<&str>) -> Result<KeyAdded> {
-        // Checked before the ceremony is used up: a name can be corrected, but a new ceremony needs another touch.
+        // Validate the name before consuming the challenge, so that fixing it does not require touching the key again.
         let name = name.map(checked_name).transpose()?;
         let now = self.backend.now();
         let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
@@ -142,33 +142,33 @@ impl SecurityKeys {
             if holder.account.is_some() {
                 holder.record_proof(handle, Proof::new(id, grade, tx.now));
             }
-            let rose = Privileges::for_session(holder, handle, tx.now).exceed(before);
+            let elevated = Privileges::for_session(holder, handle, tx.now).exceed(before);
             tx.record(holder, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
-            Ok(KeyAdded { id, name, elevated: rose })
+            Ok(KeyAdded { id, name, elevated })
         });
         let added = added.await?;
         self.holders.index.protect_addresses(visit).await;
         Ok(added)
     }
 
-    /// Begins an authentication with any key of the session's holder (WebAuthn Level 3 §7.2, step 1).
+    /// Starts an authentication with any of the user's security keys (WebAuthn §7.2, step 1).
     ///
     /// # Errors
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
     pub async fn begin_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
-        self.challenge_keys(visit, self.holders.load_visit_state(visit).await?.holder()).await
+        self.create_challenge(visit, self.holders.load_visit_state(visit).await?.holder()).await
     }
 
-    /// Begins an authentication with any key of the account of the pending sign-in.
+    /// Starts a security key authentication for the pending sign-in.
     ///
     /// # Errors
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
         let (holder, _) = self.holders.account_of_pending_sign_in(visit).await?;
-        self.challenge_keys(visit, &holder).await
+        self.create_challenge(visit, &holder).await
     }
 
-    async fn challenge_keys(&self, visit: &Visit, holder: &Holder) -> Result<RequestChallengeResponse> {
+    async fn create_challenge(&self, visit: &Visit, holder: &Holder) -> Result<RequestChallengeResponse> {
         let keys = security_key::usable_credentials(holder)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
@@ -186,7 +186,7 @@ impl SecurityKeys {
     /// Counts the attempt, consumes the ceremony and verifies the assertion.
     ///
     /// # Errors
-    /// Refuses an invalid assertion, a cloned key, and attempts during a back-off or lockout.
+    /// Fails if the assertion is invalid, the key appears cloned, or a backoff or lockout is active.
     pub async fn finish_authentication(&self, visit: &Visit, response: &AuthenticationResponse) -> Result<Passed> {
         self.verify_key(visit.into(), response).await
     }
@@ -206,20 +206,20 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let (visit, now) = (request.visit, self.backend.now());
-        let refuse = Refusal::BadAssertion;
-        let hash = response.challenge_hash().map_err(refuse)?;
+        let bad_assertion = Refusal::BadAssertion;
+        let hash = response.challenge_hash().map_err(bad_assertion)?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
             ceremony::begin_key_attempt(&self.holders.verification(request), scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
         let key = keys.iter().find(|key| key.credential_id == response.credential_id());
-        let key = key.ok_or(refuse(KeyResponseError::UnknownKey))?;
+        let key = key.ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, response)
-            .map_err(|error| UseCaseError::from_key_error(error, refuse))?;
-        self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
+            .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
+        self.holders.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
-    /// Begins a sign-in with any passkey (WebAuthn Level 3 §7.2, step 1). It is not known yet whose it is.
+    /// Starts a usernameless passkey sign-in (WebAuthn §7.2, step 1).
     ///
     /// # Errors
     /// [`Refusal::TooManyChallenges`] if the session has reached its limit.
@@ -229,10 +229,10 @@ impl SecurityKeys {
         Ok(options)
     }
 
-    /// Verifies a passkey assertion and signs in to its account. Also returns the id of the key.
+    /// Verifies a passkey assertion and signs the user in. Also returns the passkey's factor ID.
     ///
     /// # Errors
-    /// Refuses an invalid assertion, an unknown, suspended or cloned key, and a missing user verification.
+    /// Fails if the assertion is invalid or lacks user verification, or the passkey is unknown, suspended or cloned.
     pub async fn sign_in_with_passkey(
         &self,
         visit: &Visit,
@@ -253,48 +253,49 @@ impl SecurityKeys {
         visit: &Visit,
         response: &AuthenticationResponse,
     ) -> Result<(Visit, FactorId, SignedIn)> {
-        let (refuse, now) = (Refusal::BadAssertion, self.backend.now());
-        let hash = response.challenge_hash().map_err(refuse)?;
+        let (bad_assertion, now) = (Refusal::BadAssertion, self.backend.now());
+        let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let assertion = security_key::verify_assertion(
-            &ceremony.ok_or(refuse(KeyResponseError::NoCeremony))?,
+            &ceremony.ok_or(bad_assertion(KeyResponseError::NoCeremony))?,
             &key.state,
             response,
         )
-        .map_err(|error| UseCaseError::from_key_error(error, refuse))?;
+        .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
         if found.holder.factor(key.record.id).is_none() {
             return Err(Refusal::Suspended.into());
         }
-        if !assertion.verified || !assurance::can_sign_in_alone(&key.record)? {
-            return Err(refuse(KeyResponseError::UserNotVerified).into());
+        if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
+            return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
-        let (account_visit, opening) = self.holders.prepare_passkey_session(visit, &found, now).await?;
-        let request = VerificationRequest::for_sign_in(&account_visit, &opening);
+        let (account_visit, new_session) = self.holders.prepare_passkey_session(visit, &found, now).await?;
+        let request = VerificationRequest::for_sign_in(&account_visit, &new_session);
         let loaded = engine::load_uncounted(&self.holders.verification(request), now).await?;
         let passed =
-            self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.holders.complete_sign_in(visit, &account_visit, opening.device, now).await;
+            self.holders.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.holders.complete_sign_in(visit, &account_visit, new_session.device, now).await;
         Ok((account_visit, passed.factor, signed_in))
     }
 
-    /// Returns the credential of an assertion and its account, which the user handle must name (7.2, step 6).
+    /// Looks up an assertion's credential and account, and checks the user handle (WebAuthn §7.2, step 6).
     async fn find_passkey(&self, response: &AuthenticationResponse, now: Timestamp) -> Result<(FoundAccount, Key)> {
-        let refuse = Refusal::BadAssertion;
-        let (id, user) = (response.credential_id(), response.user_handle().ok_or(refuse(KeyResponseError::NoUser))?);
+        let bad_assertion = Refusal::BadAssertion;
+        let (id, user) =
+            (response.credential_id(), response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?);
         let found = self
             .holders
             .index
             .find(UniqueKey::Credential(id), now)
             .await?
-            .ok_or(refuse(KeyResponseError::UnknownKey))?;
-        let mut keys = keys_of(found.holder.all_factors())?.into_iter();
+            .ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
+        let mut keys = decode_keys(found.holder.all_factors())?.into_iter();
         let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
-        Ok((found, key.ok_or(refuse(KeyResponseError::UserHandleMismatch))?))
+        Ok((found, key.ok_or(bad_assertion(KeyResponseError::UserHandleMismatch))?))
     }
 
-    /// Returns the security keys of an account. A visitor's keys are left out, because they end with the session.
+    /// Returns the account's security keys. Empty for anonymous users, whose keys expire with the session.
     pub(super) async fn vault_keys(&self, visit: &Visit) -> Result<Vec<State>> {
         if !visit.is_signed_in() {
             return Ok(Vec::new());
@@ -302,8 +303,8 @@ impl SecurityKeys {
         Ok(security_key::usable_credentials(self.holders.load_visit_state(visit).await?.holder())?)
     }
 
-    /// Stores a vault ID that the browser encrypted with a key's PRF output (§10.1.4). Refuses with
-    /// [`Refusal::NotEnrolled`] if no account of the visit has the key.
+    /// Stores a vault ID encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
+    /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account.
     pub(super) async fn store_vault_id(
         &self,
         visit: &Visit,
@@ -325,13 +326,13 @@ impl SecurityKeys {
             .await
     }
 
-    /// Renames a key and returns the name as it is stored.
+    /// Renames a security key and returns the normalised name.
     ///
     /// # Errors
-    /// Refuses an unknown key, an invalid name, and a session that needs a step-up.
+    /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
     pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
         let state = self.holders.load_visit_state(visit).await?;
-        // Checked first, so that a factor with a fixed name is refused for that reason, even if it is not a key.
+        // Check this first, so that non-renamable factors report `FixedName` rather than `NotEnrolled`.
         if state.factors().any(|factor| factor.id == id && !self.holders.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
@@ -339,24 +340,24 @@ impl SecurityKeys {
         self.holders.rename_factor(visit, id, name).await
     }
 
-    /// Removes a key.
+    /// Removes a security key.
     ///
     /// # Errors
-    /// Refuses an unknown key and a session that needs a step-up.
+    /// Fails if the security key is unknown or a step-up is needed.
     pub async fn remove(&self, visit: &Visit, id: FactorId) -> Result<()> {
         ensure_key_exists(&self.holders.load_visit_state(visit).await?, id)?;
         self.holders.remove_factor(visit, id).await
     }
 
-    /// Returns the keys of a visit, oldest first.
+    /// Returns the user's security keys, oldest first.
     ///
     /// # Errors
     /// Fails if a stored key is corrupt.
     pub fn list(&self, state: &VisitState) -> Result<Vec<Key>> {
-        Ok(keys_of(state.factors())?)
+        Ok(decode_keys(state.factors())?)
     }
 
-    /// Returns the portal as a relying party, at its own origin.
+    /// Returns the WebAuthn relying party for this server's origin.
     fn relying_party(&self) -> RelyingParty {
         RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin)
     }
@@ -367,7 +368,7 @@ impl SecurityKeys {
     /// Fails if a stored factor is corrupt.
     pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
         let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
-        // Password managers delete the passkeys that are not listed, but a suspended one may still be kept.
+        // Include suspended passkeys: they may be reinstated, and password managers delete unlisted ones.
         let keys = all_credentials(state.holder())?;
         Ok(Some(PasskeyDetails {
             user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
@@ -376,8 +377,7 @@ impl SecurityKeys {
         }))
     }
 
-    /// Returns the `user.id` of all keys of a holder: a keyed hash of the holder's random id, which reveals nothing and
-    /// is the same in every tab.
+    /// Returns the WebAuthn user handle: a stable, opaque keyed hash of the user ID.
     fn user_handle(&self, holder: HolderId) -> Vec<u8> {
         self.backend.lookup.hash("user handle", &[holder.as_bytes()]).to_vec()
     }
@@ -390,16 +390,15 @@ fn ensure_key_exists(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
 }
 
 /// Returns the security keys among `factors`.
-fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
+fn decode_keys<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
     let keys = factors.into_iter().filter(|factor| factor.kind == KIND);
     keys.map(|record| Ok(Key { state: State::read(&record.state)?, record: record.clone() })).collect()
 }
 
-/// Returns the name of a new key, or fails if the holder already has the key or too many keys. The reservation of the
-/// credential id ensures that no other account has the key. Visitors' keys are not compared with each other, as they
-/// expire within an hour.
+/// Rejects duplicate credentials, enforces the security key limit and returns the new key's name. Uniqueness across
+/// accounts is enforced by the credential index. Anonymous users' keys are not indexed, as they expire within an hour.
 fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Result<String> {
-    let keys = keys_of(holder.all_factors())?;
+    let keys = decode_keys(holder.all_factors())?;
     if keys.iter().any(|key| key.state.credential_id == new.credential_id) {
         return Err(Refusal::AlreadyEnrolled.into());
     }
@@ -420,7 +419,7 @@ fn default_name(keys: &[Key], form: KeyForm) -> String {
     (1..=keys.len() + 1).map(name).find(|name| !is_taken(name)).unwrap_or_default()
 }
 
-/// Parses the id of a key. A malformed id is refused like an unknown one.
+/// Parses a security key's factor ID. Malformed IDs are treated as unknown.
 pub(super) fn parse_id(id: &str) -> Result<FactorId, Refusal> {
     id.parse().map_err(|_| Refusal::NotEnrolled)
 }

@@ -1,5 +1,4 @@
-//! Bodies that are JSON or forms (`application/x-www-form-urlencoded`, WHATWG URL Standard §5.1), both read equally
-//! strictly.
+//! Extractor that accepts a JSON or URL-encoded form body, and validates both equally strictly.
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
@@ -35,7 +34,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
 fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
     percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::invalid_utf8()))?;
     serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
-        // The message can quote secrets. Only member names, which the API defines, are taken from it.
+        // The serde error may contain secret values, so extract only the field name.
         let (path, message) = (error.path().to_string(), error.inner().to_string());
         let occurrences = url::form_urlencoded::parse(body).filter(|(name, _)| *name == path).count();
         let (member, reason) = match message.trim_end_matches('`').split_once(" field `") {

@@ -27,16 +27,16 @@ pub(super) fn routes() -> OpenApiRouter<Quorum> {
     OpenApiRouter::new().nest("/api/v1/quorum", routes)
 }
 
-/// A secret, and into how many shares it is to be split. `totp_secret_key` and `encryption_keys`, the names of farMFA,
-/// are also accepted for `secret_key` and `recipients`.
+/// A request to split a secret into shares. For farMFA compatibility, `totp_secret_key` and `encryption_keys` are
+/// aliases of `secret_key` and `recipients`.
 #[derive(Deserialize, ToSchema)]
 struct DealShares {
-    /// A TOTP secret: its key of 10 to 128 bytes in base32 (RFC 4648, 6), in groups or not, or an `otpauth://totp/`
-    /// link. A bare key stands for SHA1, 6 digits and 30 seconds.
+    /// The TOTP secret: 10 to 128 bytes in base32 (RFC 4648 §6, spaces allowed), or an `otpauth://totp/` URI. A bare
+    /// secret implies SHA1, 6 digits and a 30-second period.
     #[schema(value_type = String, format = "totp-secret", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
     #[serde(alias = "totp_secret_key")]
     secret_key: Secret<String>,
-    /// How many shares to make: 2 to the limit of this portal, which is 32 unless its operator sets another one.
+    /// The number of shares to create, from 2 to the configured limit (32 by default).
     #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 5)]
     shares: u64,
@@ -44,12 +44,12 @@ struct DealShares {
     #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 3)]
     threshold: u64,
-    /// A public key for each share, in the order of the shares, or none. A form repeats the member.
+    /// Optional public keys to encrypt the shares to, one per share, in order. In a form, repeat the field.
     #[schema(value_type = Option<Vec<AgeRecipient>>, max_items = 255)]
     #[serde(default, alias = "encryption_keys")]
     recipients: Option<Vec<String>>,
-    /// A note for the reader of the request: 1 to 200 characters, none of them a control character or a bidirectional
-    /// override. It is not stored.
+    /// A free-text comment, which is not stored: 1 to 200 characters, without control characters or bidirectional
+    /// overrides.
     #[schema(
         pattern = r"^[^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{1,200}$",
         example = "Root of the cloud account"
@@ -57,7 +57,7 @@ struct DealShares {
     note: Option<String>,
 }
 
-/// A public key of age (`age1…`) or SSH (`ssh-ed25519 …` or `ssh-rsa …`).
+/// An age (`age1…`) or SSH (`ssh-ed25519 …`, `ssh-rsa …`) public key.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = "age-recipient", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
 #[expect(dead_code, reason = "schema only")]
@@ -69,15 +69,14 @@ struct DealtShares {
     /// The prefix of all shares of this group: the first bytes of its id in base32.
     #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
     prefix: String,
-    /// The shares in the order of their numbers. Each is a line `PREFIX$INDEX$DATA`, or an armored age file for its
-    /// recipient.
+    /// The shares, ordered by index. Each is `PREFIX$INDEX$DATA`, or an armored age file if encrypted.
     shares: Vec<QuorumShare>,
-    /// For each share the public key with which its custodian answers drills (`POST /drills`).
+    /// One public key per share, for proof-of-possession drills (`POST /drills`).
     #[schema(example = json!(["11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"]))]
     public_keys: Vec<String>,
 }
 
-/// A share for its custodian.
+/// One custodian's share of the secret.
 #[derive(Serialize, ToSchema)]
 #[schema(value_type = String, example = "XMHPQ3YK$1$AbsO-G8KpWdRTTSICU6ISagDBQH4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009sEiv6fK6F09fB8iSLsTS30eeix5jgEtWBz5VDIHCRLC4Q5Rnmwb43Mc5QQ")]
 struct QuorumShare(Secret<String>);
@@ -117,7 +116,7 @@ async fn deal(
     Ok(Json(DealtShares { prefix, shares: shares.into_iter().map(QuorumShare).collect(), public_keys }))
 }
 
-/// A group to register for drills. None of this is secret.
+/// A request to set up proof-of-possession drills for a share group. Contains no secrets.
 #[derive(Deserialize, ToSchema)]
 struct CreateDrill {
     /// The prefix of the group's shares.
@@ -127,8 +126,8 @@ struct CreateDrill {
     #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 2)]
     threshold: u64,
-    /// For each custodian the public key of their share, which `POST /shares` returns, a space, and a name of up to 60
-    /// characters. The name can be missing. A form repeats the member.
+    /// One entry per custodian: the public key from `POST /shares`, optionally followed by a space and a name of up to
+    /// 60 characters. In a form, repeat the field.
     #[schema(value_type = Vec<DrillMember>, min_items = 2, max_items = 255)]
     custodians: Vec<String>,
 }
@@ -139,7 +138,7 @@ struct CreateDrill {
 #[expect(dead_code, reason = "schema only")]
 struct DrillMember(String);
 
-/// The last drill of a group.
+/// A share group's most recent proof-of-possession drill.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumDrill {
     /// 128 random bits as unpadded base64url. The page of the drill is `/quorum/drills/{id}`.
@@ -157,16 +156,16 @@ pub struct QuorumDrill {
     pub custodians: Vec<QuorumDrillCustodian>,
 }
 
-/// A custodian in a drill.
+/// A custodian's response status in a proof-of-possession drill.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumDrillCustodian {
     #[schema(example = "Ada")]
     pub name: String,
     #[schema(example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")]
     pub public_key: String,
-    /// Whether they have answered in this drill.
+    /// Whether the custodian has signed the current challenge.
     pub answered: bool,
-    /// When they last answered, in this drill or an earlier one.
+    /// When the custodian last signed a drill challenge.
     #[schema(format = DateTime, example = "2026-11-22T06:05:00Z")]
     pub answered_at: Option<String>,
 }
@@ -216,7 +215,7 @@ async fn create_drill(
     Ok(drill_response(&id, drill))
 }
 
-/// Get the last drill of a group
+/// Get a group's most recent drill
 #[utoipa::path(
     get,
     path = "/drills/{id}",
@@ -255,11 +254,11 @@ async fn restart_drill(
     Ok(drill_response(&id, quorum.restart_drill(&id, network).await?))
 }
 
-/// The answer of a custodian, both as unpadded base64url.
+/// A custodian's response to a drill challenge. Both fields are unpadded base64url.
 #[derive(Deserialize, ToSchema)]
 struct AnswerDrill {
-    /// The Ed25519 key that is derived from the share: HKDF-SHA-256 of its Shamir bytes, with the group's id as salt
-    /// and `postern quorum drill v1` as info, yields the seed.
+    /// The Ed25519 public key derived from the share. The seed is HKDF-SHA-256 of the Shamir share bytes, with the
+    /// group ID as salt and `postern quorum drill v1` as info.
     #[schema(example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")]
     public_key: String,
     /// The signature of `postern quorum drill v1 ID CHALLENGE`.
@@ -269,7 +268,7 @@ struct AnswerDrill {
 
 /// Answer a drill
 ///
-/// `postern quorum drill answer` does this with a share, which does not leave the custodian's machine.
+/// Submits a signature over the challenge. `postern quorum drill answer` computes it locally from a share.
 #[utoipa::path(
     post,
     path = "/drills/{id}/answers",
@@ -304,7 +303,7 @@ fn drill_id(id: &str) -> Result<DrillId, QuorumRefusal> {
 /// The default duration of a session, in seconds.
 const DEFAULT_TTL_SECS: u64 = 3600;
 
-/// The share of the custodian who starts the session.
+/// A request to start a quorum session, including the requester's own share.
 #[derive(Deserialize, ToSchema)]
 struct AskTogether {
     /// A plain share, `PREFIX$INDEX$DATA`.
@@ -324,7 +323,7 @@ struct AskTogether {
     threshold: Option<u64>,
 }
 
-/// A session. `id` and `tek` are for the other custodians; `private` must be kept secret.
+/// A new quorum session. Give `id` and the public key `tek` to the other custodians; keep `private` secret.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumSession {
     /// 128 random bits as unpadded base64url. Custodians need it to submit a share.
@@ -340,7 +339,7 @@ pub struct QuorumSession {
     /// The public key of `private`, to which shares can be encrypted.
     #[schema(pattern = "^age1[a-z0-9]+$", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
     pub tek: String,
-    /// How many custodians have to approve, including the first one.
+    /// The number of approvals required, including the requester's.
     #[schema(minimum = 2, maximum = 255, example = 3)]
     pub threshold: u8,
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
@@ -384,21 +383,21 @@ async fn start_session(
     }))
 }
 
-/// The state of a session.
+/// The approval progress of a quorum session.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumProgress {
-    /// Whether enough custodians have approved. Encrypted shares count after they were read.
+    /// Whether the threshold is reached. Encrypted shares count only once decrypted.
     pub complete: bool,
     /// The prefix of all shares of this group.
     #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
     pub prefix: String,
-    /// How many have approved, including the first one.
+    /// The number of approvals so far, including the requester's.
     #[schema(example = 2)]
     pub provided: usize,
-    /// How many encrypted shares are waiting to be read.
+    /// The number of shares awaiting decryption.
     #[schema(example = 1)]
     pub waiting: usize,
-    /// How many have to approve.
+    /// The number of approvals required.
     #[schema(minimum = 2, maximum = 255, example = 3)]
     pub threshold: u8,
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
@@ -427,14 +426,14 @@ async fn get_session(State(quorum): State<Quorum>, Path(id): Path<String>) -> Ap
     }))
 }
 
-/// The share of another custodian.
+/// Request body for submitting a share. Exactly one field must be set.
 #[derive(Deserialize)]
 struct BringShare {
     share: Option<Secret<String>>,
     encrypted_share: Option<Secret<String>>,
 }
 
-/// The share of another custodian, either plain or encrypted.
+/// A share submission, either plaintext or encrypted.
 #[derive(ToSchema)]
 #[schema(as = BringShare)]
 #[serde(untagged)]
@@ -449,8 +448,8 @@ enum ShareBody {
         share: String,
     },
     Encrypted {
-        /// The share as an armored age file to the session's `tek`, at most 4 KiB. It is read with the next request for
-        /// a code.
+        /// An armored age file of at most 4 KiB, encrypted to the session's public key (`tek`). It is decrypted when a
+        /// TOTP code is next requested.
         #[schema(format = "armored-age-file")]
         encrypted_share: String,
     },
@@ -458,10 +457,10 @@ enum ShareBody {
 
 /// Submit a share
 ///
-/// A plain share is checked at once. An encrypted one is checked with the next request for a code. The number of
-/// waiting encrypted shares is limited to the size of the group, and to 3 for each network. Up to 4 different shares
-/// with the same number are kept until the genuine one is known. Each network can submit 120 shares within 10 minutes,
-/// 60 of them to one session.
+/// Plaintext shares are validated immediately, and encrypted shares when a TOTP code is next requested. Pending
+/// encrypted shares are limited to the group size, and to 3 per network. Up to 4 candidates per share index are kept
+/// until the genuine one is identified. Rate limit: 120 submissions per network in 10 minutes, at most 60 of them to
+/// one session.
 #[utoipa::path(
     post,
     path = "/sessions/{id}/shares",
@@ -499,18 +498,18 @@ async fn submit_share(
 /// The private key of a session.
 #[derive(Deserialize, ToSchema)]
 struct Private {
-    /// The `private` member of the session.
+    /// The private key returned when the session was started.
     #[schema(value_type = String, example = "AGE-SECRET-KEY-1ULWWK29VKXZ9NGX43QHY77YCZ0Z3C60HFTQKXGTRR3WKLR4EULDSKCV95E")]
     private: Secret<String>,
 }
 
-/// The current code.
+/// The current TOTP code.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumCode {
-    /// The TOTP code (RFC 6238), by the settings of the secret.
+    /// The TOTP code (RFC 6238).
     #[schema(value_type = String, pattern = "^[0-9]{6,8}$", example = "482913")]
     pub totp: Secret<String>,
-    /// For how many seconds it is valid.
+    /// Seconds until the code expires.
     #[schema(minimum = 1, maximum = 255, example = 17)]
     pub expires_in: u64,
 }

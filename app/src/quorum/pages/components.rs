@@ -31,7 +31,7 @@ pub fn custodian_name(name: String, index: usize) -> String {
     if name.is_empty() { t!("quorum-unnamed", index = index) } else { name }
 }
 
-/// The link for the other custodians, also as a QR code.
+/// Shows the invitation link for other custodians, as text and as a QR code.
 #[component]
 pub fn InviteLink(link: String) -> impl IntoView {
     view! {

@@ -1,5 +1,5 @@
-//! `/quorum`: shows a code of a key for comparison, or splits the key into shares. With JavaScript,
-//! `public/quorum/deal.js` does both in the browser, using the templates of this page.
+//! `/quorum`: splits a TOTP secret into shares, or previews its current code. With JavaScript enabled,
+//! `public/quorum/deal.js` does both client-side.
 
 use http::StatusCode;
 use postern_core::model::Secret;
@@ -28,7 +28,7 @@ pub struct DealForm {
     pub names: Input,
     /// The custodians' public keys, one per line.
     pub ages: Input,
-    /// Sent by the button that only shows a code.
+    /// Set if the user asked to preview a TOTP code instead of splitting the secret.
     pub check: Option<String>,
 }
 
@@ -38,7 +38,7 @@ impl DealForm {
     }
 }
 
-/// The current code of the key, and the seconds until it expires.
+/// The current TOTP code and the seconds until it expires.
 type Preview = (Secret<String>, u64);
 
 #[server(prefix = "", endpoint = "quorum")]
@@ -56,7 +56,7 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     };
     let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
     Ok(match quorum.deal(network, deal).await {
-        Ok(dealt) => SharesView::new(dealt, threshold, names, None).reply(),
+        Ok(share_set) => SharesView::new(share_set, threshold, names, None).reply(),
         Err(error) => reply(form, Some(FormError::from_use_case(error)?), None),
     })
 }
@@ -75,7 +75,7 @@ pub fn DealPage(
     error: Option<FormError>,
     preview: Option<Preview>,
     max_size: u8,
-    /// The scripts that the shares need once the browser has created them, separated by spaces.
+    /// Space-separated URLs of the scripts to load after a client-side split.
     scripts: String,
     site: SiteInfo,
 ) -> impl IntoView {
@@ -205,7 +205,7 @@ fn CodePreview(code: Secret<String>, children: Children) -> impl IntoView {
     }
 }
 
-/// The templates of the script: a code, the shares, and an error message for each of its error codes.
+/// Renders the `<template>` elements for `deal.js`: code preview, share cards and error messages.
 #[component]
 fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoView {
     let refusals = [

@@ -1,5 +1,5 @@
-//! `/quorum/drills/{id}`: custodians prove that they still have their shares. The field for the share belongs to no
-//! form: `public/quorum/drill.js` reads it and sends only a signature.
+//! `/quorum/drills/{id}`: custodians prove that they still have their shares. The share is never submitted:
+//! `public/quorum/drill.js` reads it locally and sends only a signature.
 
 use postern_core::model::{DrillId, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -18,7 +18,7 @@ const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "local-time.js", "quorum/d
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page(RestartDrill::PATH, load)
+        .public_page(RestartDrill::PATH, load_page)
         .public_form::<CreateDrill>()
         .public_form::<RestartDrill>()
         .public_form::<AnswerDrill>()
@@ -33,7 +33,7 @@ fn path(id: DrillId) -> String {
     action::<RestartDrill>(id)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
     Ok(reply(id, None).await?.clear_public_flash(&path(id)))
 }
@@ -86,8 +86,7 @@ async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
 
 #[component]
 pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteInfo) -> impl IntoView {
-    let (Drill { prefix, threshold, custodians, challenge, started_at: began_at }, SiteInfo { origin, now, .. }) =
-        (drill, site);
+    let (Drill { prefix, threshold, custodians, challenge, started_at }, SiteInfo { origin, now, .. }) = (drill, site);
     let link = format!("{origin}{}", path(id));
     let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
     let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
@@ -102,7 +101,7 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
                 <Facts>
                     <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
                     <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
-                    <Fact name=t!("quorum-drill-began")><RelativeTime at=began_at now=now /></Fact>
+                    <Fact name=t!("quorum-drill-began")><RelativeTime at=started_at now=now /></Fact>
                     <Fact name=t!("quorum-drill-answered")>{t!("quorum-drill-count", answered = answered, size = size)}</Fact>
                 </Facts>
             </Card>

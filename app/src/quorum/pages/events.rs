@@ -35,7 +35,7 @@ pub struct Streams {
 }
 
 impl Streams {
-    /// `max_requests` is the limit on concurrent requests of one network. Streams may use half of it.
+    /// Creates a limiter that lets streams use up to half of `max_requests`, the per-network concurrency limit.
     pub fn new(max_requests: usize) -> Self {
         let quota = Quota::new(MAX_STREAMS, MAX_STREAMS_PER_NETWORK.min(max_requests / 2));
         Self { quota, shutdown: CancellationToken::new() }
@@ -104,7 +104,7 @@ impl Subscription {
                     return Some((progress.clone(), Self { progress, ..self }));
                 }
                 Err(UseCaseError::Refused(_)) => return None,
-                // The next poll may succeed.
+                // No change, or a transient store error: keep polling.
                 Ok(_) | Err(UseCaseError::InternalError(_)) => {}
             }
         }
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn streams_are_limited_per_network_and_in_total_until_closed() {
+    fn concurrent_streams_are_limited_per_network_and_globally() {
         assert_eq!(open_all(&Streams::new(6), 0).len(), 3);
         let streams = Streams::new(256);
         assert_eq!(open_all(&streams, 0).len(), MAX_STREAMS_PER_NETWORK);

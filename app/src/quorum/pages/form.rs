@@ -1,4 +1,4 @@
-//! Parses the input of quorum forms, and explains their errors.
+//! Input parsing and error messages for the quorum forms.
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use std::str::FromStr;
@@ -26,7 +26,7 @@ pub async fn path_id<T: FromStr>() -> UiResult<Option<T>> {
     Ok(extract::<Path<String>>().await?.parse().ok())
 }
 
-/// Returns 0 for anything but a number, which every use case refuses.
+/// Parses a number. Invalid input yields 0, which later fails validation.
 pub fn parse_number(input: &Input) -> u64 {
     input.text().trim().parse().unwrap_or_default()
 }
@@ -41,7 +41,7 @@ pub fn parse_names(input: &Input, size: u64) -> Option<Vec<String>> {
     names.filter(|names| size < 2 || names.len() as u64 <= size)
 }
 
-/// Returns the refusal for a page to explain, and propagates internal errors.
+/// Extracts the user-facing error, and propagates internal errors.
 pub fn into_refusal(error: UseCaseError) -> UiResult<QuorumRefusal> {
     match error {
         UseCaseError::Refused(refusal) => Ok(refusal),
@@ -60,7 +60,7 @@ pub enum Field {
     Share,
 }
 
-/// Why a form was refused, and which field to correct.
+/// Why a form was rejected, and which field to correct.
 pub struct FormError {
     pub note: NoteView,
     pub field: Option<Field>,
@@ -75,7 +75,7 @@ macro_rules! message_with {
 }
 
 impl FormError {
-    /// Explains a refusal, and propagates internal errors.
+    /// Converts a service error into a form error, and propagates internal errors.
     pub fn from_use_case(error: UseCaseError) -> UiResult<Self> {
         Ok(Self::new(&into_refusal(error)?, site().now()))
     }

@@ -1,5 +1,5 @@
-//! `/quorum` and the pages below it. They use no browser session, so that a quorum session can outlast one. A refused
-//! form is rendered again in the response to its POST, because its fields are secrets that must not be stored.
+//! Pages under `/quorum`. They work without a browser session, which a quorum session may outlive. Invalid forms are
+//! re-rendered directly instead of redirecting, so that secret input is never stored.
 
 mod components;
 mod deal;

@@ -1,4 +1,4 @@
-//! The forms that begin a session: `/quorum/ask` requests codes, `/quorum/redeal` new shares for other custodians.
+//! Forms that start a quorum session: `/quorum/ask` for TOTP codes, `/quorum/redeal` for resharing the secret.
 
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page(Page::QuorumRequest, || async { Ok(ask_reply(RequestForm::initial("3600"), None)) })
+        .public_page(Page::QuorumRequest, || async { Ok(code_request_reply(RequestForm::initial("3600"), None)) })
         .public_page(Page::Redeal, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
         .public_form::<RequestCodes>()
         .public_form::<RequestRedeal>()
@@ -20,11 +20,11 @@ pub fn routes() -> Routes {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct RequestForm {
     pub share: Input,
-    /// The reason, which the other custodians see.
+    /// The reason for the request, shown to the other custodians.
     pub why: Input,
     /// The duration of the session, in seconds.
     pub lasts: Input,
-    // Only for new shares: the new custodians' names and public keys, and their threshold.
+    // Resharing only: the new custodians' names and public keys, and the new threshold.
     pub names: Input,
     pub ages: Input,
     pub threshold: Input,
@@ -36,13 +36,8 @@ impl RequestForm {
     }
 
     fn session(&self) -> SessionRequest<'_> {
-        let secs = parse_number(&self.lasts);
-        SessionRequest {
-            share: self.share.text(),
-            ttl_secs: secs,
-            reason: self.why.text(),
-            threshold_and_size: (None, None),
-        }
+        let ttl_secs = parse_number(&self.lasts);
+        SessionRequest { share: self.share.text(), ttl_secs, reason: self.why.text(), threshold_and_size: (None, None) }
     }
 }
 
@@ -51,7 +46,7 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     Ok(match quorum.begin_session(network, form.session()).await {
         Ok(session) => redirect_to_new_session(&session),
-        Err(error) => ask_reply(form, Some(FormError::from_use_case(error)?)),
+        Err(error) => code_request_reply(form, Some(FormError::from_use_case(error)?)),
     })
 }
 
@@ -69,9 +64,9 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     })
 }
 
-fn ask_reply(form: RequestForm, error: Option<FormError>) -> Reply {
+fn code_request_reply(form: RequestForm, error: Option<FormError>) -> Reply {
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    let page = view! { <AskPage form error qr_reader=SiteInfo::current().qr_reader /> };
+    let page = view! { <CodeRequestPage form error qr_reader=SiteInfo::current().qr_reader /> };
     Reply::page(t!("quorum-ask-title"), &["countdown.js", "quorum.js"], page).status(status)
 }
 
@@ -81,7 +76,7 @@ fn redeal_reply(form: RequestForm, error: Option<FormError>) -> Reply {
 }
 
 #[component]
-pub fn AskPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<String>) -> impl IntoView {
+pub fn CodeRequestPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<String>) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
     view! {
         <SingleColumn class="quorum">
@@ -170,10 +165,10 @@ fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl
         ("14400", t!("quorum-duration-4-hours")),
         ("86400", t!("quorum-duration-24-hours")),
     ];
-    let choices = durations.map(|(secs, label)| {
+    let choices = durations.map(|(ttl_secs, label)| {
         view! {
             <label class="choice">
-                <input type="radio" name=field!(RequestForm.lasts) value=secs checked=secs == duration.text() />
+                <input type="radio" name=field!(RequestForm.lasts) value=ttl_secs checked=ttl_secs == duration.text() />
                 <span>{label}</span>
             </label>
         }

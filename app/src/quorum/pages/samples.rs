@@ -1,4 +1,4 @@
-//! Samples of the quorum pages.
+//! Test fixtures that render the quorum pages in each state.
 
 use postern_core::model::{Secret, Timestamp};
 
@@ -6,7 +6,7 @@ use super::components::{Missing, MissingPage, SiteInfo};
 use super::deal::{DealForm, DealPage};
 use super::drill::{DrillPage, DrillRefusedPage};
 use super::form::FormError;
-use super::request::{AskPage, RedealPage, RequestForm};
+use super::request::{CodeRequestPage, RedealPage, RequestForm};
 use super::session::{SessionPage, Viewer};
 use super::shares::{SharesPage, SharesView};
 use crate::quorum::deal::ShareSet;
@@ -66,8 +66,8 @@ fn deals(samples: &mut Samples) {
         [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))]
     {
         let shares = vec![text.to_owned().into(); 3];
-        let dealt = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
-        let view = SharesView::new(dealt, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
+        let share_set = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
+        let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
         samples.add(name, Page::Quorum, || view! { <SharesPage view site=site() /> });
     }
 }
@@ -79,7 +79,7 @@ fn requests(samples: &mut Samples) {
         ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
     ] {
         let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
-        samples.add(name, Page::QuorumRequest, || view! { <AskPage form error qr_reader=site().qr_reader /> });
+        samples.add(name, Page::QuorumRequest, || view! { <CodeRequestPage form error qr_reader=site().qr_reader /> });
     }
     for (name, error) in [
         ("quorum-redeal", None),

@@ -22,7 +22,7 @@ const PRIVATE_KEY_COOKIE: &str = "postern-quorum";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page("/quorum/{id}", load)
+        .public_page("/quorum/{id}", load_page)
         .public_form::<SubmitShare>()
         .public_form::<ReplaceShares>()
         .public_form::<EndSession>()
@@ -35,9 +35,9 @@ enum SessionOutcome {
     Ended,
 }
 
-/// Who views the page, and what they can do.
+/// The current user's role in the quorum session, which determines the available actions.
 pub enum Viewer {
-    /// Contains the share that was just refused, if any.
+    /// An approver. Holds the rejected input, if any, to refill the share field.
     Custodian(Input),
     RequesterWaiting,
     RequesterWithCode(Code),
@@ -57,7 +57,7 @@ pub fn redirect_to_new_session(session: &NewSession) -> Reply {
     Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age)
 }
 
-async fn load() -> UiResult {
+async fn load_page() -> UiResult {
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let (viewer, error) = identify_viewer(id).await?;
     let outcome = public_flash();
@@ -69,12 +69,12 @@ async fn load() -> UiResult {
     let reply = match expect_context::<Quorum>().progress(&id).await {
         // Everybody with the link sees the new shares. Only their custodians can decrypt them.
         Ok(Progress {
-            redeal: Some(Redeal { threshold, custodians, new_shares: Some(dealt) }),
-            expires_at: ends_at,
+            redeal: Some(Redeal { threshold, custodians, new_shares: Some(share_set) }),
+            expires_at,
             ..
         }) => {
             let names = custodians.into_iter().map(|custodian| custodian.name).collect();
-            SharesView::new(dealt, threshold.into(), names, Some(ends_at)).reply()
+            SharesView::new(share_set, threshold.into(), names, Some(expires_at)).reply()
         }
         Ok(progress) => reply(id, progress, viewer, note),
         Err(error) => match into_refusal(error)? {
@@ -85,7 +85,7 @@ async fn load() -> UiResult {
     Ok(reply.clear_public_flash(&path(id)))
 }
 
-/// Tries the private key in the cookie, which also decrypts waiting shares. The note explains a failure.
+/// Determines the viewer's role from the private key cookie, plus any error to display. Decrypts pending shares.
 async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     let Some(key) = private_key() else { return Ok((Viewer::Custodian(Input::default()), None)) };
     let (quorum, network) = quorum_context().await?;
@@ -131,7 +131,7 @@ async fn replace_shares() -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     match quorum.redeal(&id, network, private_key().unwrap_or_default().expose()).await {
-        // The page shows the new shares, or why there are none.
+        // Redirect either way: the session page shows the new shares or the error.
         Ok(()) | Err(UseCaseError::Refused(_)) => Ok(Reply::redirect_to(&path(id))),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
     }
@@ -143,7 +143,7 @@ async fn end_session() -> UiResult {
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let path = path(id);
     if let Err(error) = quorum.end(&id, network, private_key().unwrap_or_default().expose()).await {
-        // The page shows that the session has ended, or that another browser started it.
+        // The session has already ended or this is not the requester; the session page covers both cases.
         return into_refusal(error).map(|_| Reply::redirect_to(&path));
     }
     Ok(Reply::public_flash(SessionOutcome::Ended, &path).page_cookie(PRIVATE_KEY_COOKIE, "", &path, Duration::ZERO))
@@ -177,8 +177,8 @@ pub fn SessionPage(
             view! { <p class="complete">{text}</p> }.into_any()
         }
         Viewer::Custodian(share) => {
-            let (tek, refused) = (progress.public_key.clone(), note.as_ref().is_some_and(NoteView::is_alert));
-            view! { <ShareForm id share=share.clone() refused tek qr_reader=site.qr_reader /> }.into_any()
+            let (recipient, refused) = (progress.public_key.clone(), note.as_ref().is_some_and(NoteView::is_alert));
+            view! { <ShareForm id share=share.clone() refused recipient qr_reader=site.qr_reader /> }.into_any()
         }
         _ => view! { <RequesterActions id progress=progress.clone() site /> }.into_any(),
     };
@@ -205,7 +205,7 @@ pub fn SessionPage(
 /// The state of the session, which `public/quorum.js` keeps up to date.
 #[component]
 fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl IntoView {
-    let Progress { prefix, reason, provided, waiting, threshold, expires_at: ends_at, .. } = progress;
+    let Progress { prefix, reason, provided, waiting, threshold, expires_at, .. } = progress;
     let requester = (!is_requester).then(|| {
         view! {
             <Fact name=t!("quorum-who")>
@@ -224,8 +224,8 @@ fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl 
                     <span role="status">{t!("quorum-agreed-count", waiting = waiting, provided = provided, threshold = threshold)}</span>
                 </Fact>
                 <Fact name=t!("quorum-until")>
-                    <TimeOfDay at=ends_at />
-                    {format!(" {}", t!("quorum-expires-in", duration = time::rounded_duration(now.secs_until(ends_at))))}
+                    <TimeOfDay at=expires_at />
+                    {format!(" {}", t!("quorum-expires-in", duration = time::rounded_duration(now.secs_until(expires_at))))}
                 </Fact>
             </Facts>
         </Card>
@@ -255,8 +255,8 @@ fn NewCustodians(redeal: Redeal) -> impl IntoView {
 }
 
 #[component]
-fn ShareForm(id: QuorumId, share: Input, refused: bool, tek: String, qr_reader: Option<String>) -> impl IntoView {
-    let command = format!("age -a -r {tek} share.txt");
+fn ShareForm(id: QuorumId, share: Input, refused: bool, recipient: String, qr_reader: Option<String>) -> impl IntoView {
+    let command = format!("age -a -r {recipient} share.txt");
     view! {
         <Card>
             <PostForm once=true action={action::<SubmitShare>(id)} class="stack">
@@ -278,7 +278,7 @@ fn ShareForm(id: QuorumId, share: Input, refused: bool, tek: String, qr_reader: 
                 <pre class="key example"><code>{command}</code></pre>
                 <CopyBox
                     id="tek"
-                    text=tek
+                    text=recipient
                     label=t!("quorum-public-key")
                     copy=t!("quorum-copy-public-key")
                     copied=t!("quorum-copied")

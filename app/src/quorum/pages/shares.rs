@@ -1,4 +1,4 @@
-//! The only page that shows shares. Each share has its own card, and its own sheet when printed.
+//! Displays newly created shares, one card each. Each card prints on a separate page.
 
 use postern_core::model::{Secret, Timestamp};
 
@@ -14,9 +14,9 @@ pub const SCRIPTS: &[&str] = &["copy.js", "save.js"];
 pub struct SharesView {
     group: GroupView,
     shares: Vec<ShareView>,
-    /// A line for each custodian: the public key for drills, a space, and a name.
+    /// Value for the drill setup form: one `<public key> <name>` line per custodian.
     custodians: String,
-    /// Until when the shares of a redeal can be fetched. Other shares are shown only once.
+    /// Download deadline for replacement shares. `None` for initial shares, which are shown only once.
     expires_at: Option<Timestamp>,
 }
 
@@ -31,16 +31,16 @@ struct GroupView {
 struct ShareView {
     index: String,
     name: String,
-    /// A line, or an armored age file.
+    /// The encoded share, or an armored age file if encrypted.
     text: Secret<String>,
 }
 
 impl SharesView {
-    pub fn new(dealt: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
-        names.resize(dealt.shares.len(), String::new());
-        let lines: Vec<_> = dealt.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
-        let group = GroupView { prefix: dealt.prefix, threshold: threshold.to_string(), size: names.len().to_string() };
-        let shares = (1_usize..).zip(names).zip(dealt.shares).map(|((index, name), text)| ShareView {
+    pub fn new(set: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
+        names.resize(set.shares.len(), String::new());
+        let lines: Vec<_> = set.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
+        let group = GroupView { prefix: set.prefix, threshold: threshold.to_string(), size: names.len().to_string() };
+        let shares = (1_usize..).zip(names).zip(set.shares).map(|((index, name), text)| ShareView {
             index: index.to_string(),
             name: custodian_name(name, index),
             text,
@@ -106,7 +106,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
     }
 }
 
-/// The download of a plain share contains all elements with `data-line`, that of an encrypted one only the share.
+/// Renders one share. Elements marked `data-line` are included in the downloaded text file.
 #[component]
 fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoView {
     let (ShareView { index, name, text }, GroupView { prefix, threshold, size }) = (share, group);

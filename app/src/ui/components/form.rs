@@ -1,5 +1,5 @@
 //! Forms, fields and buttons. Browser validation is off, because the server shows its own messages. A page has at most
-//! one filled button.
+//! one primary button.
 
 use leptos::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::ui::form::{PageToken, TOKEN_FIELD};
 /// The visual weight of a button.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// For the most likely next step.
+    /// The primary action.
     #[default]
     Filled,
     Outlined,
@@ -64,7 +64,7 @@ pub fn ButtonLink(
 pub fn PostForm(
     #[prop(into)] action: String,
     #[prop(optional, into)] class: Option<String>,
-    /// Whether the form must not run twice. It then contains the submission token of the page.
+    /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
     /// Whether the response opens in a new tab, because this page cannot be shown again.
@@ -93,7 +93,7 @@ pub fn ButtonForm(
     #[prop(optional)] kind: Kind,
     #[prop(optional)] hidden: Vec<(&'static str, String)>,
     #[prop(optional, into)] described: Option<String>,
-    /// Whether the form must not run twice. It then contains the submission token of the page.
+    /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
 ) -> impl IntoView {
@@ -111,16 +111,16 @@ pub fn ButtonForm(
     }
 }
 
-/// A field for a code. It accepts more characters than a code has, because pasted codes may contain spaces.
+/// A one-time code input. It accepts more characters than a code has, because pasted codes may contain spaces.
 #[component]
 pub fn CodeField(
     #[prop(into)] label: String,
     #[prop(optional, into)] id: Option<String>,
     #[prop(default = "code")] name: &'static str,
-    /// The number of digits of the code, if the form may submit itself after the last one.
+    /// The expected code length. If set, the form offers auto-submit after the last digit.
     #[prop(optional_no_strip, into)]
     digits: Option<u8>,
-    /// Whether the last attempt was refused. The note of the page explains why.
+    /// Whether to mark the field as invalid.
     #[prop(optional)]
     refused: bool,
     #[prop(optional)] autofocus: bool,
@@ -173,7 +173,7 @@ fn auto_submit_checkbox(digits: u8) -> impl IntoView {
     }
 }
 
-/// A field for any other text on one line.
+/// A single-line text input.
 #[component]
 pub fn TextField(
     #[prop(into)] label: String,
@@ -231,7 +231,7 @@ pub fn TextField(
     }
 }
 
-/// Returns the ids of the elements that describe a field: the note that explains a refusal, and the hint.
+/// Builds `aria-describedby` from the error message and hint IDs.
 fn described_by(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> {
     match (has_hint, refused) {
         (true, true) => Some(format!("{REFUSAL_ID} {hint_id}")),
@@ -241,7 +241,7 @@ fn described_by(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> 
     }
 }
 
-/// A field for long text or several lines.
+/// A multi-line text input.
 #[component]
 pub fn TextArea(
     #[prop(into)] label: String,
@@ -280,7 +280,7 @@ pub fn TextArea(
                 aria-describedby=described_by
                 data-errors=errors
             >
-                {escapable_text(&value)}
+                {escape_textarea(&value)}
             </textarea>
             {children.map(|children| children())}
             {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
@@ -288,10 +288,9 @@ pub fn TextArea(
     }
 }
 
-/// Escapes the text of a `<textarea>`, which the renderer writes unescaped, like that of `<style>` and `<script>`. A
-/// line break at the beginning is doubled, because HTML drops the first one after `<textarea>` (HTML Standard
-/// §13.2.6.4.7).
-pub fn escapable_text(text: &str) -> String {
+/// Escapes `<textarea>` content, which Leptos renders raw. Doubles a leading newline, because HTML parsers drop the
+/// first (HTML Standard §13.2.6.4.7).
+pub fn escape_textarea(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     if text.starts_with(['\n', '\r']) {
         escaped.push('\n');
@@ -311,10 +310,10 @@ pub fn escapable_text(text: &str) -> String {
 /// The name of the "trust this browser" checkbox.
 pub const TRUST_FIELD: &str = "trust";
 
-/// Renders nothing if browsers cannot be trusted.
+/// The "trust this browser" checkbox. Renders nothing if `days` is `None`.
 #[component]
 pub fn TrustBrowser(
-    /// For how many days the browser is trusted.
+    /// Trust duration in days.
     days: Option<u64>,
 ) -> impl IntoView {
     days.map(|days| {
@@ -335,15 +334,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn markup_and_character_references_are_escaped() {
-        let escaped = escapable_text("</textarea><h1>a &amp; b</h1>");
+    fn textarea_escapes_markup_and_character_references() {
+        let escaped = escape_textarea("</textarea><h1>a &amp; b</h1>");
         assert_eq!(escaped, "&lt;/textarea&gt;&lt;h1&gt;a &amp;amp; b&lt;/h1&gt;");
     }
 
     #[test]
-    fn leading_line_break_is_doubled() {
-        assert_eq!(escapable_text("\na\nb"), "\n\na\nb");
-        assert_eq!(escapable_text("\r\na"), "\n\r\na");
-        assert_eq!(escapable_text("a\n"), "a\n");
+    fn textarea_leading_newline_is_doubled() {
+        assert_eq!(escape_textarea("\na\nb"), "\n\na\nb");
+        assert_eq!(escape_textarea("\r\na"), "\n\r\na");
+        assert_eq!(escape_textarea("a\n"), "a\n");
     }
 }

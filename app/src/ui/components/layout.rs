@@ -5,7 +5,7 @@ use leptos::tachys::html::InertElement;
 
 use super::text::with_addresses;
 
-/// The main heading of the page, and the sentence below it as text or as children.
+/// The page's `<h1>`, with an optional introduction from `lede` or `children`.
 #[component]
 pub fn Heading(
     #[prop(into)] title: String,
@@ -62,7 +62,7 @@ pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
     }
 }
 
-/// A picture that can be enlarged and reduced by pressing it. Works without scripts.
+/// A click-to-zoom image that works without JavaScript.
 #[component]
 pub fn Enlarge(children: Children) -> impl IntoView {
     view! {

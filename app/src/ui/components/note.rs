@@ -1,4 +1,4 @@
-//! Notes: what happened, then what to do. Their meaning never depends on the colour alone.
+//! Status and error banners. They never rely on colour alone.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -11,13 +11,13 @@ use crate::i18n::{CountdownMessage, Message};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteKind {
     Info,
-    /// Something takes time, or has to wait.
+    /// The user has to wait or retry.
     Wait,
     Refused,
     Done,
 }
 
-/// The text of a note, fixed or with a countdown in it.
+/// Banner text, either static or with a countdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteText {
     Message(Message),
@@ -31,12 +31,12 @@ impl From<Message> for NoteText {
 }
 
 impl From<CountdownMessage> for NoteText {
-    fn from(pause: CountdownMessage) -> Self {
-        Self::CountdownMessage(pause)
+    fn from(message: CountdownMessage) -> Self {
+        Self::CountdownMessage(message)
     }
 }
 
-/// A note. A page shows at most one.
+/// View model for a status or error banner. A page shows at most one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteView {
     pub kind: NoteKind,
@@ -64,13 +64,13 @@ impl NoteView {
         Self::new(NoteKind::Wait, text)
     }
 
-    /// Returns whether the note says that something was not done.
+    /// Returns whether the banner reports a failed action.
     pub const fn is_alert(&self) -> bool {
         matches!(self.kind, NoteKind::Wait | NoteKind::Refused)
     }
 }
 
-/// The id of the note that explains a refusal. Refused fields refer to it.
+/// Element ID of the error banner, referenced by invalid fields' `aria-describedby`.
 pub const REFUSAL_ID: &str = "refusal";
 
 #[component]
@@ -82,7 +82,7 @@ pub fn Note(note: NoteView) -> impl IntoView {
         flag.store(true, Ordering::Relaxed);
     }
     view! {
-        // A refusal gets the focus, so that it is read first. The field that it concerns comes next.
+        // Focus the error banner so that screen readers announce it before the invalid field.
         <div class=class role=role id=id tabindex=is_refusal.then_some("-1") autofocus=is_refusal>
             {text(note.text)}
         </div>
@@ -98,7 +98,7 @@ const fn class_and_role(kind: NoteKind) -> (&'static str, &'static str) {
     }
 }
 
-/// A note that a script may show, by the name `when`.
+/// A banner `<template>` that client-side scripts look up by `when`.
 #[component]
 pub fn NoteTemplate(when: &'static str, note: NoteView) -> impl IntoView {
     let (class, role) = class_and_role(note.kind);
@@ -125,6 +125,6 @@ fn text(text: NoteText) -> AnyView {
     }
 }
 
-/// Context that records whether the page shows a refusal, which its title then announces.
+/// Context flag set when an error banner is rendered, so that the page title gets an error prefix.
 #[derive(Clone, Default)]
 pub(in crate::ui) struct ShowsRefusal(pub Arc<AtomicBool>);

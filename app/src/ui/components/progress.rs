@@ -1,4 +1,4 @@
-//! The progress of a session: which factors it has verified, its level, and its remaining time.
+//! Components showing a session's verified factors, assurance level and remaining time.
 
 use leptos::prelude::*;
 
@@ -11,10 +11,10 @@ use crate::ui::path::{END_SESSION, Page, SIGN_OUT};
 use postern_core::model::Timestamp;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
-/// The texts for one kind of factor.
+/// Localised UI strings for a factor kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FactorLabel {
-    /// `Authenticator app`
+    /// Display name, e.g. `Authenticator app`.
     pub name: String,
     /// The technical name: `TOTP`.
     pub technical: String,
@@ -26,7 +26,7 @@ pub struct FactorLabel {
     pub set_up: String,
     /// Label of the link to the factor's page.
     pub continue_to: String,
-    /// What remains to be done on the phone or the key, once the factor is removed here.
+    /// Instructions for cleaning up the phone or security key after removing the factor.
     pub after_removal: String,
 }
 
@@ -51,18 +51,18 @@ impl FactorCardState {
     }
 }
 
-/// A factor in the list of all factors.
+/// View model for a factor card.
 #[derive(Clone, Debug)]
 pub struct CardView {
     pub label: FactorLabel,
     pub path: &'static str,
     pub state: FactorCardState,
-    /// Whether the previous request passed the factor, which animates the picture.
+    /// Whether the factor was just verified, which animates the icon.
     pub just_passed: bool,
 }
 
-/// Returns the link to the next factor or, if all are passed, to `after_all`. Returns `None` if `here` is the page of
-/// the next factor.
+/// Returns a link to the next unverified factor, or to `after_all` if none is left. Returns `None` if that factor's
+/// page is the current path, `here`.
 pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Option<Link> {
     if cards.iter().all(|card| card.state.is_passed()) {
         return Some(Link { label: t!("walkthrough-continue"), path: after_all });
@@ -141,19 +141,19 @@ fn Step(card: CardView, here: &'static str) -> impl IntoView {
     view! { <li><a class="rail-door" href=path aria-current=current>{content}</a></li> }
 }
 
-/// The session of a visitor or of an account.
+/// View model for the session summary.
 #[derive(Clone, Debug)]
 pub struct SessionView {
-    /// 0 to 3.
+    /// Assurance level, 0 to 3.
     pub level: u8,
-    /// The address of the account; `None` for a visitor.
+    /// The account's email address, or `None` if not signed in.
     pub account: Option<String>,
     pub expires_in_secs: u64,
-    /// Whether there are factors, which a visitor loses when the session ends.
+    /// Whether any factors are enrolled. Anonymous users lose them when the session ends.
     pub has_factors: bool,
 }
 
-/// The session below the rail. The session of a visitor has a bar that shows the remaining time.
+/// The sidebar's session summary. Anonymous sessions also show their remaining time.
 #[component]
 fn SessionPanel(session: SessionView) -> impl IntoView {
     if let Some(address) = session.account {
@@ -176,7 +176,7 @@ fn SessionPanel(session: SessionView) -> impl IntoView {
     .into_any()
 }
 
-/// The session in one line. `start_over` is the target of a form that replaces a visitor's session with a new one.
+/// A one-line session summary. `start_over` is the form action that restarts an anonymous session.
 #[component]
 pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
     if let Some(address) = session.account {
@@ -199,7 +199,7 @@ fn account_session_view(class: &'static str, address: String, level: u8) -> AnyV
     view! {
         <section class=class aria-label=t!("session-account-label")>
             <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
-            // During a recovery, the session has no level yet.
+            // Account recovery sessions have no assurance level yet.
             {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
             <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
         </section>
@@ -214,7 +214,7 @@ fn end_button(has_factors: bool) -> AnyView {
     view! { <ButtonForm action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
 }
 
-/// Puts a button that deletes a visitor's factors into a disclosure with a warning.
+/// Hides a destructive button behind a disclosure warning that factors will be deleted.
 fn confirm_deletion(action: &'static str, summary: String, label: String) -> AnyView {
     view! {
         <Disclosure summary>
@@ -225,7 +225,7 @@ fn confirm_deletion(action: &'static str, summary: String, label: String) -> Any
     .into_any()
 }
 
-/// Describes a level, as in `Level 1 of 3: email only.`
+/// Describes an assurance level, as in `Level 1 of 3: email only.`
 pub fn level_text(level: u8) -> String {
     match level {
         0 => t!("session-level-0"),
@@ -235,7 +235,7 @@ pub fn level_text(level: u8) -> String {
     }
 }
 
-/// A page with the rail of factors and the session beside the content, or below it on a phone.
+/// Page layout with a sidebar showing factor progress and the session.
 #[component]
 pub fn RailLayout(cards: Vec<CardView>, session: SessionView, here: &'static str, children: Children) -> impl IntoView {
     view! {

@@ -1,9 +1,9 @@
-//! Text that needs markup: addresses, codes and keys, to be read, copied or scanned.
+//! Components for displaying email addresses, one-time codes, secrets and QR codes.
 
 use leptos::prelude::*;
 
 use crate::i18n::split_at_slot;
-use postern_core::factor::otpauth::{QrPath, draw};
+use postern_core::factor::otpauth::{QrPath, render_qr_path};
 
 /// Renders `sentence` with `content` in place of `SLOT`.
 pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
@@ -14,13 +14,13 @@ pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
 
 const BREAK_AFTER: [char; 2] = ['@', '.'];
 
-/// The maximum length of a part that does not break, in characters. A longer part may not fit on the screen of a phone.
+/// Maximum characters in a non-wrapping email address segment, chosen to fit phone screens.
 const MAX_UNBROKEN_LEN: usize = 24;
 
-/// The punctuation that can follow an address in a sentence.
+/// The punctuation that can follow an email address in a sentence.
 const PUNCTUATION: [char; 6] = ['.', ',', ':', '?', '\u{201d}', '\u{201c}'];
 
-/// Renders a text in which email addresses can break as in [`Address`].
+/// Renders text, adding line break opportunities to email addresses with [`Address`].
 pub fn with_addresses(text: &str) -> AnyView {
     let render = |word: &str| {
         let address = word.trim_end().trim_end_matches(PUNCTUATION);
@@ -38,14 +38,14 @@ pub fn with_addresses(text: &str) -> AnyView {
     }
 }
 
-/// An email address that can break after the `@` and after dots.
+/// An email address that can wrap after the `@` and after dots.
 #[component]
 pub fn Address(#[prop(into)] address: String) -> impl IntoView {
     let pieces = address
         .split_inclusive(BREAK_AFTER)
         .enumerate()
         .map(|(number, piece)| {
-            // None after the last piece, as a full stop may follow it.
+            // No trailing `<wbr>`, which could push a following full stop onto its own line.
             let may_break = (number > 0).then(|| view! { <wbr /> });
             let class = (piece.chars().count() <= MAX_UNBROKEN_LEN).then_some("whole");
             view! {
@@ -71,7 +71,7 @@ fn split_in_halves(code: &str) -> String {
     }
 }
 
-/// Hidden until `public/copy.js` shows it.
+/// A copy-to-clipboard button, hidden until `public/copy.js` loads.
 #[component]
 pub fn CopyButton(
     /// The id of the element to be copied.
@@ -89,7 +89,7 @@ pub fn CopyButton(
     }
 }
 
-/// A box for a text without groups, of any length.
+/// A labelled value with a copy button.
 #[component]
 pub fn CopyBox(
     id: &'static str,
@@ -141,17 +141,17 @@ fn groups_of_four(key: &str) -> Vec<String> {
     key.chars().collect::<Vec<_>>().chunks(4).map(|group| group.iter().collect()).collect()
 }
 
-/// The minimum width of a module in pixels, so that cameras can read it.
+/// The minimum width of a QR code module in pixels, so that cameras can read it.
 const MIN_MODULE_PX: usize = 3;
-/// The width of both borders together, in pixels.
+/// Combined width of the QR code's left and right borders, in pixels.
 const BORDERS_PX: usize = 2;
 /// The minimum width of a QR code, in pixels.
 const MIN_WIDTH: usize = 240;
 
-/// Draws `text`. Renders nothing if the text is too long for a QR code, which no `otpauth:` URI is.
+/// Renders `text` as an SVG QR code, or nothing if it is too long. `otpauth:` URIs always fit.
 #[component]
 pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
-    let QrPath { path, side } = draw(&text)?;
+    let QrPath { path, side } = render_qr_path(&text)?;
     let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
     Some(view! {
         <svg
@@ -174,14 +174,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn codes_are_shown_in_two_halves() {
+    fn otp_code_is_split_in_half_for_display() {
         assert_eq!(split_in_halves("482913"), "482\u{a0}913");
         assert_eq!(split_in_halves("12345678"), "1234\u{a0}5678");
         assert_eq!(split_in_halves(""), "");
     }
 
     #[test]
-    fn key_is_shown_in_groups_of_four() {
+    fn base32_secret_is_split_into_groups_of_four() {
         assert_eq!(groups_of_four("K7QV3MZPL2"), ["K7QV", "3MZP", "L2"]);
     }
 }

@@ -20,13 +20,13 @@ pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
     }
 }
 
-/// A date alone.
+/// A date without a time.
 #[component]
 pub fn Day(at: Timestamp) -> impl IntoView {
     view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
 }
 
-/// `origin` is the `scheme://host[:port]` of the portal. Downloaded files contain this line, too.
+/// A line stating the portal origin and creation date, for printouts and downloads.
 #[component]
 pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
     view! { <p class="quiet created" data-line="">{t!("layout-created", origin = &origin, day = time::day(on))}</p> }
@@ -35,7 +35,7 @@ pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
 /// What happens at the end of the countdown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OnExpiry {
-    /// The closing sentence replaces the countdown.
+    /// Replace the countdown with its `elapsed` text.
     #[default]
     ShowText,
     /// The countdown restarts with this number of seconds.
@@ -82,7 +82,7 @@ pub fn Countdown(
     .into_any()
 }
 
-/// Rotates each half of the ring out of its own viewport. An animated `stroke-dashoffset` would be simpler, but Firefox
+/// A countdown ring that rotates each half out of view. An animated `stroke-dashoffset` would be simpler, but Firefox
 /// treats it as an inline style, which the content security policy blocks.
 #[component]
 pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
@@ -108,7 +108,7 @@ pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
 #[derive(Clone, Copy)]
 struct Rotation {
     from: u64,
-    /// The start, in seconds from now.
+    /// Animation delay in seconds.
     begin: u64,
     secs: u64,
 }

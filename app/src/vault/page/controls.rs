@@ -1,14 +1,14 @@
-//! Fields and buttons that only the script reads. Fields have no name, and browsers do not fill them in.
+//! Form controls handled entirely in JavaScript. Inputs have no `name` attribute and disable autofill.
 
 use crate::ui::prelude::*;
 
-/// A button whose click handler the script selects by `press`.
+/// A button handled in JavaScript. `press` names the click handler.
 #[component]
 pub fn VaultButton(press: &'static str, #[prop(into)] label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
     view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
 }
 
-/// A form that only the script reads.
+/// A form that is handled in JavaScript and never sent to the server.
 #[component]
 pub fn ScriptForm(action: &'static str, children: Children) -> impl IntoView {
     view! {
@@ -18,7 +18,7 @@ pub fn ScriptForm(action: &'static str, children: Children) -> impl IntoView {
     }
 }
 
-/// The element that shows a message. Each stage and each dialog has one.
+/// Container for status and error messages, filled in by JavaScript.
 #[component]
 pub fn MessageArea() -> impl IntoView {
     view! { <div class="vault-says" data-says=""></div> }
@@ -29,7 +29,7 @@ pub fn Field(
     #[prop(into)] id: String,
     #[prop(into)] label: String,
     #[prop(optional, into)] hint: Option<String>,
-    /// The names of the messages that concern this field.
+    /// Space-separated error codes that mark this field as invalid.
     #[prop(optional, into)]
     errors: Option<&'static str>,
     #[prop(optional, into)] inputmode: Option<&'static str>,
@@ -78,7 +78,7 @@ pub fn Select(
     }
 }
 
-/// The fields for the service and the account of an entry. The old format has one name for both.
+/// Issuer and account inputs. The issuer is hidden for legacy open2fa entries, which have a single name.
 #[component]
 pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
     view! {
@@ -91,7 +91,7 @@ pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
     }
 }
 
-/// The fields for the settings of an entry's codes. The script shows those that the type has.
+/// Inputs for the OTP parameters. JavaScript hides those that do not apply to the selected OTP type.
 #[component]
 pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
     let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];

@@ -1,4 +1,4 @@
-//! The dialogs of an open vault: adding an entry, editing one, and import and export.
+//! Vault dialogs for adding, editing, importing and exporting entries.
 
 use super::controls::{Field, MessageArea, NameFields, ScriptForm, SettingFields, VaultButton};
 use crate::ui::prelude::*;
@@ -61,7 +61,7 @@ pub fn CameraDialog() -> impl IntoView {
     }
 }
 
-/// The dialog for one entry. The script sets the heading to the name of the entry.
+/// The dialog for editing an entry. JavaScript sets the heading to the entry's name.
 #[component]
 pub fn EntryDialog() -> impl IntoView {
     view! {
@@ -92,7 +92,7 @@ pub fn EntryDialog() -> impl IntoView {
     }
 }
 
-/// The dialog for import from other apps and export as `otpauth:` URIs. It also converts entries in the old format.
+/// The import and export dialog. Also offers to convert legacy open2fa entries.
 #[component]
 pub fn ImportExportDialog() -> impl IntoView {
     view! {
@@ -141,7 +141,7 @@ pub fn ImportExportDialog() -> impl IntoView {
     }
 }
 
-/// The script reads the files or the links, asks for a password if they are encrypted, and shows what it found.
+/// The form for importing backup files or `otpauth:` URIs, with a password prompt and a preview.
 #[component]
 fn ImportForm() -> impl IntoView {
     view! {

@@ -15,11 +15,11 @@ use templates::{NoteTemplates, RowTemplate};
 
 const SCRIPTS: &[&str] = &["copy.js", "save.js", "vault/page/main.js"];
 
-pub(super) async fn load() -> UiResult {
+pub(super) async fn load_page() -> UiResult {
     Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &expect_context())))
 }
 
-/// Renders the page without a session, for browsers that store it.
+/// Renders the vault page without session data, for the service worker's offline cache.
 pub(super) fn render_offline(site: &Site, vaults: &Vaults) -> String {
     render_document(site, Page::Vault.path(), t!("vault-title"), SCRIPTS, || content(site, vaults))
 }
@@ -34,7 +34,7 @@ fn VaultPage(
     #[prop(into)] portal: String,
     #[prop(into)] origin: String,
     now: Timestamp,
-    /// After how many days an unused vault is deleted.
+    /// Days of inactivity after which a vault is deleted.
     unused_days: Option<u64>,
 ) -> impl IntoView {
     view! {
@@ -99,7 +99,7 @@ fn ClosedVault() -> impl IntoView {
     }
 }
 
-/// A new vault ID. Its downloaded file and its printed page contain all elements with `data-line`.
+/// Displays a new vault ID. Elements marked `data-line` are included when it is downloaded or printed.
 #[component]
 fn NewVaultId(title: String, origin: String, now: Timestamp) -> impl IntoView {
     view! {

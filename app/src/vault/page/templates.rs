@@ -1,9 +1,9 @@
-//! The templates that the script fills in: the row of an entry, and messages.
+//! HTML `<template>` elements for entry rows and status messages, instantiated in JavaScript.
 
 use crate::i18n::{Message, time};
 use crate::ui::prelude::*;
 
-/// The badge of entries in the format of the open2fa program.
+/// Badge text for entries in the legacy open2fa format.
 const LEGACY_BADGE: &str = "open2fa";
 
 #[component]
@@ -61,7 +61,6 @@ pub fn RowTemplate() -> impl IntoView {
     }
 }
 
-/// The icon for copying: two overlapping sheets.
 #[component]
 fn CopyIcon() -> impl IntoView {
     view! {
@@ -91,7 +90,7 @@ pub fn NoteTemplates() -> impl IntoView {
     }
 }
 
-/// Returns the notes with the names by which the script selects them. The script fills in the arguments.
+/// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
 fn script_notes() -> [(&'static str, NoteKind, Message); 65] {
     use NoteKind::{Done, Info, Refused, Wait};
     [

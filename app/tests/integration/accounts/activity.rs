@@ -6,7 +6,7 @@ use postern_core::model::{ActivityCategory, EventKind, FactorKind, Refusal};
 use postern_core::port::{Key, LogEntry, Store as _};
 
 use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, plain_codes, recovery, totp, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 async fn activity(ada: &Visitor) -> Vec<(EventKind, FactorKind)> {
     let events = ada.app.portal.accounts.activity(&ada.visit).await.done();
@@ -92,7 +92,7 @@ async fn activity_of_other_account_is_not_visible() {
 }
 
 #[tokio::test]
-async fn account_created_from_visit_keeps_its_activity() {
+async fn account_created_from_visitor_session_keeps_its_activity_log() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
@@ -104,7 +104,7 @@ async fn account_created_from_visit_keeps_its_activity() {
 }
 
 #[tokio::test]
-async fn repeatable_events_are_capped_and_do_not_evict_others() {
+async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let id = ada.factor(&app::KIND).await.expect("an app");

@@ -1,4 +1,4 @@
-//! App passwords, which authenticate non-browser clients at the gate.
+//! App passwords, which let non-browser clients pass forward auth.
 
 use std::time::Duration;
 
@@ -15,30 +15,31 @@ use postern_core::rules::gate::{
 };
 use postern_core::rules::sign_up::AllowListEntry;
 
-use crate::accounts::setup::{FRESH, HOUR, MINUTE, email_account, ticket, with_key, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::accounts::setup::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, ticket, with_key, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 pub const WIKI: &str = "https://wiki.example.org/";
-const CODE: &str = "https://code.example.org/";
+const CODE_HOST_URL: &str = "https://code.example.org/";
 const DAY: Duration = Duration::from_hours(24);
 
 fn gate(app: &TestApp) -> Gate {
-    let rule = |host: &str, path: Option<&str>, level, fresh, who: &str| {
-        let who = who.split_whitespace().map(|who| Member::Listed(AllowListEntry::parse(who).expect(who)));
+    let rule = |host: &str, path: Option<&str>, level, max_age, allowed: &str| {
+        let allowed =
+            allowed.split_whitespace().map(|allowed| Member::Listed(AllowListEntry::parse(allowed).expect(allowed)));
         Rule {
             hosts: vec![HostPattern::parse(host).expect(host)],
             paths: path.into_iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
             methods: Vec::new(),
-            access: Access::Restricted(Requirement { level, max_age: fresh, members: who.collect() }),
+            access: Access::Restricted(Requirement { level, max_age, members: allowed.collect() }),
         }
     };
     let rules = Rules::new(vec![
         rule("wiki.example.org", Some("/admin"), 2, None, ""),
-        rule("wiki.example.org", Some("/fresh"), 1, Some(FRESH), ""),
+        rule("wiki.example.org", Some("/fresh"), 1, Some(STEP_UP_WINDOW), ""),
         rule("wiki.example.org", None, 1, None, ""),
         rule("code.example.org", None, 2, None, ""),
         rule("root.example.org", None, 3, None, ""),
-        rule("bank.example.org", None, 1, Some(FRESH), ""),
+        rule("bank.example.org", None, 1, Some(STEP_UP_WINDOW), ""),
         rule("books.example.org", None, 1, None, "grace@example.org"),
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
@@ -95,29 +96,35 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
     // The password is not valid for other hosts.
-    for address in [CODE, "https://apps.example.org/", "https://books.example.org/"] {
-        let refused = send(&app, address, &password).await;
+    for address in [CODE_HOST_URL, "https://apps.example.org/", "https://books.example.org/"] {
+        let rejected = send(&app, address, &password).await;
         let is_unknown = address.contains("//apps.");
-        assert_eq!(refused.is_err_and(|refusal| refusal == AppPasswordRefusal::Wrong), !is_unknown, "{address}");
+        assert_eq!(rejected.is_err_and(|refusal| refusal == AppPasswordRefusal::Wrong), !is_unknown, "{address}");
     }
 }
 
 #[tokio::test]
-async fn app_password_satisfies_its_level_but_no_freshness_rule() {
+async fn app_password_meets_level_requirement_but_never_max_age_requirement() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
-    let low = ada.create_password(&["wiki.example.org"]).await;
-    let both = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
-    let high = ada.try_create_password(both, &["wiki.example.org"]).await.done();
+    let level_1_password = ada.create_password(&["wiki.example.org"]).await;
+    let highest_level_request = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
+    let level_2_password = ada.try_create_password(highest_level_request, &["wiki.example.org"]).await.done();
     let unmet = |shortfall| Err(AppPasswordRefusal::Gate(GateRefusal::Session(shortfall)));
-    assert_eq!(send(&app, WIKI, &low).await.map(|identity| identity.level), Ok(1));
-    assert_eq!(send(&app, "https://wiki.example.org/admin", &low).await, unmet(Shortfall::Level(2)));
-    assert_eq!(send(&app, "https://wiki.example.org/admin", &high).await.map(|identity| identity.level), Ok(2));
-    assert_eq!(send(&app, "https://wiki.example.org/fresh", &high).await, unmet(Shortfall::Fresh(Grade::Code)));
+    assert_eq!(send(&app, WIKI, &level_1_password).await.map(|identity| identity.level), Ok(1));
+    assert_eq!(send(&app, "https://wiki.example.org/admin", &level_1_password).await, unmet(Shortfall::Level(2)));
+    assert_eq!(
+        send(&app, "https://wiki.example.org/admin", &level_2_password).await.map(|identity| identity.level),
+        Ok(2)
+    );
+    assert_eq!(
+        send(&app, "https://wiki.example.org/fresh", &level_2_password).await,
+        unmet(Shortfall::Fresh(Grade::Code))
+    );
 }
 
 #[tokio::test]
-async fn only_hosts_that_the_session_can_open_are_offered() {
+async fn app_password_is_limited_to_hosts_the_session_can_access() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let offered = async || {
@@ -127,9 +134,9 @@ async fn only_hosts_that_the_session_can_open_are_offered() {
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
     ada.enrol_totp().await;
     assert_eq!(offered().await, ["wiki.example.org", "code.example.org", "*.apps.example.org"]);
-    let bad = Refusal::BadSetting("host".to_owned());
+    let invalid_host = Refusal::BadSetting("host".to_owned());
     for hosts in [&[][..], &["root.example.org"], &["wiki.example.org", "books.example.org"], &["a.apps.example.org"]] {
-        assert_eq!(ada.try_create_password(CALENDAR, hosts).await.refusal(), bad, "{hosts:?}");
+        assert_eq!(ada.try_create_password(CALENDAR, hosts).await.refusal(), invalid_host, "{hosts:?}");
     }
     let unnamed = AppPasswordRequest { name: " ", ..CALENDAR };
     let refusal = ada.try_create_password(unnamed, &["wiki.example.org"]).await.refusal();
@@ -140,25 +147,25 @@ async fn only_hosts_that_the_session_can_open_are_offered() {
 async fn creation_and_removal_require_step_up_and_notify_owner() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.advance(FRESH + MINUTE);
+    app.advance(STEP_UP_WINDOW + MINUTE);
     let step_up = Refusal::StepUp { with: vec![app::KIND] };
     assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), step_up);
-    ada.pass_totp(&phone).await.done();
-    let emails = app.notifications_of(ada.create_password(&["wiki.example.org"])).await;
+    ada.submit_current_totp(&phone).await.done();
+    let emails = app.notifications_sent_by(ada.create_password(&["wiki.example.org"])).await;
     let [email] = emails.as_slice() else { panic!("{emails:?}") };
     assert!(email.subject.expose().ends_with("An app password was created for your account"));
     let text = email.text.expose();
     assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
     let id = ada.app_passwords().await[0];
-    app.advance(FRESH + MINUTE);
+    app.advance(STEP_UP_WINDOW + MINUTE);
     assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     let emails =
-        app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+        app.notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(emails[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
     let emails =
-        app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+        app.notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(emails.is_empty(), "it was removed already");
 }
 
@@ -166,13 +173,13 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
 async fn account_is_limited_to_20_unexpired_app_passwords() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let day = AppPasswordRequest { ttl: Some(DAY), ..CALENDAR };
-    let first = ada.try_create_password(day, &["wiki.example.org"]).await.done();
+    let one_day_request = AppPasswordRequest { ttl: Some(DAY), ..CALENDAR };
+    let first = ada.try_create_password(one_day_request, &["wiki.example.org"]).await.done();
     for _ in 1..20 {
         ada.create_password(&["wiki.example.org"]).await;
     }
     assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyAppPasswords);
-    app.advance_almost(DAY);
+    app.advance_to_just_before(DAY);
     assert!(send(&app, WIKI, &first).await.is_ok());
     app.advance(MINUTE);
     assert_eq!(send(&app, WIKI, &first).await, Err(AppPasswordRefusal::Wrong));
@@ -182,7 +189,7 @@ async fn account_is_limited_to_20_unexpired_app_passwords() {
 }
 
 #[tokio::test]
-async fn app_password_is_revoked_only_by_report_reset_or_deletion() {
+async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_deletion() {
     for (change, survives) in [
         ("sign-out everywhere", true),
         ("address", true),
@@ -203,7 +210,7 @@ async fn app_password_is_revoked_only_by_report_reset_or_deletion() {
             "address" => ada.change_address("ada@example.net").await,
             "factor removed" => ada.remove(&app::KIND).await.done(),
             "not me" => {
-                // A report also revokes passwords that are older than an hour.
+                // The "This wasn't me" link also revokes app passwords that are more than an hour old.
                 let ticket = ticket(&app).await;
                 app.advance(HOUR * 2);
                 let report = app.portal.reports.report(&app.visitor().await.visit, &ticket).await.done();
@@ -222,21 +229,25 @@ async fn app_password_is_revoked_only_by_report_reset_or_deletion() {
 async fn rate_limit_applies_only_to_wrong_app_passwords() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let right = ada.create_password(&["wiki.example.org"]).await;
-    let wrong = format!("{}{}", &right[..right.len() - 2], if right.ends_with("AA") { "BB" } else { "AA" });
+    let correct_password = ada.create_password(&["wiki.example.org"]).await;
+    let wrong_password = format!(
+        "{}{}",
+        &correct_password[..correct_password.len() - 2],
+        if correct_password.ends_with("AA") { "BB" } else { "AA" }
+    );
     for _ in 0..20 {
-        assert_eq!(send(&app, WIKI, &wrong).await, Err(AppPasswordRefusal::Wrong));
+        assert_eq!(send(&app, WIKI, &wrong_password).await, Err(AppPasswordRefusal::Wrong));
     }
     let until = app.now() + MINUTE * 10;
-    assert_eq!(send(&app, WIKI, &wrong).await, Err(AppPasswordRefusal::TooMany { until }));
-    assert!(send(&app, WIKI, &right).await.is_ok());
+    assert_eq!(send(&app, WIKI, &wrong_password).await, Err(AppPasswordRefusal::TooMany { until }));
+    assert!(send(&app, WIKI, &correct_password).await.is_ok());
     for number in 0..200 {
-        let refused = send(&app, WIKI, &format!("postern_{number}")).await;
-        assert!(refused.is_err(), "{number}");
+        let rejected = send(&app, WIKI, &format!("postern_{number}")).await;
+        assert!(rejected.is_err(), "{number}");
     }
     let other = ada.create_password(&["wiki.example.org"]).await;
     assert!(
-        matches!(send(&app, CODE, &other).await, Err(AppPasswordRefusal::TooMany { .. })),
+        matches!(send(&app, CODE_HOST_URL, &other).await, Err(AppPasswordRefusal::TooMany { .. })),
         "the network has to wait"
     );
     assert!(send(&app, WIKI, &other).await.is_ok());
@@ -257,21 +268,21 @@ async fn app_password_use_prevents_account_expiry() {
 }
 
 #[tokio::test]
-async fn level_for_one_host_does_not_apply_to_another() {
+async fn app_password_assurance_level_is_per_host() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let password = ada.create_password(&["wiki.example.org", "code.example.org"]).await;
-    assert_eq!(send(&app, CODE, &password).await.expect("allowed").level, 2);
+    assert_eq!(send(&app, CODE_HOST_URL, &password).await.expect("allowed").level, 2);
     assert!(send(&app, "https://wiki.example.org/admin", &password).await.is_err());
 }
 
 #[tokio::test]
-async fn level_3_password_needs_fresh_key_and_fails_after_last_key_is_removed() {
+async fn level_3_app_password_requires_security_key_step_up_and_fails_after_key_removal() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     let (phone, password) = (ada.enrol_totp().await, ada.create_password(&["root.example.org"]).await);
-    app.advance(FRESH);
-    ada.pass_totp(&phone).await.done();
+    app.advance(STEP_UP_WINDOW);
+    ada.submit_current_totp(&phone).await.done();
     assert!(matches!(ada.try_create_password(CALENDAR, &["root.example.org"]).await.refusal(), Refusal::StepUp { .. }));
     assert!(send(&app, "https://root.example.org/", &password).await.is_ok());
     ada.step_up_with(&mut key).await;

@@ -1,4 +1,4 @@
-//! The account policy by example: approval of keys, recovery links, reserved addresses, and passkeys.
+//! Account security policy: security key approval, recovery links, reserved email addresses and passkeys.
 
 use postern_app::backend::Settings;
 use postern_app::factors::totp::TotpStatus;
@@ -10,16 +10,18 @@ use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
 use postern_core::testing::Authenticator;
 
 use super::reports::report_latest;
-use super::setup::{BOB, FRESH, HOUR, MINUTE, email_account, ticket, ticket_of, totp, with_key, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use super::setup::{
+    BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, link_token_in, ticket, totp, with_key, with_totp,
+};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 fn ada_address() -> EmailAddress {
     ADA.parse().expect("an address")
 }
 
 impl TestApp {
-    /// Returns the ticket of a new recovery link.
-    pub async fn recovery_ticket(&self, address: &str) -> String {
+    /// Issues a recovery link and returns its token.
+    pub async fn issue_recovery_token(&self, address: &str) -> String {
         let link = self.portal.admin.issue_recovery_link(&address.parse().expect("an address")).await.done();
         link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
     }
@@ -29,7 +31,7 @@ impl Visitor {
     /// Redeems a recovery link with the emailed code.
     pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
         self.app.portal.sign_in.begin_recovery(&self.visit, ticket).await?;
-        match self.submit_sign_in_code(&self.mailed_code().await).await? {
+        match self.submit_sign_in_code(&self.emailed_code().await).await? {
             SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
             SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
         }
@@ -42,16 +44,16 @@ impl Visitor {
 }
 
 #[tokio::test]
-async fn key_added_with_a_code_gives_level_2_until_an_approved_key_approves_it() {
+async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    let real = ada.register(&mut Authenticator::new(1)).await;
+    let owner_key_id = ada.register(&mut Authenticator::new(1)).await;
     let (eve, mut key) = (app.visitor().await.sign_in_with_totp(&phone).await, Authenticator::new(2));
     let fingerprint = eve.fingerprint(eve.register(&mut key).await).await;
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
-        assert_eq!(portal.holders.remove_factor(&eve.visit, real).await.refusal(), needs_key);
+        assert_eq!(portal.holders.remove_factor(&eve.visit, owner_key_id).await.refusal(), needs_key);
         assert_eq!(portal.accounts.approve_key(&eve.visit, &fingerprint).await.refusal(), needs_key);
         assert_eq!(portal.accounts.begin_address_change(&eve.visit, BOB).await.refusal(), needs_key);
         assert_eq!(portal.accounts.delete(&eve.visit, ADA, true).await.refusal(), needs_key);
@@ -67,23 +69,23 @@ async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let phone = ada.start_totp().await;
     let state = app.portal.holders.load_visit_state(&other.visit).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
-    assert_eq!(other.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(other.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     app.portal.holders.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     ada.remove(&app_kind::KIND).await.done();
-    assert!(!other.is_admitted().await, "the first factor ended it for good");
+    assert!(!other.has_valid_session().await, "the first factor ended it for good");
 }
 
 #[tokio::test]
 async fn step_up_of_a_stale_session_rotates_its_id() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.advance(FRESH);
-    assert!(ada.pass_totp(&phone).await.done().elevated);
+    app.advance(STEP_UP_WINDOW);
+    assert!(ada.submit_current_totp(&phone).await.done().elevated);
 }
 
 #[tokio::test]
-async fn browser_trust_does_not_return_when_a_new_factor_is_removed() {
+async fn browser_trust_stays_revoked_after_new_factor_is_removed() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let pending = app.visitor().await.begin_sign_in(ADA).await;
@@ -100,41 +102,44 @@ async fn forged_passkey_assertions_do_not_lock_the_key() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     let (eve, mut forged) = (app.visitor().await, Authenticator { secret: [0x77; 32], ..key.clone() });
-    let answer = eve.passkey_assertion(&mut forged, |_| {}).await;
+    let assertion = eve.passkey_assertion(&mut forged, |_| {}).await;
     for _ in 0..50 {
-        assert!(matches!(eve.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)));
+        assert!(matches!(eve.submit_passkey(&assertion).await.refusal(), Refusal::BadAssertion(_)));
     }
     ada.step_up_with(&mut key).await;
 }
 
 #[tokio::test]
-async fn key_that_gets_a_pin_later_signs_in_alone_only_after_use_with_an_email_code() {
+async fn passkey_registered_without_user_verification_requires_step_up_before_passkey_only_sign_in() {
     let app = TestApp::open().await;
     let (ada, mut key) = (email_account(&app).await, Authenticator { verifies_user: false, ..Authenticator::new(1) });
     ada.register(&mut key).await;
     key.verifies_user = true;
     let thief = app.visitor().await;
-    let answer = thief.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(thief.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(KeyResponseError::UserNotVerified));
+    let assertion = thief.passkey_assertion(&mut key, |_| {}).await;
+    assert_eq!(
+        thief.submit_passkey(&assertion).await.refusal(),
+        Refusal::BadAssertion(KeyResponseError::UserNotVerified)
+    );
     ada.step_up_with(&mut key).await;
     app.visitor().await.sign_in_with_passkey(&mut key).await;
 }
 
 #[tokio::test]
-async fn recovery_link_survives_a_report_and_enrols_an_approved_key_once() {
+async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use() {
     let app = TestApp::with(Settings { support: Some("help@example.org".to_owned()), ..Settings::default() }).await;
     let ada = email_account(&app).await;
     let earlier_link = ticket(&app).await;
     ada.register(&mut Authenticator::new(1)).await;
-    let link = app.recovery_ticket(ADA).await;
+    let link = app.issue_recovery_token(ADA).await;
     report_latest(&app).await;
     let ada = app.visitor().await;
     let ada = ada.with_session(ada.redeem(&link).await.done());
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
     assert_eq!(app.portal.accounts.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
-    let emails = app.notifications_of(ada.register(&mut Authenticator::new(2))).await;
-    assert!(ticket_of(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
+    let emails = app.notifications_sent_by(ada.register(&mut Authenticator::new(2))).await;
+    assert!(link_token_in(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
     assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::LinkExpired);
     assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::LinkExpired);
@@ -142,14 +147,14 @@ async fn recovery_link_survives_a_report_and_enrols_an_approved_key_once() {
 }
 
 #[tokio::test]
-async fn recovery_link_is_voided_by_a_newer_one_by_time_and_by_a_new_address() {
+async fn recovery_link_is_invalidated_by_reissue_expiry_or_email_change() {
     let app = TestApp::open().await;
     with_totp(&app).await;
-    let (replaced, expired) = (app.recovery_ticket(ADA).await, app.recovery_ticket(ADA).await);
+    let (replaced, expired) = (app.issue_recovery_token(ADA).await, app.issue_recovery_token(ADA).await);
     assert_eq!(app.portal.sign_in.read_recovery_link(&replaced).await.refusal(), Refusal::LinkExpired);
     app.advance(HOUR * 24);
     assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::LinkExpired);
-    let voided = app.recovery_ticket(ADA).await;
+    let voided = app.issue_recovery_token(ADA).await;
     app.portal.admin.set_address(&ada_address(), &BOB.parse().expect("an address")).await.done();
     assert_eq!(app.portal.sign_in.read_recovery_link(&voided).await.refusal(), Refusal::LinkExpired);
 }
@@ -159,9 +164,9 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
     let app = TestApp::open().await;
     with_totp(&app).await;
     let ada = app.visitor().await;
-    let ada = ada.with_session(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
-    app.advance(FRESH + MINUTE);
-    assert!(!ada.is_admitted().await);
+    let ada = ada.with_session(ada.redeem(&app.issue_recovery_token(ADA).await).await.done());
+    app.advance(STEP_UP_WINDOW + MINUTE);
+    assert!(!ada.has_valid_session().await);
 }
 
 #[tokio::test]

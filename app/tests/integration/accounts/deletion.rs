@@ -6,7 +6,7 @@ use postern_core::model::Refusal;
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{BOB, MINUTE, email_account, totp, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 /// Drains the email queue and returns all keys in the store.
 async fn stored_keys(app: &TestApp) -> BTreeSet<postern_core::port::Key> {
@@ -40,21 +40,21 @@ async fn deletion_leaves_only_rate_limits_and_tombstone() {
     app.portal.accounts.delete(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
     let remaining: BTreeSet<String> =
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
-    // Rate limits (an hour at most) remain so that deletion cannot bypass them. The guess counter belongs to the
-    // address, not the account.
+    // Rate limit counters (TTL of an hour at most) remain, so that deleting the account cannot reset them. The guess
+    // counter is keyed by email address, not by account.
     let (notifications, remaining): (BTreeSet<_>, BTreeSet<_>) =
         remaining.into_iter().partition(|name| name.starts_with("news/"));
-    // `deletions` has the account's random id, so that no backup brings the account back.
+    // `deletions` is a tombstone that stops a backup restore from recreating the account.
     let limits = ["beginnings", "challenges", "deletions", "guesses", "recovery-renewals", "sends"].map(str::to_owned);
     assert_eq!(remaining, BTreeSet::from(limits));
     assert!(!notifications.is_empty(), "notification rate limits remain");
-    assert!(!ada.is_admitted().await && !other.is_admitted().await);
+    assert!(!ada.has_valid_session().await && !other.has_valid_session().await);
     assert_eq!(app.portal.holders.load_visit_state(&other.visit).await.refusal(), Refusal::NoSession);
-    assert!(bob.is_admitted().await);
+    assert!(bob.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn deletion_notifies_every_restorable_address() {
+async fn deletion_notifies_current_and_recent_email_addresses() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     ada.change_address("new@example.net").await;
@@ -72,7 +72,7 @@ async fn deletion_requires_own_address_as_confirmation() {
     for input in ["", "ada", BOB, "ada.byron@example.or"] {
         assert_eq!(app.portal.accounts.delete(&ada.visit, input, true).await.refusal(), Refusal::NotConfirmed);
     }
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -84,11 +84,11 @@ async fn sign_up_after_deletion_creates_empty_account() {
     assert_ne!(recreated.visit.session.holder, ada.visit.session.holder);
     assert_eq!((recreated.enrolled().await.len(), recreated.level().await), (1, 1));
     assert_eq!(app.portal.accounts.activity(&recreated.visit).await.done().len(), 1);
-    assert_eq!(recreated.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(recreated.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
-async fn deletion_without_account_is_refused() {
+async fn deletion_without_account_is_rejected() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;

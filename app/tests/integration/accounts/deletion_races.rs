@@ -4,7 +4,7 @@ use postern_core::engine::Result;
 use postern_core::model::Refusal;
 
 use crate::accounts::setup::{BOB, MINUTE, email_account};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, after, code};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, after, code};
 
 /// Races a deletion against another operation at various offsets, and asserts that exactly one succeeds.
 async fn race_deletion<F>(operation: impl Fn(Visitor, Visitor) -> F, expected_refusals: &[Refusal])
@@ -27,10 +27,10 @@ where
                 deleted += 1;
                 assert_eq!(other.refusal(), Refusal::NoSession, "both, after {delete_delay} or {other_delay} calls");
             }
-            (refused, other) => {
+            (rejected, other) => {
                 survived += 1;
                 other.done();
-                let refusal = refused.refusal();
+                let refusal = rejected.refusal();
                 assert!(expected_refusals.contains(&refusal), "{refusal:?}");
             }
         }
@@ -49,7 +49,7 @@ async fn deletion_racing_with_session_revocation_has_one_winner() {
 #[tokio::test]
 async fn deletion_racing_with_address_change_has_one_winner() {
     let change_address = |first: Visitor, _: Visitor| async move {
-        let digits = code(&first.mailed_code().await);
+        let digits = code(&first.emailed_code().await);
         first.app.portal.accounts.finish_address_change(&first.visit, &digits).await.map(|_| ())
     };
     race_deletion(change_address, &[Refusal::NoSession, Refusal::NotConfirmed]).await;

@@ -3,8 +3,8 @@
 use postern_core::factor::totp as app;
 use postern_core::model::Email;
 
-use crate::accounts::setup::{BOB, FRESH, email_account, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::accounts::setup::{BOB, STEP_UP_WINDOW, email_account, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 async fn rename_repeatedly(ada: &Visitor, times: u32) {
     let id = ada.factor(&app::KIND).await.expect("an app");
@@ -21,13 +21,13 @@ fn with_subject<'a>(emails: &'a [Email], subject: &str) -> Vec<&'a Email> {
 async fn repeated_event_sends_three_notifications_then_digest() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
-    let emails = app.notifications_of(rename_repeatedly(&ada, 50)).await;
+    let emails = app.notifications_sent_by(rename_repeatedly(&ada, 50)).await;
     assert_eq!(with_subject(&emails, "A factor of your account was renamed").len(), 3);
     assert_eq!(emails.len(), 3);
     let later = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             app.portal.accounts.export(&ada.visit).await.done();
-            app.advance(FRESH);
+            app.advance(STEP_UP_WINDOW);
         })
         .await;
     assert_eq!(with_subject(&later, "The data of your account was exported").len(), 1, "another kind is not held back");
@@ -41,7 +41,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     }
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     app.portal.reports.report(&app.visitor().await.visit, link).await.done();
-    assert!(!ada.is_admitted().await, "the link in it works");
+    assert!(!ada.has_valid_session().await, "the link in it works");
 }
 
 #[tokio::test]
@@ -52,13 +52,13 @@ async fn digest_is_sent_after_store_failure_at_any_call() {
         rename_repeatedly(&ada, 3).await;
         let id = ada.factor(&app::KIND).await.expect("an app");
         app.store.fail_after(calls);
-        // Either outcome is acceptable.
+        // The rename may or may not succeed, depending on which store call fails.
         let _ = app.portal.holders.rename_factor(&ada.visit, id, "Broken phone").await;
         app.store.set_down(false);
         let later = app
-            .notifications_of(async {
+            .notifications_sent_by(async {
                 rename_repeatedly(&ada, 1).await;
-                app.advance(FRESH);
+                app.advance(STEP_UP_WINDOW);
             })
             .await;
         assert!(!with_subject(&later, "More changes to your account").is_empty(), "after {calls} calls");
@@ -66,12 +66,12 @@ async fn digest_is_sent_after_store_failure_at_any_call() {
 }
 
 #[tokio::test]
-async fn digest_covers_all_kinds_and_instances_of_one_period() {
+async fn digest_combines_all_event_kinds_across_instances() {
     let app = TestApp::open().await;
     let other = app.second_instance().await;
     let (ada, phone) = with_totp(&app).await;
     let emails = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             rename_repeatedly(&ada, 5).await;
             rename_repeatedly(&ada.via(&other), 5).await;
             for _ in 0..4 {
@@ -86,16 +86,16 @@ async fn digest_covers_all_kinds_and_instances_of_one_period() {
         ),
         (3, 3)
     );
-    app.advance(FRESH);
+    app.advance(STEP_UP_WINDOW);
     let digest = app.notifications().await.pop().expect("an email");
     for part in ["A factor of your account was renamed: 7 times", "The data of your account was exported: once"] {
         assert!(digest.text.expose().contains(part), "{part} in {}", digest.text.expose());
     }
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     let emails = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             rename_repeatedly(&ada, 5).await;
-            app.advance(FRESH);
+            app.advance(STEP_UP_WINDOW);
         })
         .await;
     let digests = with_subject(&emails, "More changes to your account");
@@ -104,19 +104,19 @@ async fn digest_covers_all_kinds_and_instances_of_one_period() {
 }
 
 #[tokio::test]
-async fn hundred_reports_send_at_most_four_emails() {
+async fn using_not_me_link_100_times_sends_at_most_four_emails() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.portal.accounts.export(&ada.visit).await.done();
     let email = app.notifications().await.pop().expect("an email");
     let link = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1.to_owned();
     let emails = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             for _ in 0..100 {
-                // `reports.rs` tests that a link works only once.
+                // Errors are ignored here; `reports.rs` tests that the link is single-use.
                 let _ = app.portal.reports.report(&app.visitor().await.visit, &link).await;
             }
-            app.advance(FRESH);
+            app.advance(STEP_UP_WINDOW);
         })
         .await;
     assert!((1..=4).contains(&emails.len()), "{} emails", emails.len());
@@ -129,7 +129,7 @@ async fn address_change_notification_bypasses_rate_limit() {
     for _ in 0..20 {
         app.portal.accounts.export(&ada.visit).await.done();
     }
-    let emails = app.notifications_of(ada.change_address(BOB)).await;
+    let emails = app.notifications_sent_by(ada.change_address(BOB)).await;
     let to: Vec<_> = with_subject(&emails, "The email address of your account was changed")
         .iter()
         .map(|email| email.to.to_string())

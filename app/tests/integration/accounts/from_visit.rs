@@ -1,4 +1,4 @@
-//! Creating an account from a visit, with the factors that the visitor selects.
+//! Converting a visitor session into an account that keeps the selected factors.
 
 use postern_app::backend::Settings;
 use postern_app::holders::SignedIn;
@@ -7,10 +7,10 @@ use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
 use postern_core::rules::sign_up::SignUp;
 
-use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, email_account, totp};
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
+use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, totp};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, concurrently};
 
-/// A visitor who has proved an address and enrolled an app.
+/// Returns a visitor with a verified email address and a confirmed TOTP factor.
 async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
@@ -33,21 +33,21 @@ async fn account_gets_only_selected_factors() {
     assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
     assert_eq!(ada.factor(&app::KIND).await, Some(id));
     assert_eq!((ada.level().await, ada.factor(&token::KIND).await), (2, None));
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn empty_selection_creates_email_only_account() {
+async fn selecting_no_factors_creates_email_only_account() {
     let app = TestApp::open().await;
     let (visitor, phone, _) = enrolled_visitor(&app).await;
     let ada = visitor.with_session(create_account(&visitor, &[]).await.done());
     assert_eq!((ada.enrolled().await.len(), ada.level().await), (1, 1));
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.visitor().await.sign_in(ADA).await.level().await, 1);
 }
 
 #[tokio::test]
-async fn transferred_totp_factor_signs_in_and_keeps_replay_state() {
+async fn transferred_totp_factor_works_for_sign_in_and_rejects_used_code() {
     let app = TestApp::open().await;
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     let used = phone.code(app.now());
@@ -55,8 +55,8 @@ async fn transferred_totp_factor_signs_in_and_keeps_replay_state() {
     create_account(&visitor, &[id]).await.done();
     let returning = app.visitor().await;
     let returning = returning.begin_sign_in(ADA).await;
-    let again = returning.submit_factor(&totp(&used)).await.refusal();
-    assert!(matches!(again, Refusal::Replayed { .. }), "the code stays consumed");
+    let replay_error = returning.submit_factor(&totp(&used)).await.refusal();
+    assert!(matches!(replay_error, Refusal::Replayed { .. }), "the code stays consumed");
     app.advance(MINUTE);
     assert_eq!(
         returning.with_session(returning.submit_factor(&totp(&phone.code(app.now()))).await.done()).level().await,
@@ -65,7 +65,7 @@ async fn transferred_totp_factor_signs_in_and_keeps_replay_state() {
 }
 
 #[tokio::test]
-async fn account_outlives_visit() {
+async fn account_outlives_visitor_session() {
     let app = TestApp::open().await;
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     create_account(&visitor, &[id]).await.done();
@@ -81,7 +81,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let app = TestApp::open().await;
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     // Enrolment advanced the clock 30 seconds past the email verification.
-    app.advance_almost(FRESH);
+    app.advance_to_just_before(STEP_UP_WINDOW);
     assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotRecentlyVerified);
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
@@ -90,7 +90,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let freshness: Vec<_> =
         postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
-    visitor.pass_totp(&phone).await.done();
+    visitor.submit_current_totp(&phone).await.done();
     create_account(&visitor, &[id]).await.done();
 }
 
@@ -102,7 +102,7 @@ async fn unverified_factor_cannot_be_selected() {
     let unconfirmed = visitor.factor(&token::KIND).await.expect("a token");
     assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotRecentlyVerified);
     assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotRecentlyVerified);
-    // Registration does not count as verification.
+    // Registering a security key does not count as verifying it.
     let key = visitor.register(&mut postern_core::testing::Authenticator::new(1)).await;
     assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotRecentlyVerified);
     let unverified = app.visitor().await;
@@ -111,7 +111,7 @@ async fn unverified_factor_cannot_be_selected() {
 }
 
 #[tokio::test]
-async fn address_that_has_an_account_is_refused_and_the_account_untouched() {
+async fn taken_email_address_is_rejected_and_existing_account_is_unchanged() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
@@ -121,26 +121,26 @@ async fn address_that_has_an_account_is_refused_and_the_account_untouched() {
 }
 
 #[tokio::test]
-async fn closed_sign_up_refuses_account_creation() {
+async fn closed_sign_up_rejects_account_creation() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::SignUpClosed);
 }
 
 #[tokio::test]
-async fn concurrent_requests_of_one_visit_create_one_account() {
+async fn concurrent_requests_in_one_session_create_one_account() {
     let app = TestApp::open().await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
     let instances = [app.clone(), app.second_instance().await];
-    let answers = concurrently((0..10).map(|tab| {
+    let results = concurrently((0..10).map(|tab| {
         let tab = visitor.via(&instances[tab % 2]);
         async move { create_account(&tab, &[id]).await }
     }))
     .await;
-    assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
+    assert_eq!(results.iter().filter(|result| result.is_ok()).count(), 1);
     assert!(
-        !answers.iter().any(|answer| matches!(answer, Err(postern_core::engine::UseCaseError::InternalError(_)))),
-        "{answers:?}"
+        !results.iter().any(|result| matches!(result, Err(postern_core::engine::UseCaseError::InternalError(_)))),
+        "{results:?}"
     );
     let created = app
         .notifications()
@@ -152,13 +152,14 @@ async fn concurrent_requests_of_one_visit_create_one_account() {
 }
 
 #[tokio::test]
-async fn concurrent_visits_with_same_address_create_one_account() {
+async fn concurrent_sessions_with_same_email_create_one_account() {
     let app = TestApp::open().await;
-    let ((first, _, one), (second, _, other)) = (enrolled_visitor(&app).await, enrolled_visitor(&app).await);
-    let answers =
-        concurrently([(first, one), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await }))
-            .await;
-    assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
+    let ((first, _, first_id), (second, _, other)) = (enrolled_visitor(&app).await, enrolled_visitor(&app).await);
+    let results = concurrently(
+        [(first, first_id), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await }),
+    )
+    .await;
+    assert_eq!(results.iter().filter(|result| result.is_ok()).count(), 1);
 }
 
 #[tokio::test]
@@ -169,11 +170,11 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
         visitor.verify_address(ADA).await;
         app.advance(MINUTE);
         visitor.request_code(BOB).await.done();
-        let digits = visitor.mailed_code().await;
+        let digits = visitor.emailed_code().await;
         let (tab, other) = (visitor.clone(), visitor.clone());
         let claimed = tokio::spawn(crate::harness::after(delay, async move { create_account(&tab, &[]).await }));
-        let proved = tokio::spawn(async move { other.submit_email_code(&digits).await });
-        let (claimed, proved) = (claimed.await.expect("no panic"), proved.await.expect("no panic"));
+        let verification = tokio::spawn(async move { other.submit_email_code(&digits).await });
+        let (claimed, verification) = (claimed.await.expect("no panic"), verification.await.expect("no panic"));
         if let Ok(claimed) = claimed {
             let ada = visitor.with_session(claimed);
             let address =
@@ -182,7 +183,7 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
             let returning = app.visitor().await.sign_in(&address.to_string()).await;
             assert_eq!(returning.visit.session.holder, ada.visit.session.holder, "after {delay} calls");
         } else {
-            proved.done();
+            verification.done();
             assert_eq!(claimed.refusal(), Refusal::NotRecentlyVerified);
         }
     }

@@ -1,4 +1,4 @@
-//! Forward auth: store calls per request, and the validity of gate passes.
+//! Forward auth: store calls per request, and validation of the forward auth cookie ("pass").
 
 use std::time::Duration;
 
@@ -10,62 +10,66 @@ use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 
-use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, email_account, with_key, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const WIKI: &str = "https://wiki.example.org/";
-const CODE: &str = "https://code.example.org/";
+const CODE_HOST_URL: &str = "https://code.example.org/";
 
-/// Returns a gate with one application for each level. Level 3 also needs a fresh proof.
+/// Returns a gate with one host per assurance level. Level 3 also requires a recent verification.
 fn gate(app: &TestApp) -> Gate {
     let rule = |host: &str, level: u8| Rule {
         hosts: vec![HostPattern::parse(host).expect(host)],
         paths: Vec::new(),
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, max_age: (level == 3).then_some(FRESH), members: Vec::new() }),
+        access: Access::Restricted(Requirement {
+            level,
+            max_age: (level == 3).then_some(STEP_UP_WINDOW),
+            members: Vec::new(),
+        }),
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
     let cookie_domains = vec!["example.org".to_owned()];
     Gate::new(app.portal.holders.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
-fn target(address: &str) -> Target {
-    address.parse().expect(address)
+fn target(url: &str) -> Target {
+    url.parse().expect(url)
 }
 
-/// The pass that a session gets for an application.
-async fn pass(gate: &Gate, session: &Visitor, address: &str) -> String {
+/// Issues a forward auth cookie for the URL and returns its value.
+async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
     let state = session.app.portal.holders.load_visit_state(&session.visit).await.done();
-    match gate.issue_pass(&target(address), &state) {
+    match gate.issue_pass(&target(url), &state) {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
     }
 }
 
-async fn check(gate: &Gate, address: &str, passes: &[&str]) -> Result<Identity> {
-    let (target, method) = (target(address), Method::get());
+async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
+    let (target, method) = (target(url), Method::get());
     gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
 }
 
-async fn refusal(gate: &Gate, address: &str, passes: &[&str]) -> GateRefusal {
-    match check(gate, address, passes).await {
+async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
+    match check(gate, url, passes).await {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("not refused: {other:?}"),
     }
 }
 
 #[tokio::test]
-async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
+async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
     let app = TestApp::open().await;
     let (gate, ada) = (gate(&app), email_account(&app).await);
-    let (pass, address) = (pass(&gate, &ada, WIKI).await, "https://wiki.example.org/f/50%2510.txt");
-    assert!(check(&gate, address, &[&pass]).await.is_ok());
+    let (pass, url) = (pass(&gate, &ada, WIKI).await, "https://wiki.example.org/f/50%2510.txt");
+    assert!(check(&gate, url, &[&pass]).await.is_ok());
     app.advance(MINUTE * 2);
-    let rule = |path: &str, level, fresh, who| Rule {
+    let rule = |path: &str, level, max_age, allowed_members| Rule {
         hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
         paths: vec![PathPrefix::parse(path).expect(path)],
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, max_age: fresh, members: who }),
+        access: Access::Restricted(Requirement { level, max_age, members: allowed_members }),
     };
     let mut rules = vec![rule("/", 1, None, Vec::new())];
     for (added, reason) in [
@@ -76,13 +80,13 @@ async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
         rules.insert(rules.len() - 1, added);
         let (rules, cookie_domains) = (Rules::new(rules.clone()), vec!["example.org".to_owned()]);
         gate.replace_settings(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
-        assert_eq!(refusal(&gate, address, &[&pass]).await.name(), reason);
+        assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
         assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
     }
 }
 
 #[tokio::test]
-async fn request_costs_one_read_and_once_a_minute_a_write() {
+async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
     let app = TestApp::open().await;
     let (gate, ada) = (gate(&app), email_account(&app).await);
     let pass = pass(&gate, &ada, WIKI).await;
@@ -95,70 +99,74 @@ async fn request_costs_one_read_and_once_a_minute_a_write() {
     app.advance(MINUTE);
     assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [2, 1]);
     assert_eq!([calls(&[], false).await, calls(&["made up", &pass[1..]], false).await], [0, 0]);
-    // Using an application keeps the session alive.
+    // Forward auth requests reset the session's idle timeout.
     for _ in 0..3 {
         app.advance(MINUTE * 59);
         calls(&[&pass], true).await;
     }
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
     app.advance(HOUR);
     assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }
 
 #[tokio::test]
-async fn pass_keeps_level_at_time_of_issue() {
+async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
     let app = TestApp::open().await;
     let (gate, ada) = (gate(&app), email_account(&app).await);
     let stolen = pass(&gate, &ada, WIKI).await;
-    assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
     ada.enrol_totp().await;
-    assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
-    let newer = pass(&gate, &ada, CODE).await;
-    // The newest pass of a session counts.
-    let identity = check(&gate, CODE, &[&stolen, &newer, &stolen]).await.expect("allowed");
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    let newer = pass(&gate, &ada, CODE_HOST_URL).await;
+    // If a request has several cookies for the same session, the newest is used.
+    let identity = check(&gate, CODE_HOST_URL, &[&stolen, &newer, &stolen]).await.expect("allowed");
     assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
     assert_eq!(identity.email, ADA.to_lowercase(), "the address is normalised");
     assert_eq!(identity.user, ada.visit.session.holder.to_string());
 }
 
 #[tokio::test]
-async fn tampered_conflicting_and_revoked_passes_are_rejected() {
+async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let (ada, phone) = with_totp(&app).await;
-    let pass = pass(&gate, &ada, CODE).await;
-    for at in 0..pass.len() {
+    let pass = pass(&gate, &ada, CODE_HOST_URL).await;
+    for index in 0..pass.len() {
         let mut changed = pass.clone().into_bytes();
-        changed[at] = if changed[at] == b'A' { b'B' } else { b'A' };
+        changed[index] = if changed[index] == b'A' { b'B' } else { b'A' };
         let changed = String::from_utf8(changed).expect("text");
-        assert_eq!(refusal(&gate, CODE, &[&changed]).await, GateRefusal::SignIn(PassState::Invalid), "{at}");
+        assert_eq!(
+            refusal(&gate, CODE_HOST_URL, &[&changed]).await,
+            GateRefusal::SignIn(PassState::Invalid),
+            "{index}"
+        );
     }
     let bob = app.visitor().await.sign_in(BOB).await;
     let bob_pass = self::pass(&gate, &bob, WIKI).await;
     assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
-    let elsewhere = ada.new_session().await.sign_in_with_totp(&phone).await;
-    app.portal.accounts.end_other_sessions(&elsewhere.visit).await.done();
-    assert_eq!(refusal(&gate, CODE, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+    let other_session = ada.new_session().await.sign_in_with_totp(&phone).await;
+    app.portal.accounts.end_other_sessions(&other_session.visit).await.done();
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }
 
 #[tokio::test]
-async fn account_without_a_required_second_factor_is_refused() {
+async fn account_without_a_required_second_factor_is_rejected() {
     let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    let entered = gate(&app).issue_pass(&target(WIKI), &state);
-    assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
+    let result = gate(&app).issue_pass(&target(WIKI), &state);
+    assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }
 
 #[tokio::test]
-async fn fresh_totp_code_does_not_satisfy_a_fresh_level_3_rule() {
+async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     let app = TestApp::open().await;
     let (gate, (ada, _)) = (gate(&app), with_key(&app).await);
     let phone = ada.enrol_totp().await;
-    app.advance(FRESH);
-    ada.pass_totp(&phone).await.done();
-    let refused = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE).await]).await;
-    assert_eq!(refused, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
+    app.advance(STEP_UP_WINDOW);
+    ada.submit_current_totp(&phone).await.done();
+    let rejected = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE_HOST_URL).await]).await;
+    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
 }

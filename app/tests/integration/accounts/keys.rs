@@ -1,11 +1,11 @@
-//! A security key belongs to one account at most (WebAuthn Level 3, 7.1.26).
+//! A security key can be registered to at most one account (WebAuthn Level 3 §7.1, step 26).
 
 use postern_core::factor::security_key::KIND;
 use postern_core::model::Refusal;
 use postern_core::testing::Authenticator;
 
-use crate::accounts::setup::{BOB, FRESH, MINUTE, with_key};
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::accounts::setup::{BOB, MINUTE, STEP_UP_WINDOW, with_key};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 /// Returns an authenticator with the same credential as Ada's.
 fn cloned_key() -> Authenticator {
@@ -37,25 +37,25 @@ async fn key_of_deleted_account_can_be_registered() {
 }
 
 #[tokio::test]
-async fn duplicate_registration_is_refused_and_key_still_works() {
+async fn duplicate_registration_is_rejected_and_key_still_works() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     assert_eq!(ada.try_register(&mut cloned_key()).await.refusal(), Refusal::AlreadyEnrolled);
-    app.advance(FRESH);
+    app.advance(STEP_UP_WINDOW);
     ada.step_up_with(&mut key).await;
 }
 
 #[tokio::test]
-async fn first_key_raises_current_session_to_level_3_and_ends_others() {
+async fn first_security_key_raises_session_to_level_3_and_revokes_other_sessions() {
     let app = TestApp::open().await;
     let ada = app.visitor().await.sign_in(ADA).await;
-    let elsewhere = app.visitor().await;
+    let other_session = app.visitor().await;
     app.advance(MINUTE);
-    let elsewhere = elsewhere.sign_in(ADA).await;
+    let other_session = other_session.sign_in(ADA).await;
     ada.verify_address(ADA).await;
     ada.try_register(&mut cloned_key()).await.done();
     assert_eq!(ada.level().await, 3);
     app.portal.holders.touch_session(&ada.visit).await.done();
     // Email-only sessions are revoked.
-    assert_eq!(app.portal.holders.touch_session(&elsewhere.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.touch_session(&other_session.visit).await.refusal(), Refusal::NoSession);
 }

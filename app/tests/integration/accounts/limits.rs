@@ -4,7 +4,7 @@ use postern_app::backend::Settings;
 use postern_core::model::{DeviceId, Refusal, SendLimit};
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, email_account, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 /// Requests sign-in codes for Ada until her address is rate limited.
 async fn flood_address(app: &TestApp) {
@@ -17,7 +17,7 @@ async fn flood_address(app: &TestApp) {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_address_limit() {
+async fn known_browser_bypasses_per_address_email_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     flood_address(&app).await;
@@ -28,7 +28,7 @@ async fn known_browser_bypasses_address_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_network_limit() {
+async fn known_browser_bypasses_per_network_email_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     for number in 0..20 {
@@ -45,14 +45,14 @@ async fn known_browser_bypasses_network_limit() {
 }
 
 #[tokio::test]
-async fn known_browser_bypasses_global_limit() {
+async fn known_browser_bypasses_global_email_limit() {
     let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
     let ada = email_account(&app).await;
     for number in 0..3 {
         app.visitor().await.request_sign_in(&format!("stranger{number}@example.org")).await.done();
     }
-    let refused = app.visitor().await.request_sign_in(ADA).await.refusal();
-    assert!(matches!(refused, Refusal::TooManySends { limit: SendLimit::Portal, .. }), "{refused:?}");
+    let rejected = app.visitor().await.request_sign_in(ADA).await.refusal();
+    assert!(matches!(rejected, Refusal::TooManySends { limit: SendLimit::Portal, .. }), "{rejected:?}");
     ada.new_session().await.sign_in(ADA).await;
 }
 
@@ -68,9 +68,9 @@ async fn known_browser_is_limited_to_five_emails_per_hour() {
     assert_eq!(sixth.refusal(), Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::AddressAndDevice });
     // The 30-second resend interval still applies.
     app.advance(HOUR);
-    let again = ada.new_session().await;
-    again.request_sign_in(ADA).await.done();
-    assert!(matches!(again.request_sign_in(ADA).await.refusal(), Refusal::SendTooSoon { .. }));
+    let browser = ada.new_session().await;
+    browser.request_sign_in(ADA).await.done();
+    assert!(matches!(browser.request_sign_in(ADA).await.refusal(), Refusal::SendTooSoon { .. }));
 }
 
 #[tokio::test]
@@ -79,11 +79,11 @@ async fn foreign_or_unknown_device_id_does_not_bypass_limit() {
     email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     flood_address(&app).await;
-    let answer = bob.new_session().await.request_sign_in(ADA).await;
-    assert!(matches!(answer.refusal(), Refusal::TooManySends { .. }));
-    let mut guess = app.visitor().await;
-    guess.visit.browser.devices = vec![DeviceId::from([7; 16])];
-    assert!(matches!(guess.request_sign_in(ADA).await.refusal(), Refusal::TooManySends { .. }));
+    let result = bob.new_session().await.request_sign_in(ADA).await;
+    assert!(matches!(result.refusal(), Refusal::TooManySends { .. }));
+    let mut attacker = app.visitor().await;
+    attacker.visit.browser.devices = vec![DeviceId::from([7; 16])];
+    assert!(matches!(attacker.request_sign_in(ADA).await.refusal(), Refusal::TooManySends { .. }));
 }
 
 #[tokio::test]
@@ -106,7 +106,7 @@ async fn known_browser_bypasses_limit_only_for_sign_in() {
 }
 
 #[tokio::test]
-async fn strangers_cannot_use_up_the_step_up_emails_of_a_signed_in_owner() {
+async fn sign_in_email_flood_does_not_block_step_up_emails() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     flood_address(&app).await;

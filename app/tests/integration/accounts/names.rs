@@ -5,7 +5,7 @@ use postern_core::model::{FactorKind, Refusal};
 use postern_core::testing::{BACKED_UP, BACKUP_ELIGIBLE};
 
 use crate::accounts::setup::{BOB, with_key, with_recovery_codes};
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 #[tokio::test]
 async fn email_factor_and_recovery_codes_cannot_be_renamed() {
@@ -14,7 +14,7 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
     for kind in [email_code::KIND, recovery_codes::KIND] {
         let id = ada.factor(&kind).await.expect("a factor");
         let emails = app
-            .notifications_of(async {
+            .notifications_sent_by(async {
                 let renamed = app.portal.holders.rename_factor(&ada.visit, id, BOB).await;
                 assert_eq!(renamed.refusal(), Refusal::FixedName);
                 assert_eq!(app.portal.security_keys.rename(&ada.visit, id, BOB).await.refusal(), Refusal::FixedName);
@@ -36,20 +36,20 @@ async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
     let renamed = app.portal.holders.rename_factor(&ada.visit, id, "\u{feff}Blue\u{200b} key\u{200e}").await.done();
     assert_eq!(renamed, "Blue key");
     for bad in ["\u{202e}yek", "a\u{2066}b\u{2069}", "a\u{2028}b", "\u{200b}"] {
-        let refused = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
-        assert_eq!(refused, Refusal::BadSetting("name".to_owned()), "{bad:?}");
+        let rejected = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
+        assert_eq!(rejected, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
 
 #[tokio::test]
-async fn key_becoming_synced_notifies_owner_once() {
+async fn owner_is_notified_once_when_security_key_becomes_backup_eligible() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     key.backup = BACKUP_ELIGIBLE | BACKED_UP;
-    let emails = app.notifications_of(ada.step_up_with(&mut key)).await;
+    let emails = app.notifications_sent_by(ada.step_up_with(&mut key)).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
     assert!(emails[0].subject.expose().ends_with("A security key of your account can now be synced"), "{emails:?}");
-    assert!(app.notifications_of(ada.step_up_with(&mut key)).await.is_empty(), "once");
+    assert!(app.notifications_sent_by(ada.step_up_with(&mut key)).await.is_empty(), "once");
     let kinds: Vec<FactorKind> = ada.enrolled().await;
     assert!(kinds.contains(&security_key::KIND));
 }

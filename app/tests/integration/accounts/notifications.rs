@@ -10,16 +10,16 @@ use postern_core::model::{BrowserName, Email, Language, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
-    BOB, FRESH, MINUTE, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
+    BOB, MINUTE, STEP_UP_WINDOW, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
 use postern_app::i18n;
 use postern_app::i18n::Locale;
 
-/// Asserts that the action sends the owner one email with `parts`, the time and the origin.
+/// Asserts that `action` sends the owner one email containing `parts`, the time, the IP address and the browser.
 async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Result<T>>, parts: &[&str]) -> Email {
     let app = &ada.app;
-    let mut emails = app.notifications_of(async { action.await.done() }).await;
+    let mut emails = app.notifications_sent_by(async { action.await.done() }).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
     let email = emails.remove(0);
     assert_eq!(email.to.to_string(), ADA);
@@ -55,11 +55,14 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let ada = with_firefox(email_account(&app).await);
     let portal = &app.portal;
     let phone = ada.start_totp().await;
-    let right = phone.code(app.now());
-    let email =
-        assert_notifies(&ada, ada.submit_totp(&right), &["A factor was added to your account", "Authenticator app"])
-            .await;
-    assert!(!email.text.expose().contains(&right));
+    let correct_code = phone.code(app.now());
+    let email = assert_notifies(
+        &ada,
+        ada.submit_totp(&correct_code),
+        &["A factor was added to your account", "Authenticator app"],
+    )
+    .await;
+    assert!(!email.text.expose().contains(&correct_code));
     let id = ada.factor(&app::KIND).await.expect("an app");
     assert_notifies(
         &ada,
@@ -89,12 +92,12 @@ async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let emails = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             ada.start_hotp().await;
             app.portal.holders.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
             ada.start_hotp().await;
             app.portal.hotp.remove(&ada.visit).await.done();
-            ada.pass_totp(&phone).await.done();
+            ada.submit_current_totp(&phone).await.done();
             app.portal.holders.sign_out(&ada.visit).await.done();
         })
         .await;
@@ -113,7 +116,9 @@ async fn session_revocation_export_and_deletion_notify_owner() {
         &["Sessions of your account were ended"],
     )
     .await;
-    assert!(app.notifications_of(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
+    assert!(
+        app.notifications_sent_by(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty()
+    );
     email_account(&app).await;
     assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"])
         .await;
@@ -127,18 +132,18 @@ async fn session_revocation_export_and_deletion_notify_owner() {
 async fn address_change_notifies_both_addresses() {
     let app = TestApp::open().await;
     let ada = with_firefox(email_account(&app).await);
-    let emails = app.notifications_of(ada.change_address(BOB)).await;
+    let emails = app.notifications_sent_by(ada.change_address(BOB)).await;
     let to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
     assert_eq!(to, [ADA, BOB]);
     for email in &emails {
         assert_mentions(&ada, email, &["The email address of your account was changed", "ticket="]);
         assert!(!email.text.expose().contains(BOB), "the new address is masked");
     }
-    // The link in the email to the old address works.
+    // The "This wasn't me" link sent to the old email address works.
     let text = emails[0].text.expose();
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     app.portal.reports.report(&app.visitor().await.visit, link).await.done();
-    assert!(!ada.is_admitted().await);
+    assert!(!ada.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -146,24 +151,24 @@ async fn sign_in_notifies_only_for_new_browser() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let stranger = with_firefox(app.visitor().await);
-    let emails = app.notifications_of(stranger.sign_in(ADA)).await;
+    let emails = app.notifications_sent_by(stranger.sign_in(ADA)).await;
     assert_eq!(emails.len(), 1);
     assert_mentions(&stranger, &emails[0], &["Someone signed in from a new browser", "ticket="]);
-    assert!(app.notifications_of(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
+    assert!(app.notifications_sent_by(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
 }
 
 #[tokio::test]
-async fn browser_is_known_to_the_account_it_signed_in_to_and_to_no_other() {
+async fn browser_is_known_only_after_completed_sign_in_to_same_account() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
-    let emails = app.notifications_of(async { bob.new_session().await.sign_in_with_totp(&phone).await }).await;
+    let emails = app.notifications_sent_by(async { bob.new_session().await.sign_in_with_totp(&phone).await }).await;
     assert_eq!(emails.len(), 1);
     // An email code alone does not mark the browser as known.
     let stranger = app.visitor().await;
     let stranger = stranger.begin_sign_in(ADA).await;
     let next = stranger.new_session().await;
-    assert_eq!(app.notifications_of(next.sign_in_with_totp(&phone)).await.len(), 1);
+    assert_eq!(app.notifications_sent_by(next.sign_in_with_totp(&phone)).await.len(), 1);
 }
 
 #[tokio::test]
@@ -171,8 +176,8 @@ async fn ending_other_sessions_forgets_other_browsers() {
     let app = TestApp::open().await;
     let (ada, other) = (email_account(&app).await, email_account(&app).await);
     app.portal.accounts.end_other_sessions(&ada.visit).await.done();
-    assert_eq!(app.notifications_of(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
-    assert!(app.notifications_of(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
+    assert_eq!(app.notifications_sent_by(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
+    assert!(app.notifications_sent_by(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
 }
 
 #[tokio::test]
@@ -180,7 +185,7 @@ async fn recovery_code_notification_states_remaining_count() {
     let app = TestApp::open().await;
     let (_, _, codes) = with_recovery_codes(&app).await;
     let visitor = with_firefox(app.visitor().await);
-    let mut emails = app.notifications_of(visitor.sign_in_with(ADA, &recovery(&codes[0]))).await;
+    let mut emails = app.notifications_sent_by(visitor.sign_in_with(ADA, &recovery(&codes[0]))).await;
     emails.retain(|email| email.subject.expose().contains("recovery code"));
     assert_eq!(emails.len(), 1);
     assert_mentions(&visitor, &emails[0], &["A recovery code was used", "You have 9 codes left."]);
@@ -257,12 +262,12 @@ async fn notifications_use_account_language() {
     let ada = email_account(&app).await;
     app.portal.accounts.set_language(&ada.visit, Language::German).await.done();
     let emails = app
-        .notifications_of(async {
+        .notifications_sent_by(async {
             for _ in 0..5 {
                 app.portal.accounts.export(&ada.visit).await.done();
             }
             app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
-            app.advance(FRESH);
+            app.advance(STEP_UP_WINDOW);
         })
         .await;
     let titles = [
@@ -289,7 +294,7 @@ async fn code_is_sent_in_the_language_of_the_request() {
 }
 
 #[test]
-fn email_with_a_code_leads_to_the_page_of_its_form() {
+fn code_form_paths_match_page_routes() {
     let pages = [Page::EmailCode, Page::SignIn, Page::StepUp, Page::ChangeAddress, Page::Clients, Page::DisableClient];
     assert_eq!(CodeForm::ALL.map(CodeForm::path), pages.map(Page::path));
 }

@@ -7,14 +7,14 @@ use postern_core::model::Refusal;
 use crate::accounts::setup::{
     BOB, MINUTE, email_account, hotp, recovery, totp, with_hotp, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ExpectAnswer, TestApp, code};
+use crate::harness::{ADA, ResultExt, TestApp, code};
 
 #[tokio::test]
-async fn code_that_proves_an_address_does_not_sign_in() {
+async fn email_verification_code_is_rejected_for_sign_in() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.request_code(ADA).await.done();
-    let digits = visitor.mailed_code().await;
+    let digits = visitor.emailed_code().await;
     assert_eq!(visitor.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     app.advance(MINUTE);
     visitor.request_sign_in(ADA).await.done();
@@ -23,11 +23,11 @@ async fn code_that_proves_an_address_does_not_sign_in() {
 }
 
 #[tokio::test]
-async fn code_that_signs_in_does_not_prove_an_address() {
+async fn sign_in_code_is_rejected_for_email_verification() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.request_sign_in(ADA).await.done();
-    let digits = visitor.mailed_code().await;
+    let digits = visitor.emailed_code().await;
     assert_eq!(visitor.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
     visitor.submit_sign_in_code(&digits).await.done();
 }
@@ -38,26 +38,26 @@ async fn address_change_code_is_rejected_for_other_purposes() {
     let ada = email_account(&app).await;
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
-    let digits = ada.mailed_code().await;
+    let digits = ada.emailed_code().await;
     assert_eq!(ada.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
     assert_eq!(ada.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     app.portal.accounts.finish_address_change(&ada.visit, &code(&digits)).await.done();
 }
 
 #[tokio::test]
-async fn code_asked_for_in_one_browser_is_refused_in_another() {
+async fn code_requested_in_one_browser_is_rejected_in_another() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     ada.request_sign_in(ADA).await.done();
-    let digits = ada.mailed_code().await;
+    let digits = ada.emailed_code().await;
     assert_eq!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
     eve.request_sign_in(ADA).await.done();
     assert!(matches!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_sign_in_code(&digits).await.done();
 }
 
-fn is_replayed<T>(answer: Result<T>) -> bool {
-    matches!(answer.refusal(), Refusal::Replayed { .. })
+fn is_replayed<T>(result: Result<T>) -> bool {
+    matches!(result.refusal(), Refusal::Replayed { .. })
 }
 
 #[tokio::test]
@@ -65,14 +65,14 @@ async fn totp_code_used_at_sign_in_is_rejected_at_all_entry_points() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let digits = phone.code(app.now());
-    let waiting = app.visitor().await;
-    let waiting = waiting.begin_sign_in(ADA).await;
+    let pending_browser = app.visitor().await;
+    let pending_browser = pending_browser.begin_sign_in(ADA).await;
     let browser = app.visitor().await.sign_in_with(ADA, &totp(&digits)).await;
     assert!(is_replayed(app.portal.sign_in.step_up(&browser.visit, &totp(&digits)).await));
     assert!(is_replayed(ada.submit_totp(&digits).await));
-    assert!(is_replayed(waiting.submit_factor(&totp(&digits)).await));
+    assert!(is_replayed(pending_browser.submit_factor(&totp(&digits)).await));
     let restarted = app.second_instance().await;
-    assert!(is_replayed(waiting.via(&restarted).submit_factor(&totp(&digits)).await));
+    assert!(is_replayed(pending_browser.via(&restarted).submit_factor(&totp(&digits)).await));
 }
 
 #[tokio::test]
@@ -87,7 +87,7 @@ async fn totp_code_used_at_step_up_is_rejected_at_sign_in() {
 }
 
 #[tokio::test]
-async fn code_that_confirmed_an_enrolment_does_not_sign_in() {
+async fn enrolment_confirmation_code_cannot_be_reused_for_sign_in() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let phone = ada.start_totp().await;
@@ -102,15 +102,15 @@ async fn code_that_confirmed_an_enrolment_does_not_sign_in() {
 async fn hotp_code_used_at_sign_in_cannot_be_reused() {
     let app = TestApp::open().await;
     let (ada, mut token) = with_hotp(&app).await;
-    let pressed = token.press();
-    app.visitor().await.sign_in_with(ADA, &hotp(&pressed)).await;
-    assert!(ada.submit_hotp(&pressed).await.is_err());
-    assert!(app.portal.sign_in.step_up(&ada.visit, &hotp(&pressed)).await.is_err());
+    let hotp_code = token.press();
+    app.visitor().await.sign_in_with(ADA, &hotp(&hotp_code)).await;
+    assert!(ada.submit_hotp(&hotp_code).await.is_err());
+    assert!(app.portal.sign_in.step_up(&ada.visit, &hotp(&hotp_code)).await.is_err());
     ada.submit_hotp(&token.press()).await.done();
 }
 
 #[tokio::test]
-async fn recovery_code_used_at_sign_in_is_refused_afterwards() {
+async fn recovery_code_used_at_sign_in_is_rejected_afterwards() {
     let app = TestApp::open().await;
     let (ada, _, codes) = with_recovery_codes(&app).await;
     app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await;
@@ -128,8 +128,8 @@ async fn totp_code_of_other_account_is_rejected() {
     let bob_phone = bob.enrol_totp().await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let answer = visitor.submit_factor(&totp(&bob_phone.code(app.now()))).await;
-    assert!(matches!(answer.refusal(), Refusal::Wrong { hint: None, .. }));
+    let result = visitor.submit_factor(&totp(&bob_phone.code(app.now()))).await;
+    assert!(matches!(result.refusal(), Refusal::Wrong { hint: None, .. }));
     visitor.submit_factor(&totp(&phone.code(app.now()))).await.done();
     assert!(bob.factor(&KIND).await.is_some());
 }

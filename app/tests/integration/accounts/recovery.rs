@@ -15,7 +15,7 @@ use postern_core::testing::{BusyQueue, SeededEntropy};
 use crate::accounts::setup::{
     BOB, HOUR, MINUTE, email_account, plain_codes, recovery, totp, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, masters};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
     let state = ada.app.portal.holders.load_visit_state(&ada.visit).await.done();
@@ -50,7 +50,7 @@ async fn recovery_code_is_single_use_and_lowers_remaining_count() {
 async fn old_codes_stay_valid_until_new_set_is_activated() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_recovery_codes(&app).await;
-    let emails = app.notifications_of(async {
+    let emails = app.notifications_sent_by(async {
         let new = plain_codes(&app.portal.recovery_codes.generate(&ada.visit).await.done());
         let step_up = async |code: &String| app.portal.sign_in.step_up(&ada.visit, &recovery(code)).await;
         assert!(matches!(step_up(&new[0]).await.refusal(), Refusal::Wrong { .. }));
@@ -61,7 +61,7 @@ async fn old_codes_stay_valid_until_new_set_is_activated() {
 }
 
 #[tokio::test]
-async fn new_set_activates_once_in_same_session_within_an_hour() {
+async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_hour() {
     let app = TestApp::open().await;
     let (ada, phone, old) = with_recovery_codes(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
@@ -71,13 +71,14 @@ async fn new_set_activates_once_in_same_session_within_an_hour() {
     for (visit, set) in [(&other.visit, second), (&ada.visit, first)] {
         assert_eq!(portal.recovery_codes.activate(visit, set).await.refusal(), Refusal::NotConfirmed);
     }
-    let emails = app.notifications_of(async { portal.recovery_codes.activate(&ada.visit, second).await.done() }).await;
+    let emails =
+        app.notifications_sent_by(async { portal.recovery_codes.activate(&ada.visit, second).await.done() }).await;
     assert_eq!(emails.len(), 1);
     assert_eq!(portal.recovery_codes.activate(&ada.visit, second).await.refusal(), Refusal::NotConfirmed);
     let late = renew().await;
     for _ in 0..2 {
         app.advance(MINUTE * 30);
-        assert!(ada.is_admitted().await);
+        assert!(ada.has_valid_session().await);
     }
     let set = late.pending_set.expect("a pending set");
     assert_eq!(portal.recovery_codes.activate(&ada.visit, set).await.refusal(), Refusal::NotConfirmed);
@@ -85,7 +86,7 @@ async fn new_set_activates_once_in_same_session_within_an_hour() {
 }
 
 #[tokio::test]
-async fn activating_new_set_invalidates_old_set() {
+async fn activating_new_recovery_codes_invalidates_old_codes() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_recovery_codes(&app).await;
     let generated = app.portal.recovery_codes.generate(&ada.visit).await.done();
@@ -122,7 +123,7 @@ async fn recovery_codes_can_be_removed_separately() {
 }
 
 #[tokio::test]
-async fn five_wrong_recovery_codes_throttle_correct_one() {
+async fn correct_recovery_code_is_throttled_after_five_failures() {
     let app = TestApp::open().await;
     let (_, phone, codes) = with_recovery_codes(&app).await;
     let visitor = app.visitor().await;
@@ -150,8 +151,8 @@ async fn recovery_code_unlocks_locked_totp_factor() {
     }
     let ada = app.visitor().await;
     let ada = ada.begin_sign_in(ADA).await;
-    let right = totp(&phone.code(app.now()));
-    assert_eq!(ada.submit_factor(&right).await.refusal(), Refusal::Blocked);
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(ada.submit_factor(&correct_code).await.refusal(), Refusal::Blocked);
     let ada = ada.with_session(ada.submit_factor(&recovery(&codes[0])).await.done());
     app.advance(MINUTE);
     app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
@@ -181,7 +182,7 @@ async fn account_without_required_second_factor_can_only_enrol() {
 }
 
 #[tokio::test]
-async fn required_second_factor_allows_removing_unconfirmed_one() {
+async fn unconfirmed_factor_can_be_removed_when_mfa_is_required() {
     let app = app_requiring_mfa().await;
     let ada = email_account(&app).await;
     ada.start_totp().await;
@@ -189,14 +190,14 @@ async fn required_second_factor_allows_removing_unconfirmed_one() {
 }
 
 #[tokio::test]
-async fn required_second_factor_prevents_removing_last_one() {
+async fn last_second_factor_cannot_be_removed_when_mfa_is_required() {
     let app = app_requiring_mfa().await;
     let (ada, _) = with_totp(&app).await;
     assert_eq!(ada.remove(&app::KIND).await.refusal(), Refusal::SecondFactorNeeded);
     ada.enrol_hotp().await;
     ada.remove(&app::KIND).await.done();
     assert_eq!(ada.remove(&token::KIND).await.refusal(), Refusal::SecondFactorNeeded);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 /// Starts a second instance on the same store with the given work queue.
@@ -214,7 +215,7 @@ async fn with_queue(app: &TestApp, blocking_pool: Arc<BusyQueue>) -> Services {
 }
 
 #[tokio::test]
-async fn full_work_queue_refuses_codes_without_counting_an_attempt() {
+async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
     for error in [WorkError::QueueFull, WorkError::ShareExceeded] {
         let app = TestApp::open().await;
         let (_, _, codes) = with_recovery_codes(&app).await;
@@ -225,7 +226,7 @@ async fn full_work_queue_refuses_codes_without_counting_an_attempt() {
         for _ in 0..10 {
             let fault =
                 busy.sign_in.verify_second_factor(&ada.visit, &recovery(&codes[0]), false).await.internal_error();
-            assert!(matches!(fault, InternalError::Work(refused) if refused == error), "{fault:?}");
+            assert!(matches!(fault, InternalError::Work(rejected) if rejected == error), "{fault:?}");
         }
         assert_eq!(queue.refused(), 10);
         ada.submit_factor(&recovery(&codes[0])).await.done();
@@ -233,11 +234,11 @@ async fn full_work_queue_refuses_codes_without_counting_an_attempt() {
 }
 
 #[tokio::test]
-async fn eleventh_renewal_within_an_hour_is_refused_before_its_work_is_done() {
+async fn eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
     let app = TestApp::open().await;
     let (ada, _, _) = with_recovery_codes(&app).await;
     let renew = async || app.portal.recovery_codes.generate(&ada.visit).await;
-    // The first set was one of the ten.
+    // The initial set of codes counts towards the limit of ten per hour.
     for _ in 1..10 {
         renew().await.done();
     }

@@ -1,4 +1,4 @@
-//! "This wasn't me": what a report revokes and suspends, the review afterwards, and restoring an address.
+//! "This wasn't me" links: revoking sessions, suspending factors and reverting email address changes.
 
 use std::sync::Arc;
 
@@ -10,9 +10,9 @@ use postern_core::model::{EventKind, Refusal};
 use postern_core::testing::Authenticator;
 
 use super::setup::{
-    BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, ticket, ticket_of, ticket_to, totp, with_totp,
+    BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, ticket, totp, with_totp,
 };
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, code, concurrently};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code, concurrently};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
     app.portal.reports.report(&app.visitor().await.visit, link).await.done()
@@ -22,14 +22,14 @@ pub async fn report_latest(app: &TestApp) -> ReportEffects {
     report(app, &ticket(app).await).await
 }
 
-/// Returns an account whose TOTP app is older than its latest report link.
+/// Returns an account whose TOTP factor predates its latest "This wasn't me" link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
     let (ada, phone) = with_totp(app).await;
     app.portal.accounts.export(&ada.visit).await.done();
     (ada, phone)
 }
 
-/// Returns a browser that has presented a link and must now pass an older factor.
+/// Starts reverting an email change. The returned browser must still verify a factor that predates the change.
 async fn begin_restore(app: &TestApp, link: &str) -> Result<Visitor> {
     let mut browser = app.visitor().await;
     browser.visit.session =
@@ -38,18 +38,18 @@ async fn begin_restore(app: &TestApp, link: &str) -> Result<Visitor> {
 }
 
 #[tokio::test]
-async fn report_ends_pending_sign_ins() {
+async fn not_me_link_cancels_pending_sign_ins() {
     let app = TestApp::open().await;
     let (_, phone) = with_older_totp(&app).await;
     app.advance(HOUR);
     let thief = app.visitor().await;
     let thief = thief.begin_sign_in(ADA).await;
     report(&app, &ticket(&app).await).await;
-    let right = totp(&phone.code(app.now()));
-    assert_eq!(thief.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(thief.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.sign_in.pending(&thief.visit).await.done().is_none());
-    // The refusal did not consume the code.
-    app.visitor().await.sign_in_with(ADA, &right).await;
+    // The rejected attempt did not consume the code.
+    app.visitor().await.sign_in_with(ADA, &correct_code).await;
 }
 
 #[tokio::test]
@@ -59,9 +59,9 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
     let thief = app.visitor().await;
     let thief = thief.begin_sign_in(ADA).await;
     app.portal.accounts.end_other_sessions(&ada.visit).await.done();
-    let right = totp(&phone.code(app.now()));
-    assert_eq!(thief.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
-    assert!(ada.is_admitted().await);
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(thief.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -69,25 +69,25 @@ async fn ending_one_session_keeps_pending_sign_ins() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
-    let waiting = app.visitor().await;
-    let waiting = waiting.begin_sign_in(ADA).await;
+    let pending_browser = app.visitor().await;
+    let pending_browser = pending_browser.begin_sign_in(ADA).await;
     app.portal.accounts.end_session(&ada.visit, other.visit.session.handle).await.done();
-    waiting.submit_factor(&totp(&phone.code(app.now()))).await.done();
+    pending_browser.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 
 #[tokio::test]
-async fn sign_in_that_races_with_a_report_leaves_no_session() {
+async fn sign_in_racing_with_not_me_link_leaves_no_session() {
     for _ in 0..20 {
         let app = TestApp::open().await;
         let (_, phone) = with_older_totp(&app).await;
         app.advance(HOUR);
         let thief = app.visitor().await;
         let thief = thief.begin_sign_in(ADA).await;
-        let (link, right) = (ticket(&app).await, totp(&phone.code(app.now())));
+        let (link, correct_code) = (ticket(&app).await, totp(&phone.code(app.now())));
         let tasks: [std::pin::Pin<Box<dyn Future<Output = ()> + Send>>; 2] = [
             Box::pin({
                 let thief = thief.clone();
-                async move { drop(thief.submit_factor(&right).await) }
+                async move { drop(thief.submit_factor(&correct_code).await) }
             }),
             Box::pin({
                 let app = app.clone();
@@ -102,7 +102,7 @@ async fn sign_in_that_races_with_a_report_leaves_no_session() {
 }
 
 #[tokio::test]
-async fn link_describes_its_event() {
+async fn not_me_link_preview_shows_event_kind_time_and_network() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let reader = app.visitor().await;
@@ -114,28 +114,28 @@ async fn link_describes_its_event() {
 }
 
 #[tokio::test]
-async fn report_ends_all_sessions_and_forgets_browsers() {
+async fn not_me_link_revokes_all_sessions_and_known_browsers() {
     let app = TestApp::open().await;
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     report_latest(&app).await;
-    assert!(!first.is_admitted().await && !second.is_admitted().await);
+    assert!(!first.has_valid_session().await && !second.has_valid_session().await);
     assert_eq!(app.portal.holders.load_visit_state(&first.visit).await.refusal(), Refusal::NoSession);
-    let emails = app.notifications_of(async { first.new_session().await.sign_in(ADA).await }).await;
+    let emails = app.notifications_sent_by(async { first.new_session().await.sign_in(ADA).await }).await;
     assert_eq!(emails.len(), 1, "the browser is a new one again");
 }
 
 #[tokio::test]
-async fn report_cancels_unfinished_enrolments() {
+async fn not_me_link_cancels_pending_enrolments() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let phone = ada.start_totp().await;
     report_latest(&app).await;
     let returning = app.visitor().await.sign_in(ADA).await;
-    assert_eq!(returning.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(returning.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
-async fn report_cancels_an_unfinished_address_change() {
+async fn not_me_link_cancels_pending_email_change() {
     let app = TestApp::open().await;
     let (_, phone) = with_older_totp(&app).await;
     let link = ticket(&app).await;
@@ -143,7 +143,7 @@ async fn report_cancels_an_unfinished_address_change() {
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
-    let digits = code(&ada.mailed_code().await);
+    let digits = code(&ada.emailed_code().await);
     app.portal.reports.report(&app.visitor().await.visit, &link).await.done();
     assert_eq!(app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(), Refusal::NoSession);
     let mut returning = app.visitor().await.sign_in_with_totp(&phone).await;
@@ -152,7 +152,7 @@ async fn report_cancels_an_unfinished_address_change() {
 }
 
 #[tokio::test]
-async fn link_works_once() {
+async fn not_me_link_is_single_use() {
     let app = TestApp::open().await;
     let (_, phone) = with_older_totp(&app).await;
     let link = ticket(&app).await;
@@ -165,18 +165,18 @@ async fn link_works_once() {
         assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::LinkUsed);
         app.advance(MINUTE);
     }
-    assert!(ada.is_admitted().await);
-    // The email of the later sign-in has a link of its own.
+    assert!(ada.has_valid_session().await);
+    // The later sign-in notification contains a new, unused link.
     app.portal.reports.report(&reader.visit, &ticket(&app).await).await.done();
-    assert!(!ada.is_admitted().await);
+    assert!(!ada.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn link_expires_after_seven_days() {
+async fn not_me_link_expires_after_seven_days() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let link = ticket(&app).await;
-    app.advance_almost(HOUR * 24 * 7);
+    app.advance_to_just_before(HOUR * 24 * 7);
     let reader = app.visitor().await;
     app.portal.reports.preview(&reader.visit, &link).await.done();
     app.advance(MILLISECOND);
@@ -185,20 +185,20 @@ async fn link_expires_after_seven_days() {
 }
 
 #[tokio::test]
-async fn forged_link_is_refused() {
+async fn forged_not_me_link_is_rejected() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
     let reader = app.visitor().await;
-    let elsewhere = TestApp::over(Arc::default(), Arc::default(), &[9], 9, 1).await.expect("startup");
-    elsewhere.visitor().await.sign_in(BOB).await;
+    let other_app = TestApp::over(Arc::default(), Arc::default(), &[9], 9, 1).await.expect("startup");
+    other_app.visitor().await.sign_in(BOB).await;
     let mut tampered = Vec::new();
-    for at in [0, link.len() / 2, link.len() - 2] {
-        let other = if link.as_bytes()[at] == b'A' { "B" } else { "A" };
-        tampered.push(format!("{}{other}{}", &link[..at], &link[at + 1..]));
+    for index in [0, link.len() / 2, link.len() - 2] {
+        let other = if link.as_bytes()[index] == b'A' { "B" } else { "A" };
+        tampered.push(format!("{}{other}{}", &link[..index], &link[index + 1..]));
     }
     tampered.extend([String::new(), "A".repeat(100_000), format!("{link}A"), link[..link.len() - 4].to_owned()]);
-    tampered.push(ticket(&elsewhere).await);
+    tampered.push(ticket(&other_app).await);
     for link in tampered {
         assert_eq!(
             app.portal.reports.report(&reader.visit, &link).await.refusal(),
@@ -206,11 +206,11 @@ async fn forged_link_is_refused() {
             "{link:.300}"
         );
     }
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn link_of_a_deleted_account_is_refused() {
+async fn not_me_link_for_deleted_account_is_rejected() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
@@ -219,10 +219,10 @@ async fn link_of_a_deleted_account_is_refused() {
 }
 
 #[tokio::test]
-async fn report_is_emailed_and_logged() {
+async fn using_not_me_link_sends_email_and_logs_event() {
     let app = TestApp::open().await;
     email_account(&app).await;
-    let emails = app.notifications_of(report_latest(&app)).await;
+    let emails = app.notifications_sent_by(report_latest(&app)).await;
     assert_eq!(emails.len(), 1);
     assert!(emails[0].subject.expose().contains("Everyone was signed out of your account"));
     let ada = app.visitor().await.sign_in(ADA).await;
@@ -232,7 +232,7 @@ async fn report_is_emailed_and_logged() {
 }
 
 #[tokio::test]
-async fn reporting_the_only_factor_does_not_fall_back_to_email() {
+async fn suspending_the_only_second_factor_does_not_allow_email_only_sign_in() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     assert!(report_latest(&app).await.needs_recovery);
@@ -243,7 +243,7 @@ async fn reporting_the_only_factor_does_not_fall_back_to_email() {
 }
 
 #[tokio::test]
-async fn passkey_reported_days_later_is_suspended_until_the_owner_keeps_it() {
+async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
@@ -261,7 +261,7 @@ async fn passkey_reported_days_later_is_suspended_until_the_owner_keeps_it() {
 }
 
 #[tokio::test]
-async fn code_cannot_keep_an_intruders_first_key_once_the_owner_has_an_approved_one() {
+async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists() {
     let app = TestApp::open().await;
     let (intruder, phone) = with_totp(&app).await;
     let id = intruder.register(&mut Authenticator::new(1)).await;
@@ -274,7 +274,7 @@ async fn code_cannot_keep_an_intruders_first_key_once_the_owner_has_an_approved_
 }
 
 #[tokio::test]
-async fn reporting_a_later_event_does_not_disarm_the_link_about_a_factor() {
+async fn not_me_link_for_added_factor_stays_valid_after_later_event_is_reported() {
     let app = TestApp::open().await;
     let (intruder, _) = with_totp(&app).await;
     intruder.enrol_hotp().await;
@@ -285,10 +285,10 @@ async fn reporting_a_later_event_does_not_disarm_the_link_about_a_factor() {
 }
 
 #[tokio::test]
-async fn link_in_a_digest_covers_every_change_in_it() {
+async fn not_me_link_in_digest_covers_all_listed_changes() {
     let app = TestApp::open().await;
     let (intruder, _) = with_totp(&app).await;
-    // The first three additions are emailed at once.
+    // The first three added factors are notified immediately; the rest go into the digest.
     for number in 1..=4 {
         intruder.register(&mut Authenticator::new(number)).await;
     }
@@ -297,18 +297,19 @@ async fn link_in_a_digest_covers_every_change_in_it() {
 }
 
 #[tokio::test]
-async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
+async fn reverting_email_change_requires_older_factor_and_invalidates_later_links() {
     let app = TestApp::open().await;
     let (intruder, phone) = with_totp(&app).await;
     intruder.change_address(BOB).await;
     let mut token = intruder.enrol_hotp().await;
     intruder.change_address("carol@example.net").await;
-    let (link, later) = (ticket_to(&app, ADA).await, ticket_to(&app, BOB).await);
+    let (link, later) = (link_token_sent_to(&app, ADA).await, link_token_sent_to(&app, BOB).await);
     let ada = begin_restore(&app, &link).await.done();
     assert_eq!(ada.submit_factor(&hotp(&token.press())).await.refusal(), Refusal::NotEnrolled);
-    let emails = app.notifications_of(async { ada.submit_factor(&totp(&phone.code(app.now()))).await.done() }).await;
-    assert_eq!((emails[0].to.to_string().as_str(), ticket_of(&emails[0])), ("carol@example.net", None));
-    assert!(!intruder.is_admitted().await);
+    let emails =
+        app.notifications_sent_by(async { ada.submit_factor(&totp(&phone.code(app.now()))).await.done() }).await;
+    assert_eq!((emails[0].to.to_string().as_str(), link_token_in(&emails[0])), ("carol@example.net", None));
+    assert!(!intruder.has_valid_session().await);
     let account = app.portal.admin.account(&ADA.parse().expect("an address")).await.done();
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
@@ -318,17 +319,17 @@ async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
 }
 
 #[tokio::test]
-async fn code_cannot_restore_an_address_that_a_key_changed() {
+async fn email_change_authorised_with_security_key_cannot_be_reverted_with_totp() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     ada.register(&mut Authenticator::new(1)).await;
     ada.change_address(BOB).await;
-    let eve = begin_restore(&app, &ticket_to(&app, ADA).await).await.done();
+    let eve = begin_restore(&app, &link_token_sent_to(&app, ADA).await).await.done();
     assert_eq!(eve.submit_factor(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
-async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_factor() {
+async fn email_change_is_revertible_without_verification_only_if_account_never_had_mfa() {
     for requirement in [RestoreRequirement::Link, RestoreRequirement::Operator] {
         let app = TestApp::open().await;
         let intruder = email_account(&app).await;
@@ -337,7 +338,7 @@ async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_f
             intruder.enrol_totp().await;
             intruder.remove(&factor::totp::KIND).await.done();
         }
-        let (ada, link) = (app.visitor().await, ticket_to(&app, ADA).await);
+        let (ada, link) = (app.visitor().await, link_token_sent_to(&app, ADA).await);
         report(&app, &link).await;
         assert_eq!(app.portal.reports.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
         let is_restored = app.portal.reports.begin_address_restore(&ada.visit, &link).await.is_ok();
@@ -346,12 +347,12 @@ async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_f
 }
 
 #[tokio::test]
-async fn answer_that_cannot_restore_an_address_does_not_reset_the_rate_limit() {
+async fn ineligible_factor_during_email_revert_does_not_reset_failure_count() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     ada.register(&mut Authenticator::new(1)).await;
     ada.change_address(BOB).await;
-    let restoring = begin_restore(&app, &ticket_to(&app, ADA).await).await.done();
+    let restoring = begin_restore(&app, &link_token_sent_to(&app, ADA).await).await.done();
     let (guessing, wrong) = (app.visitor().await.begin_sign_in(BOB).await, totp(&phone.wrong_code(app.now())));
     for browser in [&guessing, &guessing, &guessing, &guessing, &restoring] {
         browser.submit_factor(&wrong).await.refusal();
@@ -360,24 +361,24 @@ async fn answer_that_cannot_restore_an_address_does_not_reset_the_rate_limit() {
 }
 
 #[tokio::test]
-async fn report_from_the_new_address_does_not_disarm_the_link_to_the_former_one() {
+async fn not_me_link_to_old_address_stays_valid_after_report_from_new_address() {
     let app = TestApp::open().await;
     email_account(&app).await.change_address(BOB).await;
-    report(&app, &ticket_to(&app, BOB).await).await;
+    report(&app, &link_token_sent_to(&app, BOB).await).await;
     app.visitor().await.sign_in(BOB).await.enrol_totp().await;
-    assert_eq!(report(&app, &ticket_to(&app, ADA).await).await.suspended.len(), 1);
+    assert_eq!(report(&app, &link_token_sent_to(&app, ADA).await).await.suspended.len(), 1);
     assert_eq!(app.notifications().await.last().expect("an email").to.to_string(), ADA);
 }
 
 #[tokio::test]
-async fn link_provoked_during_a_recovery_cannot_suspend_the_new_factor() {
+async fn not_me_link_issued_during_recovery_cannot_suspend_new_factor() {
     let app = TestApp::open().await;
-    let (_, lost) = with_totp(&app).await;
+    let (_, lost_phone) = with_totp(&app).await;
     let ada = app.visitor().await;
-    let ada = ada.with_session(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
+    let ada = ada.with_session(ada.redeem(&app.issue_recovery_token(ADA).await).await.done());
     let reader = app.visitor().await.begin_sign_in(ADA).await;
     for _ in 0..5 {
-        reader.submit_factor(&totp(&lost.wrong_code(app.now()))).await.refusal();
+        reader.submit_factor(&totp(&lost_phone.wrong_code(app.now()))).await.refusal();
     }
     let link = ticket(&app).await;
     app.portal.reports.preview(&reader.visit, &link).await.done();

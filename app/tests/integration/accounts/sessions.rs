@@ -8,11 +8,11 @@ use postern_core::factor::{hotp, recovery_codes};
 use postern_core::model::{FactorId, Refusal, SessionHandle};
 
 use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 /// Asserts that every use case that needs a session returns `NoSession`.
 async fn assert_no_session(session: &Visitor) {
-    assert!(!session.is_admitted().await);
+    assert!(!session.has_valid_session().await);
     let (portal, visit) = (&session.app.portal, &session.visit);
     let no_session = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
@@ -38,7 +38,7 @@ async fn assert_no_session(session: &Visitor) {
 async fn session_expires_after_60_idle_minutes() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.advance_almost(HOUR);
+    app.advance_to_just_before(HOUR);
     ada.level().await;
     app.advance(MILLISECOND);
     assert_no_session(&ada).await;
@@ -50,14 +50,14 @@ async fn last_seen_time_updates_at_most_once_per_minute() {
     let ada = email_account(&app).await;
     let last_seen = async || app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
     let start = last_seen().await;
-    app.advance_almost(MINUTE);
-    assert!(ada.is_admitted().await);
+    app.advance_to_just_before(MINUTE);
+    assert!(ada.has_valid_session().await);
     assert_eq!(last_seen().await, start);
     app.advance(MILLISECOND);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
     assert_eq!(last_seen().await, start + MINUTE);
     app.clock.set(start + HOUR);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -65,7 +65,7 @@ async fn session_records_latest_network() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await.with_ip("192.0.2.77");
     app.advance(MINUTE);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
     assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
 }
 
@@ -78,10 +78,10 @@ async fn active_session_expires_after_12_hours() {
     ada.visit.session.expires_at = start + HOUR * 100;
     while app.now() < start + HOUR * 12 - MINUTE * 30 {
         app.advance(MINUTE * 30);
-        assert!(ada.is_admitted().await);
+        assert!(ada.has_valid_session().await);
     }
     app.clock.set(start + HOUR * 12 - MILLISECOND);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
     app.advance(MILLISECOND);
     assert_no_session(&ada).await;
 }
@@ -94,7 +94,7 @@ async fn revoked_session_is_invalid_immediately() {
     app.portal.accounts.end_session(&second.visit, first.visit.session.handle).await.done();
     assert_no_session(&first).await;
     assert_eq!(second.sessions().await, 1);
-    assert!(second.is_admitted().await);
+    assert!(second.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -102,7 +102,7 @@ async fn ending_other_sessions_keeps_current_one() {
     let app = TestApp::open().await;
     let (first, second, third) = (email_account(&app).await, email_account(&app).await, email_account(&app).await);
     app.portal.accounts.end_other_sessions(&second.visit).await.done();
-    assert!(!first.is_admitted().await && !third.is_admitted().await && second.is_admitted().await);
+    assert!(!first.has_valid_session().await && !third.has_valid_session().await && second.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -110,7 +110,7 @@ async fn session_of_other_account_cannot_be_ended() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     app.portal.accounts.end_session(&bob.visit, ada.visit.session.handle).await.done();
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -119,7 +119,7 @@ async fn sign_out_ends_only_current_session() {
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     app.portal.holders.end_visit(&first.visit).await.done();
     assert_no_session(&first).await;
-    assert!(second.is_admitted().await);
+    assert!(second.has_valid_session().await);
 }
 
 /// Opens more sessions, one millisecond apart.
@@ -143,26 +143,26 @@ async fn session_limit_of_50_evicts_least_recently_used() {
     let second = email_account(&app).await;
     open_sessions(&app, 48).await;
     app.advance(MINUTE);
-    assert!(first.is_admitted().await);
+    assert!(first.has_valid_session().await);
     assert_eq!(first.sessions().await, 50);
     open_sessions(&app, 1).await;
     assert_eq!(first.sessions().await, 50);
-    assert!(first.is_admitted().await, "it was seen a moment ago");
-    assert!(!second.is_admitted().await);
+    assert!(first.has_valid_session().await, "it was seen a moment ago");
+    assert!(!second.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn removing_a_factor_ends_the_other_sessions_that_it_opened() {
+async fn factor_removal_revokes_other_sessions_that_used_the_factor() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut token = ada.enrol_hotp().await;
-    let by_phone = app.visitor().await.sign_in_with_totp(&phone).await;
-    let by_token = app.visitor().await.sign_in_with(ADA, &crate::accounts::setup::hotp(&token.press())).await;
-    by_token.remove(&postern_core::factor::totp::KIND).await.done();
-    assert_no_session(&by_phone).await;
-    assert!(by_token.is_admitted().await);
-    assert_eq!(by_token.level().await, 2);
-    assert!(!ada.is_admitted().await, "it had passed the app as well");
+    let totp_session = app.visitor().await.sign_in_with_totp(&phone).await;
+    let hotp_session = app.visitor().await.sign_in_with(ADA, &crate::accounts::setup::hotp(&token.press())).await;
+    hotp_session.remove(&postern_core::factor::totp::KIND).await.done();
+    assert_no_session(&totp_session).await;
+    assert!(hotp_session.has_valid_session().await);
+    assert_eq!(hotp_session.level().await, 2);
+    assert!(!ada.has_valid_session().await, "it had passed the app as well");
 }
 
 #[tokio::test]
@@ -173,21 +173,21 @@ async fn factor_removal_lowers_level_of_current_session() {
     assert_eq!(ada.level().await, 3);
     ada.remove(&postern_core::factor::security_key::KIND).await.done();
     assert_eq!(ada.level().await, 2);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
     app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
     ada.remove(&postern_core::factor::totp::KIND).await.done();
     assert_eq!(ada.level().await, 1);
-    assert!(ada.is_admitted().await);
+    assert!(ada.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn factor_removal_ends_session_that_verified_no_remaining_factor() {
+async fn factor_removal_ends_current_session_if_it_used_no_other_factor() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     ada.enrol_hotp().await;
-    let by_phone = app.visitor().await.sign_in_with_totp(&phone).await;
-    by_phone.remove(&postern_core::factor::totp::KIND).await.done();
-    assert!(!by_phone.is_admitted().await);
+    let totp_session = app.visitor().await.sign_in_with_totp(&phone).await;
+    totp_session.remove(&postern_core::factor::totp::KIND).await.done();
+    assert!(!totp_session.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -195,8 +195,8 @@ async fn enrolling_second_factor_ends_email_only_sessions() {
     let app = TestApp::open().await;
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     second.enrol_totp().await;
-    assert!(!first.is_admitted().await);
-    assert!(second.is_admitted().await);
+    assert!(!first.has_valid_session().await);
+    assert!(second.has_valid_session().await);
 }
 
 #[tokio::test]
@@ -205,10 +205,10 @@ async fn address_change_ends_other_sessions() {
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     second.change_address(BOB).await;
     assert_no_session(&first).await;
-    assert!(second.is_admitted().await);
+    assert!(second.has_valid_session().await);
     let returning = app.visitor().await.sign_in(BOB).await;
     assert_eq!(returning.visit.session.holder, second.visit.session.holder);
-    // The former address stays restorable for seven days.
+    // The old email address is reserved for seven days, so that the change can be reverted.
     app.advance(HOUR * 24 * 7);
     let other = app.visitor().await.sign_in(ADA).await;
     assert_ne!(other.visit.session.holder, second.visit.session.holder);

@@ -13,13 +13,13 @@ use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{Email, FactorId, FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
+use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
 
 pub const BOB: &str = "bob@example.net";
 pub const MINUTE: Duration = Duration::from_mins(1);
 pub const HOUR: Duration = Duration::from_hours(1);
 /// How long a verification counts as recent.
-pub const FRESH: Duration = Duration::from_mins(10);
+pub const STEP_UP_WINDOW: Duration = Duration::from_mins(10);
 pub const MILLISECOND: Duration = Duration::from_millis(1);
 
 pub fn totp(digits: &str) -> FactorAnswer {
@@ -43,7 +43,7 @@ pub async fn email_account(app: &TestApp) -> Visitor {
     app.visitor().await.sign_in(ADA).await
 }
 
-/// An account with an authenticator app, which shows a code that was not used yet.
+/// Creates an account with a TOTP factor whose current code is unused.
 pub async fn with_totp(app: &TestApp) -> (Visitor, Phone) {
     let ada = email_account(app).await;
     let phone = ada.enrol_totp().await;
@@ -65,34 +65,34 @@ pub async fn with_key(app: &TestApp) -> (Visitor, Authenticator) {
     (ada, key)
 }
 
-/// An account with an app and a set of recovery codes.
+/// Creates an account with a TOTP factor and recovery codes.
 pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>) {
     let (ada, phone) = with_totp(app).await;
     let set = app.portal.recovery_codes.generate(&ada.visit).await.done();
     (ada, phone, plain_codes(&set))
 }
 
-/// Extracts the ticket from an email's "This wasn't me" link.
-pub fn ticket_of(email: &Email) -> Option<String> {
+/// Extracts the token from an email's "This wasn't me" link.
+pub fn link_token_in(email: &Email) -> Option<String> {
     let text = email.text.expose();
     text.lines().find_map(|line| line.strip_prefix("https://door.example.org/not-me?ticket=")).map(str::to_owned)
 }
 
-/// The ticket in the newest email that has one.
+/// Returns the most recently emailed "This wasn't me" link token.
 pub async fn ticket(app: &TestApp) -> String {
-    app.notifications().await.iter().rev().find_map(ticket_of).expect("a link in an email")
+    app.notifications().await.iter().rev().find_map(link_token_in).expect("a link in an email")
 }
 
-/// The ticket in the newest email to an address that has one.
-pub async fn ticket_to(app: &TestApp, address: &str) -> String {
+/// Returns the latest "This wasn't me" link token sent to `address`.
+pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
     let notifications = app.notifications().await;
     let mut to = notifications.iter().rev().filter(|email| email.to.to_string() == address);
-    to.find_map(ticket_of).expect("a link in an email")
+    to.find_map(link_token_in).expect("a link in an email")
 }
 
 impl TestApp {
-    /// Advances the clock by one millisecond less than `span`.
-    pub fn advance_almost(&self, duration: Duration) {
+    /// Advances the clock by one millisecond less than `duration`.
+    pub fn advance_to_just_before(&self, duration: Duration) {
         self.clock.set(self.now() + duration - MILLISECOND);
     }
 
@@ -102,8 +102,8 @@ impl TestApp {
         self.emails().await.into_iter().filter(notifications).collect()
     }
 
-    /// Returns the notification emails that the action causes.
-    pub async fn notifications_of<T>(&self, action: impl Future<Output = T>) -> Vec<Email> {
+    /// Returns the notification emails sent while `action` runs.
+    pub async fn notifications_sent_by<T>(&self, action: impl Future<Output = T>) -> Vec<Email> {
         let before = self.notifications().await.len();
         action.await;
         self.notifications().await.split_off(before)
@@ -129,10 +129,10 @@ impl Visitor {
     /// Requests a sign-in code and submits it.
     pub async fn try_sign_in(&self, address: &str) -> Result<SignInOutcome> {
         self.request_sign_in(address).await.done();
-        self.submit_sign_in_code(&self.mailed_code().await).await
+        self.submit_sign_in_code(&self.emailed_code().await).await
     }
 
-    /// Returns this browser with the session and device ids of a completed sign-in.
+    /// Returns a copy of this browser that uses the session and device IDs from `signed_in`.
     pub fn with_session(&self, signed_in: SignedIn) -> Self {
         let mut browser = self.clone();
         browser.visit.session = signed_in.session;
@@ -140,7 +140,7 @@ impl Visitor {
         browser
     }
 
-    /// Signs in with an email code alone.
+    /// Signs in with only an email code.
     pub async fn sign_in(&self, address: &str) -> Self {
         match self.try_sign_in(address).await.done() {
             SignInOutcome::SignedIn(signed_in) => self.with_session(signed_in),
@@ -148,14 +148,14 @@ impl Visitor {
         }
     }
 
-    /// Passes the email step and returns the browser with its pending sign-in.
+    /// Completes the email step of sign-in and returns a browser that still needs a second factor.
     pub async fn begin_sign_in(&self, address: &str) -> Self {
         let SignInOutcome::SecondFactorRequired(session) = self.try_sign_in(address).await.done() else {
             panic!("no second factor was required")
         };
-        let mut waiting = self.clone();
-        waiting.visit.session = session;
-        waiting
+        let mut pending_browser = self.clone();
+        pending_browser.visit.session = session;
+        pending_browser
     }
 
     pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<SignedIn> {
@@ -163,8 +163,8 @@ impl Visitor {
     }
 
     pub async fn sign_in_with(&self, address: &str, answer: &FactorAnswer) -> Self {
-        let waiting = self.begin_sign_in(address).await;
-        waiting.with_session(waiting.submit_factor(answer).await.done())
+        let pending_browser = self.begin_sign_in(address).await;
+        pending_browser.with_session(pending_browser.submit_factor(answer).await.done())
     }
 
     /// Signs in with a TOTP code and advances the clock to the next time step.
@@ -174,7 +174,7 @@ impl Visitor {
         browser
     }
 
-    /// Returns the key's assertion for the pending sign-in.
+    /// Returns a WebAuthn assertion for the pending sign-in.
     pub async fn key_assertion(&self, key: &mut Authenticator) -> FactorAnswer {
         let options = self.app.portal.security_keys.begin_sign_in_authentication(&self.visit).await.done();
         let options = serde_json::to_value(options).expect("JSON");
@@ -205,11 +205,11 @@ impl Visitor {
         token
     }
 
-    /// Waits out the resend interval and changes the account's address.
+    /// Advances the clock past the resend interval and changes the account's email address.
     pub async fn change_address(&self, address: &str) {
         self.app.advance(MINUTE / 2);
         self.app.portal.accounts.begin_address_change(&self.visit, address).await.done();
-        let digits = code(&self.mailed_code().await);
+        let digits = code(&self.emailed_code().await);
         self.app.portal.accounts.finish_address_change(&self.visit, &digits).await.done();
     }
 
@@ -219,17 +219,17 @@ impl Visitor {
     }
 
     /// Returns whether the session is still valid.
-    pub async fn is_admitted(&self) -> bool {
+    pub async fn has_valid_session(&self) -> bool {
         match self.app.portal.holders.touch_session(&self.visit).await {
             Ok(_) => true,
-            refused => {
-                assert_eq!(refused.refusal(), Refusal::NoSession);
+            rejected => {
+                assert_eq!(rejected.refusal(), Refusal::NoSession);
                 false
             }
         }
     }
 
-    /// How many sessions the account has.
+    /// Returns the account's session count.
     pub async fn sessions(&self) -> usize {
         self.app.portal.holders.load_visit_state(&self.visit).await.done().sessions().len()
     }

@@ -1,4 +1,4 @@
-//! Several authenticator apps of one account, each with a name.
+//! Accounts with multiple named authenticator apps.
 
 use postern_app::factors::totp::TotpEnrolment;
 use postern_core::engine::Result;
@@ -6,7 +6,7 @@ use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::{Hint, Refusal};
 
 use crate::accounts::setup::{MINUTE, with_totp};
-use crate::harness::{ExpectAnswer, Phone, TestApp, Visitor};
+use crate::harness::{Phone, ResultExt, TestApp, Visitor};
 
 impl Visitor {
     async fn start_named_totp(&self, name: &str) -> Result<TotpEnrolment> {
@@ -15,7 +15,7 @@ impl Visitor {
 
     async fn enrol_named_totp(&self, name: &str) -> Phone {
         let phone = Phone::scan(&self.start_named_totp(name).await.done());
-        assert!(self.pass_totp(&phone).await.done().confirmed_now);
+        assert!(self.submit_current_totp(&phone).await.done().confirmed_now);
         self.app.advance(MINUTE);
         phone
     }
@@ -27,7 +27,7 @@ impl Visitor {
 }
 
 #[tokio::test]
-async fn each_of_five_apps_signs_in_until_it_is_removed() {
+async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
     let app = TestApp::open().await;
     let (ada, first) = with_totp(&app).await;
     assert_eq!(ada.try_start_totp(Setting::default()).await.refusal(), Refusal::AlreadyEnrolled);
@@ -45,9 +45,9 @@ async fn each_of_five_apps_signs_in_until_it_is_removed() {
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
     app.portal.holders.remove_factor(&ada.visit, spare).await.done();
-    let refusal = ada.pass_totp(&second).await.refusal();
+    let refusal = ada.submit_current_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
-    ada.pass_totp(&first).await.done();
+    ada.submit_current_totp(&first).await.done();
     app.portal.totp.remove(&ada.visit).await.done();
     assert_eq!(ada.apps().await, ["Authenticator app", "Tablet", "Watch"], "the newest is removed");
 }
@@ -57,13 +57,13 @@ async fn existing_app_works_while_another_enrolment_is_pending() {
     let app = TestApp::open().await;
     let (ada, first) = with_totp(&app).await;
     let second = Phone::scan(&ada.start_named_totp("Spare phone").await.done());
-    assert!(!ada.pass_totp(&first).await.done().confirmed_now);
-    let refusal = ada.pass_totp(&first).await.refusal();
+    assert!(!ada.submit_current_totp(&first).await.done().confirmed_now);
+    let refusal = ada.submit_current_totp(&first).await.refusal();
     assert!(matches!(refusal, Refusal::Replayed { .. }), "the other app finds it wrong: {refusal:?}");
     let early = ada.submit_totp(&second.code_steps_away(4, app.now())).await.refusal();
     assert!(matches!(early, Refusal::Wrong { hint: Some(Hint::Clock { .. }), .. }), "{early:?}");
     assert_eq!(ada.apps().await, ["Authenticator app"]);
-    assert!(ada.pass_totp(&second).await.done().confirmed_now);
+    assert!(ada.submit_current_totp(&second).await.done().confirmed_now);
     assert_eq!(ada.apps().await, ["Authenticator app", "Spare phone"]);
 }
 

@@ -10,23 +10,23 @@ use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::Store;
 
 use crate::accounts::setup::{
-    BOB, FRESH, MILLISECOND, MINUTE, email_account, hotp, recovery, totp, with_hotp, with_key, with_recovery_codes,
-    with_totp,
+    BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, hotp, recovery, totp, with_hotp, with_key,
+    with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 #[tokio::test]
-async fn totp_sign_in_gives_level_2() {
+async fn totp_sign_in_grants_level_2() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let returning = app.visitor().await.sign_in_with_totp(&phone).await;
     assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
     assert_eq!(returning.level().await, 2);
-    assert!(returning.is_admitted().await);
+    assert!(returning.has_valid_session().await);
 }
 
 #[tokio::test]
-async fn hotp_sign_in_gives_level_2() {
+async fn hotp_sign_in_grants_level_2() {
     let app = TestApp::open().await;
     let (_, mut token) = with_hotp(&app).await;
     let returning = app.visitor().await.sign_in_with(ADA, &hotp(&token.press())).await;
@@ -34,7 +34,7 @@ async fn hotp_sign_in_gives_level_2() {
 }
 
 #[tokio::test]
-async fn security_key_sign_in_gives_level_3() {
+async fn security_key_sign_in_grants_level_3() {
     let app = TestApp::open().await;
     let (_, mut key) = with_key(&app).await;
     let visitor = app.visitor().await;
@@ -45,7 +45,7 @@ async fn security_key_sign_in_gives_level_3() {
 }
 
 #[tokio::test]
-async fn recovery_code_sign_in_gives_level_2() {
+async fn recovery_code_sign_in_grants_level_2() {
     let app = TestApp::open().await;
     let (_, _, codes) = with_recovery_codes(&app).await;
     let returning = app.visitor().await.sign_in_with(ADA, &recovery(&codes[3])).await;
@@ -62,7 +62,7 @@ async fn strongest_factor_is_offered_first_and_recovery_codes_last() {
     let pending = app.portal.sign_in.pending(&visitor.visit).await.done().expect("a pending sign-in");
     let kinds: Vec<_> = pending.choices.into_iter().map(|choice| choice.kind).collect();
     assert_eq!(kinds, [factor::security_key::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
-    assert_eq!(pending.expires_at, app.now() + FRESH);
+    assert_eq!(pending.expires_at, app.now() + STEP_UP_WINDOW);
 }
 
 #[tokio::test]
@@ -89,7 +89,7 @@ async fn pending_sign_in_expires_after_ten_minutes() {
     for is_in_time in [true, false] {
         let visitor = app.visitor().await;
         let visitor = visitor.begin_sign_in(ADA).await;
-        app.advance_almost(FRESH);
+        app.advance_to_just_before(STEP_UP_WINDOW);
         app.advance(if is_in_time { Duration::ZERO } else { MILLISECOND });
         let answer = visitor.submit_factor(&totp(&phone.code(app.now()))).await;
         if is_in_time {
@@ -103,15 +103,15 @@ async fn pending_sign_in_expires_after_ten_minutes() {
 }
 
 #[tokio::test]
-async fn pending_sign_in_expires_with_its_visit() {
+async fn pending_sign_in_expires_with_visitor_session() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let visitor = app.visitor().await;
     app.clock.set(visitor.visit.session.expires_at - MINUTE);
     let visitor = visitor.begin_sign_in(ADA).await;
     app.advance(MINUTE);
-    let right = totp(&phone.code(app.now()));
-    assert_eq!(visitor.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(visitor.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
 }
 
 #[tokio::test]
@@ -122,12 +122,12 @@ async fn cancelled_sign_in_cannot_be_completed() {
     let visitor = visitor.begin_sign_in(ADA).await;
     let mut visitor = visitor;
     visitor.visit.session = app.portal.sign_in.cancel(&visitor.visit).await.done();
-    let right = totp(&phone.code(app.now()));
-    assert_eq!(visitor.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(visitor.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
 }
 
 #[tokio::test]
-async fn second_factor_before_email_code_is_refused_and_not_counted() {
+async fn second_factor_before_email_code_is_rejected_and_not_counted() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let eve = app.visitor().await;
@@ -155,8 +155,8 @@ async fn failed_attempts_are_counted_per_account_across_sessions() {
     }
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let right = totp(&phone.code(app.now()));
-    assert!(matches!(visitor.submit_factor(&right).await.refusal(), Refusal::Throttled { .. }));
+    let correct_code = totp(&phone.code(app.now()));
+    assert!(matches!(visitor.submit_factor(&correct_code).await.refusal(), Refusal::Throttled { .. }));
     app.advance(MINUTE / 2);
     visitor.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
@@ -168,7 +168,7 @@ async fn unconfirmed_factor_is_neither_required_nor_accepted() {
     let unconfirmed = ada.start_totp().await;
     let returning = app.visitor().await.sign_in(ADA).await;
     assert_eq!(returning.level().await, 1);
-    // It is also rejected once the account has a confirmed factor.
+    // The unconfirmed factor is still rejected after another factor is confirmed.
     let mut token = ada.enrol_hotp().await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
@@ -185,7 +185,7 @@ async fn factor_enrolled_during_sign_in_is_required() {
     visitor.request_sign_in(ADA).await.done();
     ada.try_start_totp(Setting::default()).await.done();
     ada.enrol_totp().await;
-    let answer = visitor.submit_sign_in_code(&visitor.mailed_code().await).await.done();
+    let answer = visitor.submit_sign_in_code(&visitor.emailed_code().await).await.done();
     assert!(matches!(answer, postern_app::sign_in::SignInOutcome::SecondFactorRequired(_)));
 }
 
@@ -210,12 +210,12 @@ async fn pending_sign_in_fails_after_account_deletion() {
     let eve = app.visitor().await;
     let eve = eve.begin_sign_in(ADA).await;
     app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
-    let right: FactorAnswer = totp(&phone.code(app.now()));
-    assert_eq!(eve.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
+    let correct_code: FactorAnswer = totp(&phone.code(app.now()));
+    assert_eq!(eve.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.sign_in.pending(&eve.visit).await.done().is_none());
-    // It also fails for a new account with the same address.
+    // The pending sign-in stays invalid after the account is recreated with the same email address.
     app.visitor().await.sign_in(ADA).await;
-    assert_eq!(eve.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
+    assert_eq!(eve.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
 }
 
 #[tokio::test]
@@ -230,7 +230,7 @@ async fn known_and_unknown_addresses_cause_equal_store_calls() {
             let before = app.store.calls();
             visitor.request_sign_in(address).await.done();
             let after_request = app.store.calls();
-            let wrong = visitor.wrong_mailed_code().await;
+            let wrong = visitor.wrong_emailed_code().await;
             let before_submit = app.store.calls();
             visitor.submit_sign_in_code(&wrong).await.refusal();
             app.portal.email_codes.pending(&visitor.visit, Purpose::SignIn).await.done();
@@ -248,6 +248,6 @@ async fn email_code_is_rejected_as_the_second_factor() {
     let visitor = app.visitor().await.begin_sign_in(ADA).await;
     app.advance(MINUTE);
     visitor.request_code(ADA).await.done();
-    let answer = FactorAnswer::new(factor::email_code::KIND, visitor.mailed_code().await);
+    let answer = FactorAnswer::new(factor::email_code::KIND, visitor.emailed_code().await);
     assert_eq!(visitor.submit_factor(&answer).await.refusal(), Refusal::NotEnrolled);
 }

@@ -3,7 +3,7 @@
 use postern_core::model::{EventKind, NextAttempt, Refusal};
 
 use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 #[tokio::test]
 async fn five_failed_second_factor_attempts_notify_owner_once() {
@@ -12,13 +12,13 @@ async fn five_failed_second_factor_attempts_notify_owner_once() {
     let thief = app.visitor().await;
     let thief = thief.begin_sign_in(ADA).await;
     let wrong = || totp(&phone.wrong_code(app.now()));
-    let emails = app.notifications_of(async {
+    let emails = app.notifications_sent_by(async {
         for _ in 0..4 {
             thief.submit_factor(&wrong()).await.refusal();
         }
     });
     assert!(emails.await.is_empty());
-    let emails = app.notifications_of(async {
+    let emails = app.notifications_sent_by(async {
         for _ in 0..2 {
             thief.submit_factor(&wrong()).await.refusal();
             app.advance(MINUTE);
@@ -80,14 +80,15 @@ async fn browser_known_to_one_account_is_new_to_another() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
-    let emails = app.notifications_of(async { bob.new_session().await.sign_in(ADA).await }).await;
+    let emails = app.notifications_sent_by(async { bob.new_session().await.sign_in(ADA).await }).await;
     assert_eq!(emails.len(), 1, "Bob's device id must not suppress Ada's email");
     app.advance(MINUTE);
-    let both = bob.new_session().await.sign_in(ADA).await;
-    assert_eq!(both.visit.browser.devices.len(), 2, "the browser is known to both, once each");
+    let shared_browser = bob.new_session().await.sign_in(ADA).await;
+    assert_eq!(shared_browser.visit.browser.devices.len(), 2, "the browser is known to both, once each");
     for address in [ADA, BOB, ADA, BOB] {
         app.advance(MINUTE);
-        let emails = app.notifications_of(async { both.new_session().await.sign_in(address).await }).await;
+        let emails =
+            app.notifications_sent_by(async { shared_browser.new_session().await.sign_in(address).await }).await;
         assert!(emails.len() <= 1);
     }
 }
@@ -97,7 +98,7 @@ async fn device_id_rotates_at_each_sign_in() {
     let app = TestApp::open().await;
     let first = email_account(&app).await;
     app.advance(MINUTE);
-    let emails = app.notifications_of(async {
+    let emails = app.notifications_sent_by(async {
         let second = first.new_session().await.sign_in(ADA).await;
         assert_ne!(second.visit.browser.devices, first.visit.browser.devices);
         assert_eq!(second.visit.browser.devices.len(), 1);
@@ -107,6 +108,6 @@ async fn device_id_rotates_at_each_sign_in() {
     assert!(emails.await.is_empty());
     app.advance(MINUTE);
     // The old device id is no longer recognised.
-    let emails = app.notifications_of(async { first.new_session().await.sign_in(ADA).await }).await;
+    let emails = app.notifications_sent_by(async { first.new_session().await.sign_in(ADA).await }).await;
     assert_eq!(emails.len(), 1);
 }

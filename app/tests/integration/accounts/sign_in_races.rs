@@ -7,36 +7,36 @@ use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
 
 use crate::accounts::setup::{BOB, MINUTE, email_account, recovery, totp, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, after, code, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, after, code, concurrently};
 
-const RACERS: usize = 50;
+const CONCURRENT_REQUESTS: usize = 50;
 
 /// Counts the successes and asserts that there was no internal error.
-fn count_accepted(answers: &[Result<SignedIn>]) -> usize {
+fn count_accepted(results: &[Result<SignedIn>]) -> usize {
     assert!(
-        !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
-        "internal error in {answers:?}"
+        !results.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
+        "internal error in {results:?}"
     );
-    answers.iter().filter(|answer| answer.is_ok()).count()
+    results.iter().filter(|answer| answer.is_ok()).count()
 }
 
 /// Returns browsers with a pending sign-in.
 async fn pending_sign_ins(app: &TestApp, browsers: usize) -> Vec<Visitor> {
-    let mut waiting = Vec::new();
+    let mut pending_browser = Vec::new();
     for _ in 0..browsers {
         let visitor = app.visitor().await;
         let visitor = visitor.begin_sign_in(ADA).await;
-        waiting.push(visitor);
+        pending_browser.push(visitor);
     }
-    waiting
+    pending_browser
 }
 
 /// Submits one code concurrently from 50 tabs of ten browsers, across two instances.
 async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Result<SignedIn>> {
     let browsers = pending_sign_ins(app, 10).await;
     let instances = [app.clone(), app.second_instance().await];
-    concurrently((0..RACERS).map(|racer| {
-        let tab = browsers[racer % browsers.len()].via(&instances[racer / 25]);
+    concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
+        let tab = browsers[task_index % browsers.len()].via(&instances[task_index / 25]);
         let answer = if is_recovery_code { recovery(input) } else { totp(input) };
         async move { tab.submit_factor(&answer).await }
     }))
@@ -47,19 +47,19 @@ async fn race(app: &TestApp, input: &str, is_recovery_code: bool) -> Vec<Result<
 async fn concurrent_uses_of_totp_code_open_one_session() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    let answers = race(&app, &phone.code(app.now()), false).await;
-    assert_eq!(count_accepted(&answers), 1);
+    let results = race(&app, &phone.code(app.now()), false).await;
+    assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
     let replayed = |answer: &&Result<SignedIn>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
-    assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
+    assert!(results.iter().filter(replayed).count() >= 4, "the race was not run: {results:?}");
 }
 
 #[tokio::test]
 async fn concurrent_uses_of_recovery_code_open_one_session() {
     let app = TestApp::open().await;
-    let (ada, _, is_recovery_code) = with_recovery_codes(&app).await;
-    let answers = race(&app, &is_recovery_code[0], true).await;
-    assert_eq!(count_accepted(&answers), 1);
+    let (ada, _, codes) = with_recovery_codes(&app).await;
+    let results = race(&app, &codes[0], true).await;
+    assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!(state.recovery_codes_left().expect("a readable set"), Some((9, 10)));
@@ -71,20 +71,20 @@ async fn concurrent_uses_of_email_code_open_one_session() {
     let ada = email_account(&app).await;
     let visitor = app.visitor().await;
     visitor.request_sign_in(ADA).await.done();
-    let digits = visitor.mailed_code().await;
+    let digits = visitor.emailed_code().await;
     let instances = [app.clone(), app.second_instance().await];
-    let answers = concurrently((0..RACERS).map(|racer| {
-        let (tab, digits) = (visitor.via(&instances[racer % 2]), digits.clone());
+    let results = concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
+        let (tab, digits) = (visitor.via(&instances[task_index % 2]), digits.clone());
         async move { tab.submit_sign_in_code(&digits).await }
     }))
     .await;
-    assert_eq!(answers.iter().filter(|answer| matches!(answer, Ok(SignInOutcome::SignedIn(_)))).count(), 1);
-    assert!(!answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))));
+    assert_eq!(results.iter().filter(|answer| matches!(answer, Ok(SignInOutcome::SignedIn(_)))).count(), 1);
+    assert!(!results.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))));
     assert_eq!(ada.sessions().await, 2);
 }
 
 /// Races a sign-in against `change` at various offsets and asserts that no session survives. Returns how many sign-ins
-/// were accepted and refused.
+/// were accepted and rejected.
 async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn(Visitor) -> F) -> (usize, usize) {
     let (mut successes, mut refusals) = (0, 0);
     for (sign_in_delay, change_delay) in
@@ -95,9 +95,10 @@ async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn
         app.advance(MINUTE);
         let visitor = app.visitor().await;
         let visitor = visitor.begin_sign_in(ADA).await;
-        let right = totp(&phone.code(app.now()));
+        let correct_code = totp(&phone.code(app.now()));
         let (browser, change) = (visitor.clone(), change(ada));
-        let sign_in_task = tokio::spawn(after(sign_in_delay, async move { browser.submit_factor(&right).await }));
+        let sign_in_task =
+            tokio::spawn(after(sign_in_delay, async move { browser.submit_factor(&correct_code).await }));
         let change_task = tokio::spawn(after(change_delay, change));
         let (signed_in, changed) = (sign_in_task.await.expect("no panic"), change_task.await.expect("no panic"));
         assert!(changed, "the change must succeed");
@@ -105,13 +106,13 @@ async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn
             Ok(signed_in) => {
                 successes += 1;
                 assert!(
-                    !visitor.with_session(signed_in).is_admitted().await,
+                    !visitor.with_session(signed_in).has_valid_session().await,
                     "both, after {sign_in_delay} or {change_delay} calls"
                 );
             }
-            refused => {
+            rejected => {
                 refusals += 1;
-                let refusal = refused.refusal();
+                let refusal = rejected.refusal();
                 assert!(matches!(refusal, Refusal::NotEnrolled | Refusal::NoSignIn), "{refusal:?}");
             }
         }
@@ -129,7 +130,7 @@ async fn sign_in_racing_with_factor_removal_leaves_no_session() {
 async fn sign_in_racing_with_address_change_leaves_no_session() {
     let change = |ada: Visitor| async move {
         ada.app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
-        let digits = code(&ada.mailed_code().await);
+        let digits = code(&ada.emailed_code().await);
         ada.app.portal.accounts.finish_address_change(&ada.visit, &digits).await.is_ok()
     };
     let (successes, refusals) = race_sign_in(change).await;

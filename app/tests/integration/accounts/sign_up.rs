@@ -6,10 +6,10 @@ use postern_core::model::{EventKind, Refusal};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
 use crate::accounts::setup::{BOB, MINUTE, email_account};
-use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 
 #[tokio::test]
-async fn first_sign_in_makes_an_account_at_level_one() {
+async fn first_sign_in_creates_account_at_level_1() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let ada = visitor.sign_in(ADA).await;
@@ -21,11 +21,11 @@ async fn first_sign_in_makes_an_account_at_level_one() {
 }
 
 #[tokio::test]
-async fn next_sign_in_in_any_spelling_opens_the_same_account() {
+async fn sign_in_email_address_is_case_insensitive() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let again = app.visitor().await.sign_in("ada.BYRON@EXAMPLE.org").await;
-    assert_eq!(again.visit.session.holder, ada.visit.session.holder);
+    let second_session = app.visitor().await.sign_in("ada.BYRON@EXAMPLE.org").await;
+    assert_eq!(second_session.visit.session.holder, ada.visit.session.holder);
     let bob = app.visitor().await.sign_in(BOB).await;
     assert_ne!(bob.visit.session.holder, ada.visit.session.holder);
 }
@@ -37,9 +37,9 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
     for _ in 0..5 {
         let browser = app.visitor().await;
         browser.request_sign_in(ADA).await.done();
-        browsers.push((browser.clone(), browser.mailed_code().await));
+        browsers.push((browser.clone(), browser.emailed_code().await));
     }
-    let answers = concurrently(browsers.into_iter().map(|(browser, digits)| async move {
+    let results = concurrently(browsers.into_iter().map(|(browser, digits)| async move {
         match browser.submit_sign_in_code(&digits).await {
             Ok(SignInOutcome::SignedIn(signed_in)) => Some(browser.with_session(signed_in)),
             other => {
@@ -49,13 +49,13 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
         }
     }))
     .await;
-    let sessions: Vec<_> = answers.into_iter().flatten().collect();
+    let sessions: Vec<_> = results.into_iter().flatten().collect();
     assert!(!sessions.is_empty());
     app.advance(MINUTE);
     let later = app.visitor().await.sign_in(ADA).await;
     for session in &sessions {
         assert_eq!(session.visit.session.holder, later.visit.session.holder);
-        assert!(session.is_admitted().await);
+        assert!(session.has_valid_session().await);
     }
     assert_eq!(
         app.notifications()
@@ -73,11 +73,11 @@ async fn closed_sign_up_is_revealed_only_after_correct_code() {
     let visitor = app.visitor().await;
     visitor.request_sign_in(ADA).await.done();
     assert!(matches!(
-        visitor.submit_sign_in_code(&visitor.wrong_mailed_code().await).await.refusal(),
+        visitor.submit_sign_in_code(&visitor.wrong_emailed_code().await).await.refusal(),
         Refusal::Wrong { .. }
     ));
-    let right = visitor.mailed_code().await;
-    assert_eq!(visitor.submit_sign_in_code(&right).await.refusal(), Refusal::SignUpClosed);
+    let correct_code = visitor.emailed_code().await;
+    assert_eq!(visitor.submit_sign_in_code(&correct_code).await.refusal(), Refusal::SignUpClosed);
     assert_eq!(visitor.level().await, 0);
     assert!(app.notifications().await.is_empty());
 }
@@ -87,8 +87,8 @@ async fn closed_sign_up_allows_existing_accounts() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let closed = app.restarted(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
-    let again = closed.visitor().await.sign_in(ADA).await;
-    assert_eq!(again.visit.session.holder, ada.visit.session.holder);
+    let second_session = closed.visitor().await.sign_in(ADA).await;
+    assert_eq!(second_session.visit.session.holder, ada.visit.session.holder);
 }
 
 #[tokio::test]
@@ -110,18 +110,18 @@ async fn sign_in_discards_visitor_factors() {
 }
 
 #[tokio::test]
-async fn allow_list_applies_to_normalised_address_on_change() {
+async fn email_change_checks_allow_list_against_normalised_address() {
     let listed = ["example.org", "b\u{fc}cher.example"].map(|text| AllowListEntry::parse(text).expect(text));
     let settings = Settings { sign_up: SignUp::Listed(listed.into()), ..Settings::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     app.advance(MINUTE);
-    let elsewhere = app.portal.accounts.begin_address_change(&ada.visit, "ada@ex\u{430}mple.org").await;
-    assert_eq!(elsewhere.refusal(), Refusal::SignUpClosed);
+    let homograph_result = app.portal.accounts.begin_address_change(&ada.visit, "ada@ex\u{430}mple.org").await;
+    assert_eq!(homograph_result.refusal(), Refusal::SignUpClosed);
     ada.change_address("ada@xn--bcher-kva.example").await;
     app.advance(MINUTE);
-    let again = app.visitor().await.sign_in("\u{feff}Ada@B\u{fc}cher.example\u{200b}").await;
-    assert_eq!(again.visit.session.holder, ada.visit.session.holder);
+    let second_session = app.visitor().await.sign_in("\u{feff}Ada@B\u{fc}cher.example\u{200b}").await;
+    assert_eq!(second_session.visit.session.holder, ada.visit.session.holder);
     app.advance(MINUTE);
     assert_eq!(
         app.portal.accounts.begin_address_change(&ada.visit, "ada@b\u{fc}cher.example").await.refusal(),

@@ -1,6 +1,6 @@
-//! Checks the guarantees G1 to G5 of `docs/security.md` against the real use cases. An owner, an attacker, an operator
-//! and the clock act in random order. The model records only who holds what and what was revoked; it does not use the
-//! policy under test. Every new way to sign in or to change an account must become an [`Action`] or an [`Event`].
+//! Model-based test of security guarantees G1 to G5 in `docs/security.md`. Owner, attacker, operator and clock events
+//! run in random order. The model tracks only credential ownership and revocation, independently of the policy under
+//! test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
 use std::time::Duration;
 
@@ -20,17 +20,17 @@ use proptest::sample::{Index, select};
 use serde_json::json;
 
 use super::app_passwords::{CALENDAR, WIKI, send};
-use super::setup::{FRESH, HOUR, MINUTE, email_account, hotp, plain_codes, recovery, ticket_of, totp};
+use super::setup::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, hotp, link_token_in, plain_codes, recovery, totp};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
+use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
 
-/// What the attacker has besides all of the account's mailboxes and every link that was sent to them.
+/// The attacker's capabilities, in addition to reading all email sent to the account.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Threat {
     MailboxOnly,
-    /// Every TOTP, HOTP and recovery code of the owner.
+    /// The attacker can phish any of the owner's TOTP, HOTP and recovery codes.
     RelayedCodes,
-    /// Copies of session cookies whose proofs are older than 10 minutes.
+    /// The attacker can steal cookies for sessions last verified more than 10 minutes ago.
     StaleCookie,
 }
 
@@ -40,7 +40,7 @@ enum Actor {
     Attacker,
 }
 
-/// What the owner or the attacker tries. An [`Index`] selects the factor, address or link.
+/// An operation attempted by the owner or attacker. An [`Index`] selects the factor, email address or link.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Action {
     SignIn,
@@ -96,7 +96,7 @@ struct Credential {
     id: FactorId,
     device: Device,
     holder: Actor,
-    /// The step that added, kept or approved it.
+    /// The model step at which the credential was added, reinstated or approved.
     step: usize,
     status: Status,
     is_approved_key: bool,
@@ -105,8 +105,8 @@ struct Credential {
 struct Link {
     ticket: String,
     step: usize,
-    /// Until when a report with it must succeed; `None` if it may have been used up.
-    works_until: Option<Timestamp>,
+    /// The link must stay valid until this time. `None` if it may already have been invalidated.
+    valid_until: Option<Timestamp>,
 }
 
 struct Model {
@@ -116,27 +116,27 @@ struct Model {
     /// The current browser of each [`Actor`].
     browsers: [Visitor; 2],
     address: String,
-    /// Each with the step that replaced it.
+    /// Previous email addresses, each with the model step at which it was replaced.
     former_addresses: Vec<(String, usize)>,
     credentials: Vec<Credential>,
     links: Vec<Link>,
     emails_read: usize,
     sessions: Vec<Visitor>,
     app_passwords: Vec<String>,
-    /// How many of `sessions` and of `app_passwords`, from the first on, are revoked.
+    /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
     revoked: (usize, usize),
     /// The session that began the last TOTP enrolment.
     enrolling: Option<SessionHandle>,
-    /// The session, time and step of the last recovery. The factors that it enrols belong to that step.
+    /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
     recovery: Option<(SessionHandle, Timestamp, usize)>,
     backup: Option<Snapshot>,
-    /// Who added the first key since the owner last gave up all approved keys. It is trusted on first use.
+    /// Who registered the first security key, which is trusted on first use. Reset when no approved key remains.
     first_key: Option<Actor>,
-    /// Whether the account was deleted or lost its last second factor by choice, which ends the guarantees.
-    is_over: bool,
+    /// Whether the run has ended because the account or its last second factor was deliberately removed.
+    is_finished: bool,
 }
 
-/// Returns the result of a use case, or `None` if it was refused.
+/// Returns the result of a use case, or `None` if it was rejected.
 fn accepted<T>(answer: Result<T>) -> Option<T> {
     match answer {
         Err(UseCaseError::InternalError(error)) => panic!("{error}"),
@@ -165,7 +165,7 @@ impl Model {
             recovery: None,
             backup: None,
             first_key: None,
-            is_over: false,
+            is_finished: false,
         }
     }
 
@@ -182,8 +182,8 @@ impl Model {
         (!matching.is_empty()).then(|| *index.get(&matching))
     }
 
-    /// Chooses a credential that the actor can answer with. The attacker also tries revoked ones.
-    fn choose_own(&self, actor: Actor, index: Index) -> Option<usize> {
+    /// Picks a credential available to `actor`. The attacker also tries revoked credentials.
+    fn choose_credential(&self, actor: Actor, index: Index) -> Option<usize> {
         self.choose(index, |it| match actor {
             Actor::Owner => it.holder == actor && it.status == Status::Usable,
             Actor::Attacker => {
@@ -220,7 +220,7 @@ impl Model {
         self.sessions.push(self.browsers[actor as usize].clone());
     }
 
-    /// Applies the id rotation that a use case asks for, which invalidates a copy of the owner's cookie.
+    /// Simulates session ID rotation, which invalidates the attacker's stolen cookie.
     async fn rotate(&mut self, actor: Actor, needs_new_id: bool) {
         if needs_new_id && actor == Actor::Owner && self.browsers[0].visit.session == self.browsers[1].visit.session {
             self.browsers[1] = self.app.visitor().await;
@@ -238,16 +238,16 @@ impl Model {
             .for_each(|it| it.status = status);
     }
 
-    fn use_up_links(&mut self, since: usize) {
-        self.links.iter_mut().filter(|link| link.step >= since).for_each(|link| link.works_until = None);
+    fn invalidate_links(&mut self, since: usize) {
+        self.links.iter_mut().filter(|link| link.step >= since).for_each(|link| link.valid_until = None);
     }
 
     fn record_report(&mut self, since: usize) {
         self.revoke_access();
         self.set_status(Status::Suspended, |it| it.step >= since);
-        // Earlier links stay usable only if they are about a factor that this report does not reach.
+        // An earlier "This wasn't me" link stays valid only if it covers a factor that was not just suspended.
         let last_added = self.credentials.iter().map(|it| it.step).filter(|step| *step < since).max();
-        self.use_up_links(last_added.map_or(0, |step| step + 1));
+        self.invalidate_links(last_added.map_or(0, |step| step + 1));
     }
 
     fn record_address(&mut self, address: String) {
@@ -258,7 +258,7 @@ impl Model {
     async fn sign_in(&mut self, actor: Actor, address: &str, trust: bool, index: Option<Index>) -> Option<()> {
         let mut browser = self.browsers[actor as usize].new_session().await;
         accepted(browser.request_sign_in(address).await)?;
-        let signed_in = match accepted(browser.submit_sign_in_code(&browser.mailed_code().await).await)? {
+        let signed_in = match accepted(browser.submit_sign_in_code(&browser.emailed_code().await).await)? {
             SignInOutcome::SignedIn(signed_in) => signed_in,
             SignInOutcome::SecondFactorRequired(session) => {
                 browser.visit.session = session;
@@ -276,7 +276,7 @@ impl Model {
         trust: bool,
         index: Index,
     ) -> Option<SignedIn> {
-        let at = self.choose_own(actor, index)?;
+        let at = self.choose_credential(actor, index)?;
         let answer = self.answer(at, browser).await?;
         let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.visit, &answer, trust).await)?;
         self.assert_usable(at);
@@ -326,14 +326,14 @@ impl Model {
                 let link = index.get(&self.links);
                 let report =
                     accepted(self.app.portal.reports.report(&self.app.visitor().await.visit, &link.ticket).await);
-                assert!(report.is_some() || link.works_until <= Some(self.app.now()), "G3: a report link was disarmed");
+                assert!(report.is_some() || link.valid_until <= Some(self.app.now()), "G3: a report link was disarmed");
                 report?;
                 self.record_report(link.step);
                 Some(())
             }
             _ => {
                 let browser = &self.browsers[actor as usize];
-                if !browser.visit.is_signed_in() || !browser.is_admitted().await {
+                if !browser.visit.is_signed_in() || !browser.has_valid_session().await {
                     self.sign_in(actor, &address, false, Some(index)).await?;
                     self.next_step().await;
                 }
@@ -347,11 +347,11 @@ impl Model {
     async fn change(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
         let (browser, portal) = (self.browsers[actor as usize].clone(), self.app.portal.clone());
         let visit = &browser.visit;
-        let may_vouch = |it: &Credential| actor == Actor::Attacker || it.holder == actor;
+        let may_approve = |it: &Credential| actor == Actor::Attacker || it.holder == actor;
         let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
         match action {
             Action::StepUp => {
-                let at = self.choose_own(actor, index)?;
+                let at = self.choose_credential(actor, index)?;
                 let passed = accepted(portal.sign_in.step_up(visit, &self.answer(at, &browser).await?).await)?;
                 self.assert_usable(at);
                 self.rotate(actor, passed.elevated).await;
@@ -362,19 +362,20 @@ impl Model {
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
                 self.credentials[at].status = Status::Removed;
-                let mut left = self.credentials.iter().filter(|it| it.status != Status::Removed);
-                if was_approved && !left.clone().any(|it| it.is_approved_key) {
+                let mut remaining = self.credentials.iter().filter(|it| it.status != Status::Removed);
+                if was_approved && !remaining.clone().any(|it| it.is_approved_key) {
                     self.first_key = None;
                 }
-                self.is_over = self.first_key.is_none() && left.all(|it| matches!(it.device, Device::RecoveryCodes(_)));
+                self.is_finished =
+                    self.first_key.is_none() && remaining.all(|it| matches!(it.device, Device::RecoveryCodes(_)));
             }
             Action::Keep => {
-                let at = self.choose(index, |it| it.status == Status::Suspended && may_vouch(it))?;
+                let at = self.choose(index, |it| it.status == Status::Suspended && may_approve(it))?;
                 accepted(portal.accounts.keep_factor(visit, self.credentials[at].id).await)?;
                 (self.credentials[at].status, self.credentials[at].step) = (Status::Usable, self.step);
             }
             Action::Approve => {
-                let at = self.choose(index, |it| matches!(it.device, Device::Key(_)) && may_vouch(it))?;
+                let at = self.choose(index, |it| matches!(it.device, Device::Key(_)) && may_approve(it))?;
                 accepted(portal.accounts.approve_key(visit, &self.fingerprint(at).await?).await)?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
                 self.record_approval(at);
@@ -386,14 +387,14 @@ impl Model {
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
                 accepted(portal.accounts.begin_address_change(visit, &address).await)?;
-                accepted(portal.accounts.finish_address_change(visit, &code(&browser.mailed_code().await)).await)?;
+                accepted(portal.accounts.finish_address_change(visit, &code(&browser.emailed_code().await)).await)?;
                 assert!(!is_g2_violated, "G2: the attacker changed the address");
                 self.record_address(address);
             }
             Action::DeleteAccount => {
                 accepted(portal.accounts.delete(visit, &self.address, false).await)?;
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
-                self.is_over = true;
+                self.is_finished = true;
                 self.app.advance(HOUR);
                 self.sign_in(Actor::Attacker, &self.address.clone(), false, None).await;
             }
@@ -415,7 +416,7 @@ impl Model {
                 if action == Action::BeginTotp {
                     return Some(());
                 }
-                let passed = accepted(browser.pass_totp(&phone).await)?;
+                let passed = accepted(browser.submit_current_totp(&phone).await)?;
                 (passed.factor, Device::Totp(phone), passed.elevated)
             }
             Action::AddHotp => {
@@ -428,8 +429,8 @@ impl Model {
             Action::AddKey => {
                 let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
                 let options = json!(accepted(portal.security_keys.begin_registration(visit, None).await)?);
-                let answer =
-                    RegistrationResponse::parse(&key.create(&options, ORIGIN, |_| {}).to_string()).expect("an answer");
+                let answer = RegistrationResponse::parse(&key.create(&options, ORIGIN, |_| {}).to_string())
+                    .expect("a valid response");
                 let added = accepted(portal.security_keys.finish_registration(visit, &answer, None).await)?;
                 (added.id, Device::Key(key), added.elevated)
             }
@@ -448,8 +449,9 @@ impl Model {
         if action == Action::AddKey {
             self.first_key.get_or_insert(actor);
         }
-        let recovery =
-            self.recovery.filter(|(session, at, _)| *session == visit.session.handle && self.app.now() <= *at + FRESH);
+        let recovery = self
+            .recovery
+            .filter(|(session, at, _)| *session == visit.session.handle && self.app.now() <= *at + STEP_UP_WINDOW);
         self.credentials.push(Credential {
             id,
             device,
@@ -473,9 +475,9 @@ impl Model {
         self.first_key.get_or_insert(key.holder);
     }
 
-    /// Sends forged passkey assertions and uses up the address's email budget, then checks G5.
+    /// Forges passkey assertions and exhausts the email rate limit, then checks that the owner is not locked out (G5).
     async fn flood(&mut self, index: Index) -> Option<()> {
-        let at = self.choose_own(Actor::Owner, index)?;
+        let at = self.choose_credential(Actor::Owner, index)?;
         let Device::Key(key) = &self.credentials[at].device else { return None };
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
         let before = self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons;
@@ -504,7 +506,7 @@ impl Model {
             Event::Act(actor, action) => self.act(actor, action, index).await?,
             Event::Wait(duration) => self.app.advance(duration),
             Event::StealCookie if self.threat == Threat::StaleCookie => {
-                self.app.advance(FRESH);
+                self.app.advance(STEP_UP_WINDOW);
                 self.browsers[1].visit.session = self.browsers[0].visit.session.clone();
                 self.sign_in(Actor::Owner, &address.to_string(), false, Some(index).filter(|it| it.index(2) == 0))
                     .await;
@@ -530,16 +532,16 @@ impl Model {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.set_address(&address, &self.mail_address()).await.done();
                 self.revoke_access();
-                self.use_up_links(0);
+                self.invalidate_links(0);
             }
             Event::OwnerRecovers => {
-                let ticket = self.app.recovery_ticket(&self.address).await;
+                let ticket = self.app.issue_recovery_token(&self.address).await;
                 self.sign_in(Actor::Attacker, &address.to_string(), false, None).await;
                 let browser = self.app.visitor().await;
                 let signed_in = accepted(browser.redeem(&ticket).await)?;
                 self.set_status(Status::Removed, |it| it.status == Status::Suspended);
                 self.revoke_access();
-                self.use_up_links(0);
+                self.invalidate_links(0);
                 self.open_session(Actor::Owner, &browser, signed_in);
                 self.recovery = Some((self.browsers[0].visit.session.handle, self.app.now(), self.step));
                 self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
@@ -552,14 +554,15 @@ impl Model {
         Some(())
     }
 
-    /// Collects the links of new emails, and waits for the next TOTP step.
+    /// Collects links from new emails and advances the clock to the next TOTP time step.
     async fn next_step(&mut self) {
         let emails = self.app.emails().await;
         for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
-            // A digest arrives after the steps that it is about; `reports.rs` tests its link.
-            let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains("More changes to your account"));
-            let works_until = Some(email.created_at + HOUR * 24 * 7);
-            self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, works_until }));
+            // Skips digest emails, which cover earlier model steps. `reports.rs` tests their links.
+            let ticket =
+                link_token_in(email).filter(|_| !email.subject.expose().contains("More changes to your account"));
+            let valid_until = Some(email.created_at + HOUR * 24 * 7);
+            self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, valid_until }));
         }
         self.step += 1;
         self.app.advance(MINUTE / 2);
@@ -567,7 +570,7 @@ impl Model {
 
     async fn check_invariants(&self) {
         for session in &self.sessions[..self.revoked.0] {
-            assert!(!session.is_admitted().await, "G3, G4: a revoked session works");
+            assert!(!session.has_valid_session().await, "G3, G4: a revoked session works");
         }
         for password in &self.app_passwords[..self.revoked.1] {
             assert!(send(&self.app, WIKI, password).await.is_err(), "G3, G4: a revoked app password works");
@@ -612,7 +615,7 @@ fn event() -> impl Strategy<Value = Event> {
     ]
 }
 
-/// Runs random sequences of up to 40 events against an account that begins with a TOTP app, a key or both.
+/// Runs random sequences of up to 40 events against an account that starts with TOTP, a security key or both.
 fn check(threat: Threat, cases: u32) {
     let factors = select(vec![vec![Action::AddTotp], vec![Action::AddKey], vec![Action::AddTotp, Action::AddKey]]);
     let events = prop::collection::vec((event(), any::<Index>()), 1..=40);
@@ -633,7 +636,7 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
     model.app.advance(HOUR * 24 * age_days);
     for (event, index) in events {
         model.apply(*event, *index).await;
-        if model.is_over {
+        if model.is_finished {
             break;
         }
         model.next_step().await;
@@ -642,14 +645,14 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
 }
 
 #[test]
-fn guarantees_hold_in_a_few_sequences() {
+fn security_guarantees_hold_for_small_random_sample() {
     for threat in [Threat::MailboxOnly, Threat::RelayedCodes, Threat::StaleCookie] {
         check(threat, 8);
     }
 }
 
 #[test]
-fn slow_guarantees_hold_against_a_mailbox_reader() {
+fn slow_guarantees_hold_against_compromised_mailbox() {
     check(Threat::MailboxOnly, 100);
 }
 

@@ -6,8 +6,8 @@ use postern_core::factor::{hotp, security_key};
 use postern_core::model::{FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use crate::accounts::setup::{BOB, FRESH, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, code};
+use crate::accounts::setup::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, totp, with_key, with_totp};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code};
 
 fn step_up_refusal(with: &[FactorKind]) -> Refusal {
     Refusal::StepUp { with: with.to_vec() }
@@ -49,11 +49,11 @@ async fn step_up_by_email(ada: &Visitor) {
     ada.verify_address(ADA).await;
 }
 
-/// Steps up with the code of a later time step.
+/// Advances the clock and completes step-up with an unused TOTP code.
 async fn step_up_by_totp(ada: &Visitor, phone: &Phone) {
     ada.app.advance(MINUTE);
-    let right = totp(&phone.code(ada.app.now()));
-    ada.app.portal.sign_in.step_up(&ada.visit, &right).await.done();
+    let correct_code = totp(&phone.code(ada.app.now()));
+    ada.app.portal.sign_in.step_up(&ada.visit, &correct_code).await.done();
 }
 
 #[tokio::test]
@@ -61,7 +61,7 @@ async fn changes_require_step_up_after_ten_minutes() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     step_up_by_totp(&ada, &phone).await;
-    app.advance(FRESH);
+    app.advance(STEP_UP_WINDOW);
     app.portal.accounts.export(&ada.visit).await.done();
     app.advance(MILLISECOND);
     assert_needs_step_up(&ada).await;
@@ -70,10 +70,10 @@ async fn changes_require_step_up_after_ten_minutes() {
 }
 
 #[tokio::test]
-async fn email_code_is_not_enough_for_step_up_with_second_factor() {
+async fn email_code_does_not_satisfy_step_up_if_account_has_second_factor() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     step_up_by_email(&ada).await;
     assert_needs_step_up(&ada).await;
     step_up_by_totp(&ada, &phone).await;
@@ -84,7 +84,7 @@ async fn email_code_is_not_enough_for_step_up_with_second_factor() {
 async fn email_only_account_steps_up_with_email_code() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     assert_needs_step_up(&ada).await;
     step_up_by_email(&ada).await;
     ada.start_totp().await;
@@ -92,7 +92,7 @@ async fn email_only_account_steps_up_with_email_code() {
 }
 
 #[tokio::test]
-async fn step_up_offers_second_factor_or_else_email() {
+async fn step_up_offers_email_only_if_account_has_no_second_factor() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let offered_kinds = async || {
@@ -113,7 +113,7 @@ async fn step_up_offers_second_factor_or_else_email() {
 async fn security_key_satisfies_step_up() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     assert_needs_step_up(&ada).await;
     ada.step_up_with(&mut key).await;
     ada.remove(&security_key::KIND).await.done();
@@ -123,13 +123,13 @@ async fn security_key_satisfies_step_up() {
 async fn key_registration_finished_in_stale_session_requires_step_up() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.advance(FRESH);
+    app.advance(STEP_UP_WINDOW);
     let options = app.portal.security_keys.begin_registration(&ada.visit, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
-    let answer = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
-    let answer = security_key::RegistrationResponse::parse(&answer).expect("an answer");
+    let response = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
+    let response = security_key::RegistrationResponse::parse(&response).expect("a valid response");
     app.advance(MILLISECOND);
-    let late = app.portal.security_keys.finish_registration(&ada.visit, &answer, None).await;
+    let late = app.portal.security_keys.finish_registration(&ada.visit, &response, None).await;
     assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));
     assert_eq!(ada.enrolled().await, [EMAIL]);
 }
@@ -138,13 +138,13 @@ async fn key_registration_finished_in_stale_session_requires_step_up() {
 async fn stale_session_cannot_confirm_enrolment_of_other_session() {
     let app = TestApp::open().await;
     let stale = email_account(&app).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     let fresh = email_account(&app).await;
     let phone = fresh.start_totp().await;
-    assert_eq!(stale.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(stale.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let as_step_up = totp(&phone.code(app.now()));
     assert_eq!(app.portal.sign_in.step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
-    assert!(fresh.pass_totp(&phone).await.done().confirmed_now);
+    assert!(fresh.submit_current_totp(&phone).await.done().confirmed_now);
 }
 
 #[tokio::test]
@@ -152,7 +152,7 @@ async fn step_up_applies_only_to_own_session() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     step_up_by_totp(&ada, &phone).await;
     assert_needs_step_up(&other).await;
     app.portal.accounts.export(&ada.visit).await.done();
@@ -163,9 +163,9 @@ async fn visitor_needs_no_step_up() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     visitor.enrol_totp().await;
-    app.advance(FRESH + MILLISECOND);
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
     visitor.enrol_hotp().await;
     visitor.remove(&TOTP).await.done();
     visitor.register(&mut Authenticator::new(1)).await;

@@ -5,10 +5,10 @@ use postern_core::factor::{recovery_codes, totp};
 use postern_core::model::{EventKind, FactorId, Refusal};
 
 use crate::accounts::setup::{BOB, MINUTE, email_account, recovery, ticket, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
 
-/// Fails the store at each call in turn, and asserts that the operation reports success if and only if it took effect.
-async fn assert_result_matches_state<S, A, D>(set_up: impl AsyncFn(&TestApp) -> S, action: A, is_done: D)
+/// Fails each store call in turn and asserts that the operation reports success if and only if it took effect.
+async fn assert_result_matches_state<S, A, D>(set_up: impl AsyncFn(&TestApp) -> S, action: A, took_effect: D)
 where
     A: AsyncFn(&TestApp, &S) -> bool,
     D: AsyncFn(&TestApp, &S) -> bool,
@@ -20,10 +20,10 @@ where
         let before = app.store.calls();
         app.store.fail_after(calls);
         let succeeded = action(&app, &set_up).await;
-        let ran_to_end = app.store.calls() - before <= calls;
+        let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
-        assert_eq!(succeeded, is_done(&app, &set_up).await, "with a fault after {calls} calls of the store");
-        if ran_to_end {
+        assert_eq!(succeeded, took_effect(&app, &set_up).await, "failure after {calls} store calls");
+        if ran_without_failure {
             assert!(succeeded && successes_with_failure > 0, "no call after the change, or none that failed");
             return;
         }
@@ -76,7 +76,7 @@ async fn committed_address_change_succeeds_despite_store_failure() {
         }
         app.advance(MINUTE);
         app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
-        let digits = ada.mailed_code().await;
+        let digits = ada.emailed_code().await;
         (ada, digits)
     };
     let change = async |app: &TestApp, (ada, digits): &(Visitor, String)| {
@@ -93,11 +93,12 @@ async fn committed_address_change_succeeds_despite_store_failure() {
 async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
     let set_up = async |app: &TestApp| {
         let (ada, _, codes) = with_recovery_codes(app).await;
-        let waiting = app.visitor().await.begin_sign_in(ADA).await;
-        (ada, waiting, recovery(&codes[0]))
+        let pending_browser = app.visitor().await.begin_sign_in(ADA).await;
+        (ada, pending_browser, recovery(&codes[0]))
     };
-    let sign_in =
-        async |_: &TestApp, (_, waiting, codes): &(Visitor, Visitor, _)| waiting.submit_factor(codes).await.is_ok();
+    let sign_in = async |_: &TestApp, (_, pending_browser, codes): &(Visitor, Visitor, _)| {
+        pending_browser.submit_factor(codes).await.is_ok()
+    };
     let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
         let events = app.portal.accounts.activity(&ada.visit).await.done();
         events.iter().any(|event| (event.kind, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
@@ -106,7 +107,7 @@ async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
 }
 
 #[tokio::test]
-async fn committed_report_succeeds_despite_store_failure() {
+async fn committed_not_me_report_succeeds_despite_store_failure() {
     let set_up = async |app: &TestApp| {
         let (ada, _) = with_totp(app).await;
         (ada, ticket(app).await, app.visitor().await)
@@ -123,7 +124,7 @@ async fn failed_sign_up_can_be_retried_with_same_address() {
         let app = TestApp::open().await;
         let visitor = app.visitor().await;
         visitor.request_sign_in(ADA).await.done();
-        let digits = visitor.mailed_code().await;
+        let digits = visitor.emailed_code().await;
         app.store.fail_after(calls);
         let succeeded = visitor.submit_sign_in_code(&digits).await.is_ok();
         app.store.set_down(false);
@@ -133,7 +134,7 @@ async fn failed_sign_up_can_be_retried_with_same_address() {
         }
         app.advance(MINUTE);
         let again = visitor.try_sign_in(ADA).await;
-        assert!(matches!(again, Ok(SignInOutcome::SignedIn(_))), "after {calls} calls of the store: {again:?}");
+        assert!(matches!(again, Ok(SignInOutcome::SignedIn(_))), "after {calls} store calls: {again:?}");
     }
     panic!("a sign-up of more than a hundred calls");
 }

@@ -1,4 +1,4 @@
-//! Idempotent form submissions: duplicates get the outcome of the first.
+//! Idempotent form submissions: a duplicate receives the original response.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use postern_app::session::{
 use postern_core::model::{Network, Timestamp};
 
 use crate::accounts::setup::{MILLISECOND, MINUTE};
-use crate::harness::{ExpectAnswer, TestApp, Visitor, concurrently};
+use crate::harness::{ResultExt, TestApp, Visitor, concurrently};
 
 const FORM: &str = "/forms/sign-in/check";
 const OUTCOME: &[u8] = b"see other: postern=a-new-session";
@@ -60,24 +60,24 @@ async fn concurrent_duplicates_run_once_and_share_outcome() {
         assert_eq!(leased.len(), 1, "of {count}");
         finish(&first, &body, leased.remove(0)).await;
         for app in [&app, &other] {
-            let again = begin_submission(&first.via(app), &body).await;
-            assert!(matches!(&again, SubmissionState::Done(Some(outcome)) if outcome == OUTCOME), "{again:?}");
+            let duplicate = begin_submission(&first.via(app), &body).await;
+            assert!(matches!(&duplicate, SubmissionState::Done(Some(outcome)) if outcome == OUTCOME), "{duplicate:?}");
         }
     }
 }
 
 #[tokio::test]
-async fn outcome_expires_after_two_minutes_but_submission_stays_done() {
+async fn cached_response_expires_after_two_minutes_but_duplicate_is_still_detected() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
     let lease = acquire_lease(&visitor, &body).await;
     finish(&visitor, &body, lease).await;
-    app.advance_almost(OUTCOME_TTL);
+    app.advance_to_just_before(OUTCOME_TTL);
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(Some(_))));
     app.advance(MILLISECOND);
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)));
-    app.advance_almost(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
+    app.advance_to_just_before(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
     assert!(
         matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)),
         "as long as the token is good"
@@ -116,16 +116,16 @@ async fn released_submission_can_be_retried() {
 }
 
 #[tokio::test]
-async fn expired_lease_is_taken_over_and_cannot_finish() {
+async fn expired_lease_can_be_reacquired_and_its_late_result_is_ignored() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let late = acquire_lease(&visitor, &body).await;
-    app.advance_almost(Duration::from_secs(30));
+    let expired_lease = acquire_lease(&visitor, &body).await;
+    app.advance_to_just_before(Duration::from_secs(30));
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Running));
     app.advance(MILLISECOND);
     let next = acquire_lease(&visitor, &body).await;
-    finish(&visitor, &body, late).await;
+    finish(&visitor, &body, expired_lease).await;
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Running));
     finish(&visitor, &body, next).await;
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(Some(_))));
@@ -150,8 +150,8 @@ async fn oversized_outcome_is_not_stored() {
         let body = form(&app);
         let (submission, lease) = (identify(&visitor, &body), acquire_lease(&visitor, &body).await);
         app.portal.submissions.finish(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
-        let again = begin_submission(&visitor, &body).await;
-        assert!(matches!(again, SubmissionState::Done(outcome) if outcome.is_some() == is_stored), "{size}");
+        let duplicate = begin_submission(&visitor, &body).await;
+        assert!(matches!(duplicate, SubmissionState::Done(outcome) if outcome.is_some() == is_stored), "{size}");
     }
 }
 
@@ -178,7 +178,7 @@ async fn tracked_submissions_are_limited_per_session_and_network() {
 }
 
 #[tokio::test]
-async fn ipv6_site_has_ten_times_the_submission_limit() {
+async fn submission_limit_per_ipv6_48_is_ten_times_the_network_limit() {
     let app = TestApp::open().await;
     let begin = async |address: String| {
         let submitter = Submitter::Network(Network::from(address.parse::<IpAddr>().expect("an address")));
@@ -194,7 +194,7 @@ async fn ipv6_site_has_ten_times_the_submission_limit() {
 }
 
 #[tokio::test]
-async fn outcome_is_not_readable_in_the_store() {
+async fn cached_response_is_encrypted_in_store() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
@@ -206,7 +206,7 @@ async fn outcome_is_not_readable_in_the_store() {
 }
 
 #[tokio::test]
-async fn submitter_of_old_session_id_is_remembered_for_token_ttl() {
+async fn rotated_session_id_resolves_to_its_session_until_token_ttl() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let handle = visitor.visit.session.handle;

@@ -1,4 +1,4 @@
-//! Browsers in which an email code is enough to sign in to an account with a second factor.
+//! Trusted browsers, which skip the second factor at sign-in.
 
 use std::time::Duration;
 
@@ -7,17 +7,18 @@ use postern_core::factor::{recovery_codes, totp as kind};
 use postern_core::model::{Refusal, TrustedBrowser};
 
 use crate::accounts::setup::{MINUTE, recovery, totp, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};
 
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
 impl Visitor {
-    /// Signs in with the phone and trusts this browser.
+    /// Signs in with TOTP and marks this browser as trusted.
     async fn sign_in_and_trust(&self, phone: &Phone) -> Self {
-        let waiting = self.begin_sign_in(ADA).await;
+        let pending_browser = self.begin_sign_in(ADA).await;
         let code = totp(&phone.code(self.app.now()));
-        let browser = waiting
-            .with_session(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
+        let browser = pending_browser.with_session(
+            self.app.portal.sign_in.verify_second_factor(&pending_browser.visit, &code, true).await.done(),
+        );
         self.app.advance(MINUTE);
         browser
     }
@@ -27,7 +28,7 @@ impl Visitor {
         self.app.portal.accounts.trusted_browsers(&state).into_iter().cloned().collect()
     }
 
-    /// Whether the email code alone signs in from here.
+    /// Returns whether this browser can sign in without a second factor.
     async fn is_trusted(&self) -> bool {
         self.app.advance(MINUTE);
         matches!(self.new_session().await.try_sign_in(ADA).await.done(), SignInOutcome::SignedIn(_))
@@ -35,7 +36,7 @@ impl Visitor {
 }
 
 #[tokio::test]
-async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_the_second_factor() {
+async fn trusted_browser_skips_second_factor_at_sign_in_but_not_at_step_up() {
     let app = TestApp::open().await;
     let (owner, phone) = with_totp(&app).await;
     assert!(!owner.is_trusted().await, "it signed in before, which is not enough");
@@ -44,7 +45,7 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
     let next = ada.new_session().await.sign_in(ADA).await;
     let state = app.portal.holders.load_visit_state(&next.visit).await.done();
     assert_eq!(state.level.number(), 2);
-    assert!(next.is_admitted().await);
+    assert!(next.has_valid_session().await);
     let refusal = app.portal.recovery_codes.generate(&next.visit).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![kind::KIND] });
 
@@ -57,7 +58,7 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
 }
 
 #[tokio::test]
-async fn trust_ends_after_30_days_whether_the_browser_is_used_or_not() {
+async fn browser_trust_expires_after_30_days_regardless_of_use() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let mut ada = app.visitor().await.sign_in_and_trust(&phone).await;
@@ -72,7 +73,7 @@ async fn trust_ends_after_30_days_whether_the_browser_is_used_or_not() {
 }
 
 #[tokio::test]
-async fn trust_ends_with_every_change_that_may_come_from_an_intruder() {
+async fn security_sensitive_changes_revoke_browser_trust() {
     for change in [
         "factor added",
         "factor removed",

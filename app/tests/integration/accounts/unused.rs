@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_app::backend::Settings;
 
 use crate::accounts::setup::{HOUR, MINUTE, email_account, with_totp};
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
@@ -13,8 +13,8 @@ fn monthly_expiry() -> Settings {
     Settings { unused_account_ttl: Some(MONTH), ..Settings::default() }
 }
 
-fn is_same(one: &Visitor, other: &Visitor) -> bool {
-    one.visit.session.holder == other.visit.session.holder
+fn is_same_account(first: &Visitor, other: &Visitor) -> bool {
+    first.visit.session.holder == other.visit.session.holder
 }
 
 #[tokio::test]
@@ -24,17 +24,17 @@ async fn unused_account_expires_and_its_address_can_be_released() {
     app.advance(MONTH);
     app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
     let recreated = app.visitor().await.sign_in(ADA).await;
-    assert!(!is_same(&recreated, &ada));
+    assert!(!is_same_account(&recreated, &ada));
     assert_eq!((recreated.level().await, recreated.enrolled().await.len()), (1, 1));
-    assert!(recreated.pass_totp(&phone).await.is_err());
+    assert!(recreated.submit_current_totp(&phone).await.is_err());
 }
 
 #[tokio::test]
 async fn unused_account_exists_until_expiry() {
     let app = TestApp::with(monthly_expiry()).await;
     let ada = email_account(&app).await;
-    app.advance_almost(MONTH);
-    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
+    app.advance_to_just_before(MONTH);
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
@@ -43,7 +43,7 @@ async fn sign_in_extends_account_expiry() {
     let (ada, phone) = with_totp(&app).await;
     for _ in 0..6 {
         app.clock.set(app.now() + MONTH - MINUTE);
-        assert!(is_same(&app.visitor().await.sign_in_with_totp(&phone).await, &ada));
+        assert!(is_same_account(&app.visitor().await.sign_in_with_totp(&phone).await, &ada));
     }
 }
 
@@ -52,11 +52,11 @@ async fn session_activity_extends_account_expiry() {
     let app = TestApp::with(monthly_expiry()).await;
     let ada = email_account(&app).await;
     for _ in 0..11 {
-        app.advance_almost(HOUR);
-        assert!(ada.is_admitted().await);
+        app.advance_to_just_before(HOUR);
+        assert!(ada.has_valid_session().await);
     }
-    app.advance_almost(MONTH);
-    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
+    app.advance_to_just_before(MONTH);
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
@@ -67,53 +67,53 @@ async fn pending_sign_in_does_not_extend_account_expiry() {
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
     app.advance(MINUTE);
-    let right = crate::accounts::setup::totp(&phone.code(app.now()));
-    assert!(visitor.submit_factor(&right).await.is_err());
+    let correct_code = crate::accounts::setup::totp(&phone.code(app.now()));
+    assert!(visitor.submit_factor(&correct_code).await.is_err());
     app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
-    assert!(!is_same(&app.visitor().await.sign_in(ADA).await, &ada));
+    assert!(!is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn report_extends_expiry_of_account_and_address_index() {
+async fn not_me_link_extends_expiry_of_account_and_email_index() {
     let app = TestApp::with(monthly_expiry()).await;
     let ada = email_account(&app).await;
     let notifications = app.notifications().await;
     let link = notifications[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.advance_almost(HOUR * 72);
+    app.advance_to_just_before(HOUR * 72);
     app.portal.reports.report(&app.visitor().await.visit, link).await.done();
-    app.advance_almost(MONTH);
-    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
+    app.advance_to_just_before(MONTH);
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn account_used_after_expiry_is_disabled_never_expires() {
-    let month = TestApp::with(monthly_expiry()).await;
-    let ada = email_account(&month).await;
-    let app = month.restarted(Settings::default()).await;
+async fn disabling_expiry_clears_account_ttl_on_next_use() {
+    let expiring_app = TestApp::with(monthly_expiry()).await;
+    let ada = email_account(&expiring_app).await;
+    let app = expiring_app.restarted(Settings::default()).await;
     email_account(&app).await;
     app.advance(MONTH * 12);
-    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
 async fn newly_enabled_expiry_applies_from_next_use() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let month = app.restarted(monthly_expiry()).await;
-    month.advance(MONTH * 12);
-    assert!(is_same(&month.visitor().await.sign_in(ADA).await, &ada), "expiry was off at its last use");
-    month.advance(MONTH);
-    assert!(!is_same(&month.visitor().await.sign_in(ADA).await, &ada));
+    let expiring_app = app.restarted(monthly_expiry()).await;
+    expiring_app.advance(MONTH * 12);
+    assert!(is_same_account(&expiring_app.visitor().await.sign_in(ADA).await, &ada), "expiry was off at its last use");
+    expiring_app.advance(MONTH);
+    assert!(!is_same_account(&expiring_app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn account_created_from_visit_expires_when_unused() {
+async fn account_created_from_visitor_session_expires_when_unused() {
     let app = TestApp::with(monthly_expiry()).await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
     app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
-    app.advance_almost(MONTH);
-    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &visitor));
+    app.advance_to_just_before(MONTH);
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &visitor));
     app.advance(MONTH);
-    assert!(!is_same(&app.visitor().await.sign_in(ADA).await, &visitor));
+    assert!(!is_same_account(&app.visitor().await.sign_in(ADA).await, &visitor));
 }

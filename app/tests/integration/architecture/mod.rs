@@ -23,15 +23,15 @@ const IO_NAMES: [&str; 14] = [
     "OffsetDateTime::now",
 ];
 
-/// All Rust files below a folder, as paths from it.
+/// Returns the relative paths of all Rust files under `root`.
 fn sources(root: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
-    let mut folders = vec![root.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).expect("a folder") {
+    let mut dirs = vec![root.to_owned()];
+    while let Some(dir) = dirs.pop() {
+        for entry in fs::read_dir(&dir).expect("a folder") {
             let path = entry.expect("an entry").path();
             if path.is_dir() {
-                folders.push(path);
+                dirs.push(path);
             } else if path.extension().is_some_and(|extension| extension == "rs") {
                 found.push(path.strip_prefix(root).expect("below the root").to_owned());
             }
@@ -46,7 +46,7 @@ fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// A file's code without its comments and its own tests.
+/// Strips comments and the test module from Rust source.
 fn code(text: &str) -> String {
     let end = text.find("#[cfg(test)]\nmod tests").unwrap_or(text.len());
     let uncommented = |line: &str| line.split("//").next().unwrap_or_default().to_owned();
@@ -55,7 +55,7 @@ fn code(text: &str) -> String {
 
 /// Returns the source directories of the two library crates.
 fn libraries() -> [PathBuf; 2] {
-    ["core/src", "src"].map(|folder| Path::new(env!("CARGO_MANIFEST_DIR")).join(folder))
+    ["core/src", "src"].map(|dir| Path::new(env!("CARGO_MANIFEST_DIR")).join(dir))
 }
 
 #[test]
@@ -64,8 +64,9 @@ fn libraries_do_no_io_and_read_no_clock() {
         for file in sources(&library) {
             let code = code(&read(&library.join(&file)));
             for name in IO_NAMES {
-                // The event stream polls on a timer, but no rule depends on it.
-                let is_allowed = name == "tokio::time" && file.ends_with("quorum/pages/events.rs");
+                // These pace background work with timers. No rule depends on them.
+                let has_timer = file.ends_with("quorum/pages/events.rs") || file.ends_with("vault/maintenance.rs");
+                let is_allowed = name == "tokio::time" && has_timer;
                 assert!(is_allowed || !code.contains(name), "{} uses {name} instead of a port", file.display());
             }
         }

@@ -1,4 +1,4 @@
-//! The renderer does not escape the children of some elements, so the sources have to.
+//! Leptos does not escape the content of HTML raw text elements, so our code must.
 
 use super::{code, libraries, read, sources};
 
@@ -10,14 +10,14 @@ fn raw_text_contents(code: &str) -> Vec<String> {
     let mut found = Vec::new();
     for name in RAW_TEXT {
         let (open, close) = (format!("<{name}"), format!("</{name}>"));
-        for (at, _) in code.match_indices(&open) {
-            let rest = &code[at + open.len()..];
+        for (offset, _) in code.match_indices(&open) {
+            let rest = &code[offset + open.len()..];
             if !rest.starts_with(|c: char| c.is_whitespace() || c == '>') {
                 continue;
             }
-            let inside = rest.split(&close).next().unwrap_or_default();
-            // The tag ends at the last `>` that no attribute's expression follows.
-            let content = inside.rsplit_once('>').map_or(inside, |(_, content)| content);
+            let element = rest.split(&close).next().unwrap_or_default();
+            // Attribute expressions may contain `>`, so the opening tag ends at the last `>`.
+            let content = element.rsplit_once('>').map_or(element, |(_, content)| content);
             found.push(content.trim().to_owned());
         }
         if code.contains(&format!("html::{name}(")) || code.contains(&format!("::{name}().child(")) {
@@ -28,30 +28,30 @@ fn raw_text_contents(code: &str) -> Vec<String> {
 }
 
 fn is_escaped(content: &str) -> bool {
-    content.is_empty() || (content.starts_with("{escapable_text(") && content.ends_with(")}"))
+    content.is_empty() || (content.starts_with("{escape_textarea(") && content.ends_with(")}"))
 }
 
 #[test]
 fn raw_text_elements_hold_only_escaped_text() {
-    let mut seen = 0;
-    for folder in libraries().into_iter().filter(|folder| folder.ends_with("src")) {
-        // Tests search pages for such tags.
-        for file in sources(&folder).into_iter().filter(|file| !file.to_string_lossy().ends_with("tests.rs")) {
-            for content in raw_text_contents(&code(&read(&folder.join(&file)))) {
+    let mut element_count = 0;
+    for dir in libraries().into_iter().filter(|dir| dir.ends_with("src")) {
+        // Skips test files, which contain these tags in string literals.
+        for file in sources(&dir).into_iter().filter(|file| !file.to_string_lossy().ends_with("tests.rs")) {
+            for content in raw_text_contents(&code(&read(&dir.join(&file)))) {
                 assert!(is_escaped(&content), "{}: {content:?} is not escaped", file.display());
-                seen += 1;
+                element_count += 1;
             }
         }
     }
-    assert!(seen >= 3, "{seen} elements were seen");
+    assert!(element_count >= 3, "{element_count} elements were seen");
 }
 
 #[test]
-fn check_sees_unescaped_text_in_every_form() {
+fn scanner_detects_unescaped_text_in_macros_and_builder_calls() {
     for wrong in [
         "<textarea name=name>{value}</textarea>",
         "<textarea\n rows=a.then(|| b > c)\n>\n {value}\n</textarea>",
-        "<textarea>{escapable_text(&a)}{b}</textarea>",
+        "<textarea>{escape_textarea(&a)}{b}</textarea>",
         "<style>{css}</style>",
         "<script>{format!(\"{x}\")}</script>",
         "leptos::html::textarea().child(value)",
@@ -59,7 +59,7 @@ fn check_sees_unescaped_text_in_every_form() {
         assert!(raw_text_contents(wrong).iter().any(|content| !is_escaped(content)), "{wrong}");
     }
     for right in
-        ["<script src=a></script>", "<textarea rows=4>{escapable_text(&value)}</textarea>", "<title>{a}</title>"]
+        ["<script src=a></script>", "<textarea rows=4>{escape_textarea(&value)}</textarea>", "<title>{a}</title>"]
     {
         assert!(raw_text_contents(right).iter().all(|content| is_escaped(content)), "{right}");
     }

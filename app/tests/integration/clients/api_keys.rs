@@ -6,23 +6,23 @@ use futures::future::join_all;
 use postern_app::clients::ClientRefusal;
 use postern_core::model::Refusal;
 
-use crate::clients::app::{ADA, ExpectAnswer, MINUTE, TestApp, network};
+use crate::clients::app::{ADA, MINUTE, ResultExt, TestApp, network};
 
 const DAY: Duration = Duration::from_hours(24);
 
 #[tokio::test]
 async fn emailed_key_can_be_activated_once() {
     let app = TestApp::open().await;
-    let key = app.mailed_key(ADA).await;
+    let key = app.emailed_api_key(ADA).await;
     let secret = app.clients.activate(network(1), ADA, &key).await.done();
     assert!(app.clients.authenticate(network(1), &key, secret.to_text().expose()).await.is_ok());
     assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::AlreadyActivated);
 }
 
 #[tokio::test]
-async fn only_first_used_of_several_secrets_stays_valid() {
+async fn first_use_of_an_api_secret_invalidates_other_issued_secrets() {
     let app = TestApp::open().await;
-    let (key, owner) = (app.mailed_key(ADA).await, ADA.parse().expect("an address"));
+    let (key, owner) = (app.emailed_api_key(ADA).await, ADA.parse().expect("an address"));
     let mut secrets = Vec::new();
     for _ in 0..5 {
         secrets.push(app.clients.show_secret(network(1), &owner, &key).await.done());
@@ -42,9 +42,9 @@ async fn only_first_used_of_several_secrets_stays_valid() {
 }
 
 #[tokio::test]
-async fn secret_that_a_program_received_is_not_replaced() {
+async fn secret_cannot_be_reissued_after_api_activation() {
     let app = TestApp::open().await;
-    let (key, owner) = (app.mailed_key(ADA).await, ADA.parse().expect("an address"));
+    let (key, owner) = (app.emailed_api_key(ADA).await, ADA.parse().expect("an address"));
     app.clients.activate(network(1), ADA, &key).await.done();
     let shown = app.clients.show_secret(network(1), &owner, &key).await;
     assert_eq!(shown.refusal(), ClientRefusal::AlreadyActivated);
@@ -53,7 +53,7 @@ async fn secret_that_a_program_received_is_not_replaced() {
 #[tokio::test]
 async fn activation_requires_matching_address_ignoring_case() {
     let app = TestApp::open().await;
-    let key = app.mailed_key(ADA).await;
+    let key = app.emailed_api_key(ADA).await;
     for address in ["bob@example.org", "ada@example.net"] {
         assert_eq!(
             app.clients.activate(network(1), address, &key).await.refusal(),
@@ -67,20 +67,20 @@ async fn activation_requires_matching_address_ignoring_case() {
 }
 
 #[tokio::test]
-async fn only_unactivated_key_expires_after_a_day() {
+async fn api_key_expires_after_a_day_unless_activated() {
     let app = TestApp::open().await;
-    let (one, other) = (app.mailed_key(ADA).await, app.mailed_key(ADA).await);
-    let secret = app.clients.activate(network(1), ADA, &one).await.done();
+    let (activated_key, other) = (app.emailed_api_key(ADA).await, app.emailed_api_key(ADA).await);
+    let secret = app.clients.activate(network(1), ADA, &activated_key).await.done();
     app.advance(DAY);
     assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
-    assert!(app.clients.authenticate(network(1), &one, secret.to_text().expose()).await.is_ok());
+    assert!(app.clients.authenticate(network(1), &activated_key, secret.to_text().expose()).await.is_ok());
 }
 
 #[tokio::test]
 async fn concurrent_activations_return_one_secret() {
     let app = TestApp::open().await;
-    let key = app.mailed_key(ADA).await;
-    let results = join_all((0..50).map(|at| app.clients.activate(network(at), ADA, &key))).await;
+    let key = app.emailed_api_key(ADA).await;
+    let results = join_all((0..50).map(|index| app.clients.activate(network(index), ADA, &key))).await;
     assert_eq!(results.into_iter().flatten().count(), 1);
 }
 
@@ -88,8 +88,8 @@ async fn concurrent_activations_return_one_secret() {
 async fn api_key_emails_are_rate_limited() {
     let app = TestApp::open().await;
     app.clients.request_key(network(1), ADA, None).await.done();
-    let soon = app.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
-    assert!(matches!(soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
+    let too_soon = app.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
+    assert!(matches!(too_soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
     for _ in 0..4 {
         app.advance(MINUTE);
         app.clients.request_key(network(1), ADA, None).await.done();
@@ -100,9 +100,9 @@ async fn api_key_emails_are_rate_limited() {
         Refusal::TooManySends { .. }
     ));
     app.clients.request_key(network(2), ADA, None).await.done();
-    for at in 0..14 {
+    for index in 0..14 {
         app.advance(MINUTE);
-        app.clients.request_key(network(100 + at), ADA, None).await.done();
+        app.clients.request_key(network(100 + index), ADA, None).await.done();
     }
     assert!(matches!(
         app.clients.request_key(network(3), ADA, None).await.shared_refusal(),
@@ -111,7 +111,7 @@ async fn api_key_emails_are_rate_limited() {
 }
 
 #[tokio::test]
-async fn address_is_limited_to_50_existing_keys() {
+async fn email_address_is_limited_to_50_api_keys() {
     let app = TestApp::open().await;
     let mut first = None;
     for _ in 0..50 {
@@ -120,7 +120,7 @@ async fn address_is_limited_to_50_existing_keys() {
         first.get_or_insert(service);
     }
     app.advance(Duration::from_hours(1));
-    let key = app.mailed_key(ADA).await;
+    let key = app.emailed_api_key(ADA).await;
     assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
     app.clients.delete_for_operator(&first.expect("a service").key).await.done();
     app.clients.activate(network(1), ADA, &key).await.done();

@@ -35,7 +35,7 @@ pub struct TestApp {
 
 /// An API client with its credentials.
 #[derive(Clone)]
-pub struct Service {
+pub struct ApiClient {
     pub app: TestApp,
     pub key: String,
     pub secret: String,
@@ -85,7 +85,7 @@ impl TestApp {
         self.clock.set(self.now() + duration);
     }
 
-    /// The text of the email that went out last.
+    /// Drains the urgent email queue and returns the last email's body.
     pub async fn email(&self) -> String {
         let mut text = None;
         while let Some(job) = self.store.lease(Lane::Urgent, self.now() + MINUTE, self.now()).await.expect("a store") {
@@ -97,7 +97,7 @@ impl TestApp {
     }
 
     /// Requests an API key and extracts it from the email.
-    pub async fn mailed_key(&self, address: &str) -> String {
+    pub async fn emailed_api_key(&self, address: &str) -> String {
         self.clients.request_key(network(1), address, None).await.done();
         self.advance(MINUTE);
         let email = self.email().await;
@@ -105,14 +105,14 @@ impl TestApp {
         key.expect("a key on a line of its own").to_owned()
     }
 
-    pub async fn service(&self, address: &str) -> Service {
-        let key = self.mailed_key(address).await;
+    pub async fn service(&self, address: &str) -> ApiClient {
+        let key = self.emailed_api_key(address).await;
         let secret = self.clients.activate(network(1), address, &key).await.done().to_text().expose().clone();
-        Service { app: self.clone(), key, secret }
+        ApiClient { app: self.clone(), key, secret }
     }
 }
 
-impl Service {
+impl ApiClient {
     pub async fn start() -> Self {
         TestApp::open().await.service(ADA).await
     }
@@ -133,10 +133,10 @@ impl Service {
         self.caller().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
     }
 
-    /// A user with a confirmed secret.
+    /// Creates a user with a confirmed TOTP enrolment.
     pub async fn totp_user(&self) -> Phone {
-        let started = self.start_totp().await;
-        let phone = Phone::scan(&started);
+        let enrolment = self.start_totp().await;
+        let phone = Phone::scan(&enrolment);
         self.verify(&phone.id, &phone.code(self.app.now())).await.done();
         phone
     }
@@ -146,19 +146,19 @@ impl Service {
     }
 
     pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Result<(SubjectId, Value)> {
-        let started = self.caller().await.begin_registration(&user(origin), id).await?;
-        Ok((started.0, serde_json::to_value(started.1).expect("JSON")))
+        let enrolment = self.caller().await.begin_registration(&user(origin), id).await?;
+        Ok((enrolment.0, serde_json::to_value(enrolment.1).expect("JSON")))
     }
 
-    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Result<CredentialId> {
-        let answer = RegistrationResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.caller().await.finish_registration(&party(origin), id, &answer).await
+    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
+        let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
+        self.caller().await.finish_registration(&relying_party(origin), id, &response).await
     }
 
     pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Result<SubjectId> {
         let (id, options) = self.start_registration(origin, id).await?;
-        let answer = key.create(&options, origin, |_| {});
-        self.submit_registration(origin, &id, &answer).await.map(|_| id)
+        let response = key.create(&options, origin, |_| {});
+        self.submit_registration(origin, &id, &response).await.map(|_| id)
     }
 
     pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Result<Value> {
@@ -166,9 +166,9 @@ impl Service {
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
-    pub async fn submit_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Result<CredentialId> {
-        let answer = AuthenticationResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.caller().await.finish_login(&party(origin), id, &answer).await
+    pub async fn submit_login(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
+        let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
+        self.caller().await.finish_login(&relying_party(origin), id, &response).await
     }
 
     pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Result<CredentialId> {
@@ -188,14 +188,14 @@ impl Service {
     }
 }
 
-pub fn party(origin: &str) -> RelyingParty {
+pub fn relying_party(origin: &str) -> RelyingParty {
     let host = origin.strip_prefix("https://").expect("an https origin");
     RelyingParty::new("Shop", host, origin).expect("a relying party")
 }
 
 pub fn user(origin: &str) -> CeremonyParams {
     CeremonyParams {
-        rp: party(origin),
+        rp: relying_party(origin),
         name: "byron".to_owned(),
         display_name: "Lord Byron".to_owned(),
         resident_key: Preference::Preferred,
@@ -203,7 +203,7 @@ pub fn user(origin: &str) -> CeremonyParams {
     }
 }
 
-/// An authenticator app with one secret.
+/// A simulated authenticator app holding one TOTP secret.
 #[derive(Clone)]
 pub struct Phone {
     pub id: SubjectId,
@@ -211,9 +211,10 @@ pub struct Phone {
 }
 
 impl Phone {
-    pub fn scan(started: &TotpEnrolment) -> Self {
-        let secret = data_encoding::BASE32_NOPAD.decode(started.provisioning.key.expose().as_bytes()).expect("base32");
-        Self { id: started.id, secret }
+    pub fn scan(enrolment: &TotpEnrolment) -> Self {
+        let secret =
+            data_encoding::BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
+        Self { id: enrolment.id, secret }
     }
 
     pub fn secret(&self) -> &[u8] {
@@ -241,16 +242,16 @@ fn secs_of(at: Timestamp) -> i64 {
     i64::try_from(at.unix_secs()).expect("a time")
 }
 
-/// The result of a use case, for tests.
-pub trait ExpectAnswer<T> {
+/// Extension methods that unwrap a use case's result or panic.
+pub trait ResultExt<T> {
     fn done(self) -> T;
     fn refusal(self) -> ClientRefusal;
-    /// The refusal, which has to be one that all products share.
+    /// Unwraps a `ClientRefusal::Shared` error, and panics on anything else.
     fn shared_refusal(self) -> Refusal;
     fn key_error(self) -> KeyResponseError;
 }
 
-impl<T, E: Into<UseCaseError>> ExpectAnswer<T> for Result<T, E> {
+impl<T, E: Into<UseCaseError>> ResultExt<T> for Result<T, E> {
     fn done(self) -> T {
         match self.map_err(Into::into) {
             Ok(done) => done,

@@ -4,36 +4,36 @@ use std::time::Duration;
 
 use postern_app::clients::ClientRefusal;
 
-use crate::clients::app::{ADA, ExpectAnswer, Service, TestApp, network};
+use crate::clients::app::{ADA, ApiClient, ResultExt, TestApp, network};
 
 #[tokio::test]
-async fn all_invalid_credentials_get_same_refusal() {
+async fn all_invalid_credentials_return_same_error() {
     let app = TestApp::open().await;
-    let (right, other) = (app.service(ADA).await, app.service(ADA).await);
-    let waiting = app.mailed_key(ADA).await;
+    let (client, other) = (app.service(ADA).await, app.service(ADA).await);
+    let unactivated_key = app.emailed_api_key(ADA).await;
     let unknown = "0".repeat(40);
     let zeros = data_encoding::BASE64.encode(&[0; 32]);
-    for (at, (key, secret)) in [
-        (&right.key, &other.secret),
-        (&unknown, &right.secret),
-        (&waiting, &right.secret),
-        (&waiting, &zeros),
-        (&right.key, &String::new()),
-        (&String::new(), &right.secret),
-        (&right.key, &"x".repeat(5000)),
+    for (index, (key, secret)) in [
+        (&client.key, &other.secret),
+        (&unknown, &client.secret),
+        (&unactivated_key, &client.secret),
+        (&unactivated_key, &zeros),
+        (&client.key, &String::new()),
+        (&String::new(), &client.secret),
+        (&client.key, &"x".repeat(5000)),
     ]
     .into_iter()
     .enumerate()
     {
         let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
-        assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {at}");
+        assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {index}");
     }
-    right.authenticate().await.map(drop).done();
+    client.authenticate().await.map(drop).done();
 }
 
 #[tokio::test]
-async fn disabled_client_is_refused_like_unknown_client() {
-    let service = Service::start().await;
+async fn disabled_client_is_rejected_like_unknown_client() {
+    let service = ApiClient::start().await;
     service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
     assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(
@@ -44,7 +44,7 @@ async fn disabled_client_is_refused_like_unknown_client() {
 
 #[tokio::test]
 async fn only_wrong_secrets_are_throttled_per_key_and_network() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let clients = &service.app.clients;
     let wrong = data_encoding::BASE64.encode(&[9; 32]);
     for _ in 0..20 {
@@ -81,7 +81,7 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
 
 #[tokio::test]
 async fn last_used_time_updates_at_most_once_per_minute() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let last_used = || async {
         let owned = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
         owned[0].client.last_used_at

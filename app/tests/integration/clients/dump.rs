@@ -6,35 +6,35 @@ use postern_core::port::Key;
 use postern_core::seal::Sealer;
 use postern_core::testing::Authenticator;
 
-use crate::clients::app::{ExpectAnswer, SHOP, Service, TestApp, master};
+use crate::clients::app::{ApiClient, ResultExt, SHOP, TestApp, master};
 
-/// Returns each record's key, raw value and plaintext under the master key.
+/// Returns each record's store key, raw value and, if the master key decrypts it, plaintext.
 fn dump(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
     let sealer = Sealer::new(&[master()]).expect("a key");
     let read = |(key, value): (Key, Vec<u8>)| {
-        let opened = sealer.open(&key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
+        let decrypted = sealer.open(&key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
         let names = [key.slot().as_bytes().to_vec(), key.name().as_bytes().to_vec()];
-        (key, [vec![value, opened], names.to_vec()].concat())
+        (key, [vec![value, decrypted], names.to_vec()].concat())
     };
     app.store.records().into_iter().map(read).collect()
 }
 
-fn holds(dump: &BTreeMap<Key, Vec<Vec<u8>>>, secret: &[u8]) -> bool {
+fn contains(dump: &BTreeMap<Key, Vec<Vec<u8>>>, secret: &[u8]) -> bool {
     dump.values().flatten().any(|text| text.windows(secret.len()).any(|window| window == secret))
 }
 
 #[tokio::test]
 async fn master_key_decrypts_client_but_not_its_users() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let phone = service.totp_user().await;
     let mut key = Authenticator::new(77);
     let id = service.register(SHOP, None, &mut key).await.done();
     service.start_login(SHOP, &id).await.done();
     service.start_registration(SHOP, Some(id)).await.done();
     let dump = dump(&service.app);
-    assert!(holds(&dump, service.key.as_bytes()), "the client record should be readable");
+    assert!(contains(&dump, service.key.as_bytes()), "the client record should be readable");
     let secret = data_encoding::BASE64.decode(service.secret.as_bytes()).expect("base64");
-    for (label, hidden) in [
+    for (label, sensitive) in [
         ("the API secret", service.secret.as_bytes()),
         ("the API secret's bytes", &secret),
         ("a TOTP secret", phone.secret()),
@@ -47,13 +47,13 @@ async fn master_key_decrypts_client_but_not_its_users() {
         ("a credential id in text", data_encoding::BASE64URL_NOPAD.encode(&key.id).as_bytes()),
         ("a relying party", b"shop.example"),
     ] {
-        assert!(!holds(&dump, hidden), "{label} can be read");
+        assert!(!contains(&dump, sensitive), "{label} can be read");
     }
 }
 
 #[tokio::test]
 async fn rotation_from_empty_client_moves_no_users() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     service.totp_user().await;
     let before = service.app.store.records().len();
     let other = service.app.service(crate::clients::app::ADA).await;

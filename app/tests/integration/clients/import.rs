@@ -5,11 +5,11 @@ use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
 use serde_json::json;
 
-use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, SHOP, Service, TestApp};
+use crate::clients::app::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp};
 
-/// A service with a user of each kind, and everything that an export contains.
+/// An API client with one TOTP, one WebAuthn and one U2F user, plus its exported data.
 struct ExportedClient {
-    service: Service,
+    service: ApiClient,
     phone: Phone,
     key: (SubjectId, Authenticator),
     token: (SubjectId, U2fToken),
@@ -19,7 +19,7 @@ struct ExportedClient {
 
 impl ExportedClient {
     async fn new() -> Self {
-        let service = Service::start().await;
+        let service = ApiClient::start().await;
         let (mut key, mut token) = (Authenticator::new(1), U2fToken::new(2));
         let phone = service.totp_user().await;
         let key_user = service.register(SHOP, None, &mut key).await.done();
@@ -39,9 +39,9 @@ impl ExportedClient {
         app.clients.import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run).await
     }
 
-    /// Asserts that the same credentials and all factors work at `app`.
+    /// Asserts that the exported API credentials and user factors work on `app`.
     async fn assert_served_by(&self, app: &TestApp) {
-        let service = Service { app: app.clone(), ..self.service.clone() };
+        let service = ApiClient { app: app.clone(), ..self.service.clone() };
         app.clock.set(self.service.app.now());
         let used = service.verify(&self.phone.id, &self.phone.code(app.now())).await.shared_refusal();
         assert!(matches!(used, Refusal::Replayed { .. }), "the other portal accepted it: {used:?}");
@@ -57,17 +57,17 @@ impl ExportedClient {
 
 /// Round-trips each user through JSON, like an export file.
 #[tokio::test]
-async fn exported_users_keep_key_secret_and_factors_at_another_portal() {
+async fn api_credentials_and_user_factors_work_after_import() {
     let mut exported = ExportedClient::new().await;
     let lines: Vec<_> = exported.users.iter().map(|user| serde_json::to_string(user).expect("JSON")).collect();
     exported.users = lines.iter().map(|line| serde_json::from_str(line).expect("a user")).collect();
     let app = TestApp::open().await;
     let imported = exported.import_into(&app, false).await.done();
     assert_eq!(imported, ImportSummary { totp: 1, webauthn: 2, ..ImportSummary::default() });
-    let usage = Service { app: app.clone(), ..exported.service.clone() }.usage().await;
+    let usage = ApiClient { app: app.clone(), ..exported.service.clone() }.usage().await;
     assert_eq!(usage, (1, 2, 0));
     exported.assert_served_by(&app).await;
-    // A day later they are still there, since they are confirmed.
+    // Imported users count as confirmed, so they do not expire after a day.
     app.advance(MINUTE * 60 * 25);
     assert_eq!(
         exported.import_into(&app, false).await.done(),
@@ -75,7 +75,7 @@ async fn exported_users_keep_key_secret_and_factors_at_another_portal() {
     );
 }
 
-/// Fails the store at each call in turn.
+/// Injects a failure at each store call in turn.
 #[tokio::test]
 async fn interrupted_import_is_completed_by_repeating_it() {
     let exported = ExportedClient::new().await;
@@ -84,12 +84,12 @@ async fn interrupted_import_is_completed_by_repeating_it() {
         let before = app.store.calls();
         app.store.fail_after(calls);
         let interrupted = exported.import_into(&app, false).await;
-        let ran_to_end = app.store.calls() - before <= calls;
+        let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
         let ImportSummary { totp, webauthn, existing, left_out } = exported.import_into(&app, false).await.done();
-        assert_eq!((totp + webauthn + existing, left_out.len()), (3, 0), "with a fault after {calls} calls");
+        assert_eq!((totp + webauthn + existing, left_out.len()), (3, 0), "failure after {calls} calls");
         exported.assert_served_by(&app).await;
-        if ran_to_end {
+        if ran_without_failure {
             interrupted.done();
             return;
         }
@@ -107,7 +107,7 @@ async fn dry_run_reads_everything_and_writes_nothing() {
 }
 
 #[tokio::test]
-async fn client_is_added_only_with_its_own_secret() {
+async fn client_import_requires_matching_api_secret() {
     let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
     // Both portals use the same seed, so the first client here gets the exported client's credentials.
     app.service(ADA).await;
@@ -117,11 +117,11 @@ async fn client_is_added_only_with_its_own_secret() {
         let pair = postern_app::clients::ApiCredentials { key, secret };
         app.clients.import(pair, client, exported.users.clone(), false).await
     };
-    let Service { key, secret, .. } = &exported.service;
+    let ApiClient { key, secret, .. } = &exported.service;
     assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(import(&other.key, secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(import(key, secret, None).await.refusal(), ClientRefusal::UnknownApiKey);
-    // A client that exists needs no description.
+    // Client metadata is optional if the client already exists.
     import(&other.key, &other.secret, None).await.done();
 }
 
@@ -129,7 +129,7 @@ async fn client_is_added_only_with_its_own_secret() {
 async fn import_leaves_existing_user_unchanged() {
     let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
     exported.import_into(&app, false).await.done();
-    let service = Service { app: app.clone(), ..exported.service.clone() };
+    let service = ApiClient { app: app.clone(), ..exported.service.clone() };
     let mut added = Authenticator::new(3);
     service.register(SHOP, Some(exported.key.0), &mut added).await.done();
     exported.import_into(&app, false).await.done();
@@ -138,7 +138,7 @@ async fn import_leaves_existing_user_unchanged() {
 
 #[tokio::test]
 async fn invalid_entries_are_skipped_with_reason() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let exported = ExportedClient::new().await;
     let key = exported.users.iter().find_map(|user| match user {
         PortableUser::Webauthn(keys) if keys.keys[0].rp_id.is_some() => Some(keys.keys[0].clone()),
@@ -150,28 +150,28 @@ async fn invalid_entries_are_skipped_with_reason() {
         key[member] = to;
         key
     };
-    let (one, two, three) = (
+    let (first_id, second_id, third_id) = (
         "00000000-0000-4000-8000-000000000001",
         "00000000-0000-4000-8000-000000000002",
         "00000000-0000-4000-8000-000000000003",
     );
     let ed25519 = altered("public_key", json!("pAEBAycgBiFYIAcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcH"));
     let users = [
-        json!({ "webauthn": { "uuid": one, "keys": [key, ed25519, altered("rp_id", json!("https://shop.example"))] } }),
-        json!({ "webauthn": { "uuid": two, "keys": [key] } }),
-        json!({ "totp": { "uuid": three, "secret": "not base32!" } }),
-        json!({ "totp": { "uuid": three, "secret": "JBSWY3DPEHPK3PXP", "digits": 7 } }),
+        json!({ "webauthn": { "uuid": first_id, "keys": [key, ed25519, altered("rp_id", json!("https://shop.example"))] } }),
+        json!({ "webauthn": { "uuid": second_id, "keys": [key] } }),
+        json!({ "totp": { "uuid": third_id, "secret": "not base32!" } }),
+        json!({ "totp": { "uuid": third_id, "secret": "JBSWY3DPEHPK3PXP", "digits": 7 } }),
     ];
     let users = users.map(|user| serde_json::from_value(user).expect("a user")).to_vec();
     let imported = service.app.clients.import(service.pair(), None, users, false).await.done();
     assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, 1, 0));
     let reasons: Vec<_> = imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)).collect();
     let expected = [
-        (one, "its public key is not one for ES256 or RS256"),
-        (one, "it does not belong to one relying party or one U2F app"),
-        (two, "another user has it"),
-        (three, "TOTP: its key is not base32"),
-        (three, "TOTP: its digits is not supported"),
+        (first_id, "its public key is not one for ES256 or RS256"),
+        (first_id, "it does not belong to one relying party or one U2F app"),
+        (second_id, "another user has it"),
+        (third_id, "TOTP: its key is not base32"),
+        (third_id, "TOTP: unsupported digits"),
     ];
     assert_eq!(reasons.len(), expected.len(), "{reasons:#?}");
     for (reasons, (uuid, part)) in reasons.iter().zip(expected) {

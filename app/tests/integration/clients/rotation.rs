@@ -6,9 +6,9 @@ use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 
-use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, SHOP, Service, TestApp, network};
+use crate::clients::app::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
 
-/// The key ids that records of users and credentials are sealed under.
+/// Returns the IDs of the encryption keys used by user and credential records.
 pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
     let is_user_record = |name: &str| ["totp/", "keys/", "credential/"].iter().any(|kind| name.starts_with(kind));
     let records = app.store.records().into_iter().filter(|(key, _)| is_user_record(key.name()));
@@ -16,8 +16,8 @@ pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
 }
 
 /// Returns a client with three users, a rotation target, and the users' authenticators.
-pub async fn fixture() -> (Service, Service, Vec<Phone>, (SubjectId, Authenticator)) {
-    let old = Service::start().await;
+pub async fn fixture() -> (ApiClient, ApiClient, Vec<Phone>, (SubjectId, Authenticator)) {
+    let old = ApiClient::start().await;
     let new = old.app.service(ADA).await;
     let phones = vec![old.totp_user().await, old.totp_user().await];
     let mut key = Authenticator::new(1);
@@ -25,7 +25,7 @@ pub async fn fixture() -> (Service, Service, Vec<Phone>, (SubjectId, Authenticat
     (old, new, phones, (id, key))
 }
 
-pub async fn assert_users_work(service: &Service, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
+pub async fn assert_users_work(service: &ApiClient, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
     service.app.advance(MINUTE);
     for phone in phones {
         service.verify(&phone.id, &phone.code(service.app.now())).await.done();
@@ -46,7 +46,7 @@ async fn rotation_moves_all_users_and_revokes_old_credentials() {
     assert_users_work(&new, &phones, (id, &mut key)).await;
     assert!(key_ids(&old.app).is_disjoint(&before), "something is still sealed under the old secret");
     assert_eq!((new.usage().await.0, new.usage().await.1), (2, 1));
-    // So does the credential index.
+    // The credential index also survives the rotation.
     assert_eq!(new.register(SHOP, None, &mut key).await.shared_refusal(), Refusal::AlreadyEnrolled);
     // Repeating the rotation is a no-op.
     assert_eq!(old.rotate_to(&new).await.done(), Rotation::default());
@@ -54,7 +54,7 @@ async fn rotation_moves_all_users_and_revokes_old_credentials() {
 
 #[tokio::test]
 async fn interrupted_rotation_is_completed_by_retry() {
-    let mut broken = 0;
+    let mut interruptions = 0;
     for calls in 0.. {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let before = key_ids(&old.app);
@@ -70,9 +70,9 @@ async fn interrupted_rotation_is_completed_by_retry() {
         if finished {
             break;
         }
-        broken += 1;
+        interruptions += 1;
     }
-    assert!(broken > 20, "broke off at {broken} calls only");
+    assert!(interruptions > 20, "broke off at {interruptions} calls only");
 }
 
 #[tokio::test]
@@ -101,11 +101,11 @@ async fn retried_rotation_does_not_restore_deleted_user() {
 }
 
 #[tokio::test]
-async fn old_credentials_are_refused_once_rotation_starts() {
+async fn old_credentials_are_rejected_once_rotation_starts() {
     let (old, new, phones, _) = fixture().await;
     let caller = old.caller().await;
     old.app.advance(MINUTE);
-    // Fails after both clients have been read twice and marked.
+    // Fails the store just after both clients are marked as rotating.
     old.app.store.fail_after(6);
     let _ = old.rotate_to(&new).await;
     old.app.store.set_down(false);
@@ -127,7 +127,7 @@ async fn request_authenticated_before_rotation_cannot_access_moved_user() {
 }
 
 #[tokio::test]
-async fn rotation_refuses_second_target_and_cycles() {
+async fn rotation_rejects_second_target_and_cycles() {
     let (old, new, _, _) = fixture().await;
     let third = old.app.service(ADA).await;
     assert_eq!(old.rotate_to(&old).await.refusal(), ClientRefusal::RotatedElsewhere);
@@ -140,9 +140,9 @@ async fn rotation_refuses_second_target_and_cycles() {
 #[tokio::test]
 async fn rotation_requires_valid_source_and_target_credentials() {
     let (old, new, phones, _) = fixture().await;
-    let wrong = Service { secret: new.secret.clone(), ..old.clone() };
+    let wrong = ApiClient { secret: new.secret.clone(), ..old.clone() };
     assert_eq!(wrong.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
-    let wrong = Service { secret: old.secret.clone(), ..new.clone() };
+    let wrong = ApiClient { secret: old.secret.clone(), ..new.clone() };
     assert_eq!(old.rotate_to(&wrong).await.refusal(), ClientRefusal::InvalidCredentials);
     old.app.advance(MINUTE);
     old.verify(&phones[0].id, &phones[0].code(old.app.now())).await.done();

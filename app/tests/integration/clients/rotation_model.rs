@@ -9,25 +9,25 @@ use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::SeededEntropy;
 
-use crate::clients::app::{ADA, ExpectAnswer, Phone, Service, TestApp, network};
+use crate::clients::app::{ADA, ApiClient, Phone, ResultExt, TestApp, network};
 
 const STEP: Duration = Duration::from_secs(30);
 const STEPS: usize = 24;
 const USERS: usize = 3;
 /// Upper bound on store calls before an injected failure; about two rotations.
-const CALLS: u64 = 90;
+const MAX_STORE_CALLS: u64 = 90;
 
 struct Model {
     seed: u64,
     step: usize,
     rng: SeededEntropy,
     app: TestApp,
-    pairs: Vec<Service>,
-    /// Index of the client that has the users, according to completed rotations.
-    holder: usize,
+    api_clients: Vec<ApiClient>,
+    /// Index of the client that currently owns the users.
+    owner: usize,
     users: Vec<Phone>,
     accepted: BTreeSet<(String, String)>,
-    /// At most one client is disabled: disabling both ends of a rotation gives up its users.
+    /// Index of the disabled client. Limited to one, since disabling both source and target would lose the users.
     disabled: Option<usize>,
 }
 
@@ -38,13 +38,13 @@ fn is_complete(outcome: &Result<Rotation>) -> bool {
 impl Model {
     async fn begin(seed: u64) -> Self {
         let app = TestApp::interleaved(seed).await;
-        let pairs = vec![app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
+        let api_clients = vec![app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
         let mut users = Vec::new();
         for _ in 0..USERS {
-            users.push(pairs[0].totp_user().await);
+            users.push(api_clients[0].totp_user().await);
         }
         let (rng, accepted) = (SeededEntropy::new(seed + 1_000), BTreeSet::new());
-        Self { seed, step: 0, rng, app, pairs, holder: 0, users, accepted, disabled: None }
+        Self { seed, step: 0, rng, app, api_clients, owner: 0, users, accepted, disabled: None }
     }
 
     fn below(&self, bound: usize) -> usize {
@@ -53,20 +53,20 @@ impl Model {
 
     async fn state(&self, pair: usize) -> String {
         let list = self.app.clients.list().await.done();
-        list.into_iter().find(|line| line.key == self.pairs[pair].key).expect("a client").state
+        list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("a client").state
     }
 
-    /// Updates `holder` by following rotations that committed before they were interrupted.
-    async fn find_holder(&mut self) {
-        while self.state(self.holder).await == "rotated" {
+    /// Updates `owner` to reflect rotations that committed before being interrupted.
+    async fn update_owner(&mut self) {
+        while self.state(self.owner).await == "rotated" {
             let mut next = None;
-            for pair in 0..self.pairs.len() {
-                let result = self.pairs[self.holder].rotate_to(&self.pairs[pair]).await;
+            for pair in 0..self.api_clients.len() {
+                let result = self.api_clients[self.owner].rotate_to(&self.api_clients[pair]).await;
                 if is_complete(&result) {
                     next = Some(pair);
                 }
             }
-            self.holder = next.unwrap_or_else(|| panic!("{} leads nowhere: {}", self.holder, self.context()));
+            self.owner = next.unwrap_or_else(|| panic!("{} leads nowhere: {}", self.owner, self.context()));
         }
     }
 
@@ -75,26 +75,26 @@ impl Model {
     }
 
     async fn rotate(&self, (from, to): (usize, usize)) -> Result<Rotation> {
-        self.pairs[from].rotate_to(&self.pairs[to]).await
+        self.api_clients[from].rotate_to(&self.api_clients[to]).await
     }
 
     fn random_pair(&self) -> (usize, usize) {
-        let from = self.below(self.pairs.len());
-        (from, (from + 1 + self.below(self.pairs.len() - 1)) % self.pairs.len())
+        let from = self.below(self.api_clients.len());
+        (from, (from + 1 + self.below(self.api_clients.len() - 1)) % self.api_clients.len())
     }
 
     /// Submits one code to all clients concurrently and asserts that at most one accepts it.
     async fn verify_on_all_clients(&self, user: usize) -> Option<(String, String)> {
         let (phone, now) = (&self.users[user], self.app.now());
         let code = phone.code(now);
-        let tries = self.pairs.iter().map(|pair| try_verify(pair, &phone.id, &code));
-        let passed = join_all(tries).await.into_iter().flatten().count();
-        assert!(passed <= 1, "a code passed {passed} times: {}", self.context());
-        (passed == 1).then(|| (phone.id.to_string(), code))
+        let attempts = self.api_clients.iter().map(|pair| try_verify(pair, &phone.id, &code));
+        let accepted_count = join_all(attempts).await.into_iter().flatten().count();
+        assert!(accepted_count <= 1, "a code passed {accepted_count} times: {}", self.context());
+        (accepted_count == 1).then(|| (phone.id.to_string(), code))
     }
 
     async fn act(&mut self) {
-        let calls = (self.below(3) > 0).then(|| self.rng.below(CALLS));
+        let calls = (self.below(3) > 0).then(|| self.rng.below(MAX_STORE_CALLS));
         if let Some(calls) = calls {
             self.app.store.fail_after(calls);
         }
@@ -114,11 +114,11 @@ impl Model {
         };
         self.app.store.set_down(false);
         self.record_accepted(accepted_code);
-        self.find_holder().await;
+        self.update_owner().await;
         if self.disabled.is_none() && self.below(6) == 0 {
-            let pair = self.below(self.pairs.len());
-            if pair != self.holder || self.state(pair).await == "rotating" {
-                self.app.clients.disable_for_operator(&self.pairs[pair].key).await.done();
+            let pair = self.below(self.api_clients.len());
+            if pair != self.owner || self.state(pair).await == "rotating" {
+                self.app.clients.disable_for_operator(&self.api_clients[pair].key).await.done();
                 self.disabled = Some(pair);
             }
         }
@@ -134,29 +134,29 @@ impl Model {
         }
     }
 
-    /// Asserts that some client reaches each user, if necessary after retrying rotations or rotating to a new client.
-    /// Restores the store and clock afterwards.
+    /// Asserts that every user is accessible through some client, retrying rotations or rotating to a new client if
+    /// necessary. Restores the store and clock afterwards.
     async fn assert_users_reachable(&self) {
         let before = self.app.store.snapshot();
         let now = self.app.now();
-        if !self.finds_all_users(&self.pairs).await {
-            let mut pairs = self.pairs.clone();
-            pairs.push(self.app.service(ADA).await);
-            for from in &pairs {
-                for to in &pairs {
+        if !self.finds_all_users(&self.api_clients).await {
+            let mut api_clients = self.api_clients.clone();
+            api_clients.push(self.app.service(ADA).await);
+            for from in &api_clients {
+                for to in &api_clients {
                     let _ = from.rotate_to(to).await;
                 }
             }
-            assert!(self.finds_all_users(&pairs).await, "a user is unreachable: {}", self.context());
+            assert!(self.finds_all_users(&api_clients).await, "a user is unreachable: {}", self.context());
         }
         self.app.store.restore_snapshot(&before);
         self.app.clock.set(now);
     }
 
-    async fn finds_all_users(&self, pairs: &[Service]) -> bool {
+    async fn finds_all_users(&self, api_clients: &[ApiClient]) -> bool {
         for phone in &self.users {
             let mut is_found = false;
-            for pair in pairs {
+            for pair in api_clients {
                 let answer = try_verify(pair, &phone.id, &phone.code(self.app.now())).await;
                 is_found |= match answer {
                     Err(UseCaseError::Refused(
@@ -177,9 +177,9 @@ impl Model {
     }
 }
 
-async fn try_verify(pair: &Service, id: &SubjectId, code: &str) -> Result<()> {
+async fn try_verify(pair: &ApiClient, id: &SubjectId, code: &str) -> Result<()> {
     let clients = &pair.app.clients;
-    // Uses a separate network, so that these refusals do not throttle the rotations.
+    // Uses a separate IP address, so that failed authentications do not throttle the rotations.
     let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {
         Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => {
@@ -205,7 +205,7 @@ async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
             model.assert_users_reachable().await;
         }
         disabled += usize::from(model.disabled.is_some());
-        moved += usize::from(model.holder != 0);
+        moved += usize::from(model.owner != 0);
     }
     assert!(runs == 1 || (disabled > 10 && moved > 10), "low coverage: {disabled} disabled, {moved} moved");
 }

@@ -1,15 +1,15 @@
-//! Rotations that are interrupted, conflict with each other, or lose their target.
+//! API key rotations that are interrupted, run concurrently, or have their target client disabled.
 
 use std::collections::BTreeSet;
 
 use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{NextAttempt, Refusal};
 
-use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, SHOP, Service, TestApp, network};
+use crate::clients::app::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
 use crate::clients::rotation::{assert_users_work, fixture, key_ids};
 
 /// Runs a rotation with a store that fails after `calls` calls. Returns whether it completed.
-async fn interrupt_rotation(old: &Service, new: &Service, calls: u64) -> bool {
+async fn interrupt_rotation(old: &ApiClient, new: &ApiClient, calls: u64) -> bool {
     old.app.store.fail_after(calls);
     let outcome = old.rotate_to(new).await;
     old.app.store.set_down(false);
@@ -20,17 +20,17 @@ fn is_complete(outcome: &Result<Rotation>) -> bool {
     matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
 }
 
-async fn is_authorized(service: &Service) -> bool {
+async fn is_authorized(service: &ApiClient) -> bool {
     service.authenticate().await.is_ok()
 }
 
 /// Returns whether the client's state is `rotated`, even if the call failed afterwards.
-async fn is_rotated(service: &Service) -> bool {
+async fn is_rotated(service: &ApiClient) -> bool {
     let list = service.app.clients.list().await.done();
     list.iter().any(|line| line.key == service.key && line.state == "rotated")
 }
 
-async fn disable(service: &Service) {
+async fn disable(service: &ApiClient) {
     service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
 }
 
@@ -41,9 +41,9 @@ async fn users_stay_reachable_after_interrupted_rotation() {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let before = key_ids(&old.app);
         let finished = interrupt_rotation(&old, &new, calls).await;
-        let holder = if is_authorized(&old).await { &old } else { &new };
-        assert_users_work(holder, &phones, (id, &mut key)).await;
-        if std::ptr::eq(holder, &raw const new) {
+        let owner = if is_authorized(&old).await { &old } else { &new };
+        assert_users_work(owner, &phones, (id, &mut key)).await;
+        if std::ptr::eq(owner, &raw const new) {
             started += 1;
             // Users are migrated on first access.
             assert!(key_ids(&new.app).is_disjoint(&before), "after {calls} calls");
@@ -73,19 +73,19 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
         let third = old.app.service(ADA).await;
         let finished = interrupt_rotation(&old, &new, calls).await;
         let (has_begun, is_done) = (!is_authorized(&old).await, is_rotated(&old).await);
-        let onwards = new.rotate_to(&third).await;
+        let next_rotation = new.rotate_to(&third).await;
         if has_begun && !is_done {
-            assert_eq!(onwards.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
+            assert_eq!(next_rotation.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
             assert_eq!(third.rotate_to(&new).await.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
             old.rotate_to(&new).await.done();
             new.rotate_to(&third).await.done();
             assert_users_work(&third, &phones, (id, &mut key)).await;
         } else if has_begun {
-            assert!(is_complete(&onwards));
+            assert!(is_complete(&next_rotation));
             assert_users_work(&third, &phones, (id, &mut key)).await;
         } else {
-            // A stale mark on the target blocks nothing, and the source still has all users.
-            assert!(is_complete(&onwards), "after {calls} calls");
+            // The rotation never started: the source keeps its users, and the target's stale marker is ignored.
+            assert!(is_complete(&next_rotation), "after {calls} calls");
             assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
             assert_users_work(&old, &phones, (id, &mut key)).await;
             old.rotate_to(&third).await.done();
@@ -108,12 +108,12 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
         let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
         let (forward, reverse) = (is_complete(&forward), is_complete(&reverse));
         assert!(!(forward && reverse), "both won with seed {seed}");
-        let holder = match (forward, reverse) {
+        let owner = match (forward, reverse) {
             (true, _) => vec![&other],
             (_, true) => vec![&one],
             _ => vec![&one, &other],
         };
-        for (phone, service) in phones.iter().zip(holder.iter().cycle()) {
+        for (phone, service) in phones.iter().zip(owner.iter().cycle()) {
             service.verify(&phone.id, &phone.code(app.now())).await.done();
         }
         outcomes.insert((forward, reverse));
@@ -155,7 +155,7 @@ async fn rotation_can_be_redirected_when_target_is_disabled() {
         }
         let mut users = phones.clone();
         if has_begun {
-            // Redirecting is refused while the target is enabled.
+            // The rotation cannot switch targets while its current target is enabled.
             assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere, "after {calls} calls");
             // Adds one user to the target and migrates another by accessing it.
             users.push(new.totp_user().await);
@@ -216,7 +216,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
 }
 
 #[tokio::test]
-async fn operator_deletes_the_target_of_an_unfinished_rotation_only_after_its_source() {
+async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     let (old, new, _, _) = fixture().await;
     interrupt_rotation(&old, &new, 8).await;
     let clients = &old.app.clients;

@@ -1,4 +1,4 @@
-//! TOTP for clients' users.
+//! TOTP enrolment and verification through the client API.
 
 use std::time::Duration;
 
@@ -7,13 +7,13 @@ use postern_app::clients::UseCaseError;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextAttempt, Refusal, SubjectId};
 
-use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, Service, TestApp};
+use crate::clients::app::{ADA, ApiClient, MINUTE, Phone, ResultExt, TestApp};
 
 const STEP: Duration = Duration::from_secs(30);
 
 #[tokio::test]
-async fn code_passes_once_and_the_first_one_confirms_the_secret() {
-    let service = Service::start().await;
+async fn first_totp_code_confirms_enrolment_and_is_single_use() {
+    let service = ApiClient::start().await;
     let phone = Phone::scan(&service.start_totp().await);
     let code = phone.code(service.app.now());
     service.verify(&phone.id, &code).await.done();
@@ -25,7 +25,7 @@ async fn code_passes_once_and_the_first_one_confirms_the_secret() {
 
 #[tokio::test]
 async fn verification_works_when_usage_counters_fail() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let phone = Phone::scan(&service.start_totp().await);
     service.app.store.set_tallies_down(true);
     let wrong = phone.wrong_code(service.app.now());
@@ -37,7 +37,7 @@ async fn verification_works_when_usage_counters_fail() {
 
 #[tokio::test]
 async fn concurrent_uses_of_one_code_succeed_once() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let code = phone.code(service.app.now());
@@ -46,8 +46,8 @@ async fn concurrent_uses_of_one_code_succeed_once() {
 }
 
 #[tokio::test]
-async fn only_unconfirmed_secret_expires_after_a_day() {
-    let service = Service::start().await;
+async fn totp_secret_expires_after_a_day_unless_confirmed() {
+    let service = ApiClient::start().await;
     let (left, confirmed) = (Phone::scan(&service.start_totp().await), service.totp_user().await);
     let late = Phone::scan(&service.start_totp().await);
     service.app.advance(Duration::from_mins(24 * 60 - 1));
@@ -60,8 +60,8 @@ async fn only_unconfirmed_secret_expires_after_a_day() {
 }
 
 #[tokio::test]
-async fn five_wrong_codes_throttle_correct_code() {
-    let service = Service::start().await;
+async fn correct_code_is_throttled_after_five_failures() {
+    let service = ApiClient::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let wrong = phone.wrong_code(service.app.now());
@@ -78,7 +78,7 @@ async fn five_wrong_codes_throttle_correct_code() {
 
 #[tokio::test]
 async fn user_of_other_client_is_not_found_with_equal_store_calls() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let phone = service.totp_user().await;
     other.caller().await;
@@ -97,7 +97,7 @@ async fn user_of_other_client_is_not_found_with_equal_store_calls() {
 
 #[tokio::test]
 async fn removing_user_deletes_records_and_counters() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let before = service.app.store.keys(service.app.now());
     let phone = service.totp_user().await;
     service.verify(&phone.id, &phone.wrong_code(service.app.now())).await.refusal();
@@ -112,20 +112,20 @@ async fn removing_user_deletes_records_and_counters() {
 
 #[tokio::test]
 async fn issuer_and_label_are_validated_and_appear_in_uri() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let caller = service.caller().await;
-    let started = caller.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
-    assert!(started.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{started:?}");
+    let enrolment = caller.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
+    assert!(enrolment.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{enrolment:?}");
     for bad in ["", " ", "a\nb", "a:b", "a\u{202e}b", &"x".repeat(129)] {
         for (issuer, label, field) in [(Some(bad), None, "issuer"), (None, Some(bad), "label")] {
-            let refused = caller.begin_totp(Setting::default(), issuer, label).await.map(drop);
-            assert_eq!(refused.shared_refusal(), Refusal::BadSetting(field.to_owned()), "{bad:?}");
+            let rejected = caller.begin_totp(Setting::default(), issuer, label).await.map(drop);
+            assert_eq!(rejected.shared_refusal(), Refusal::BadSetting(field.to_owned()), "{bad:?}");
         }
     }
 }
 
-/// Submits wrong codes, waiting out each back-off. Returns the last back-off.
-async fn submit_wrong_codes(service: &Service, phone: &Phone, count: u32) -> Duration {
+/// Submits wrong codes, waiting out each backoff. Returns the last backoff.
+async fn submit_wrong_codes(service: &ApiClient, phone: &Phone, count: u32) -> Duration {
     let mut wait = Duration::ZERO;
     for _ in 0..count {
         let wrong = phone.wrong_code(service.app.now());
@@ -140,8 +140,8 @@ async fn submit_wrong_codes(service: &Service, phone: &Phone, count: u32) -> Dur
 }
 
 #[tokio::test]
-async fn user_is_never_locked_and_waits_a_day_at_most() {
-    let service = Service::start().await;
+async fn backoff_is_capped_at_one_day_without_permanent_lockout() {
+    let service = ApiClient::start().await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
     let mut waits = vec![submit_wrong_codes(&service, &phone, 49).await];
@@ -155,7 +155,7 @@ async fn user_is_never_locked_and_waits_a_day_at_most() {
 
 #[tokio::test]
 async fn client_can_unblock_only_its_own_users() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let phone = service.totp_user().await;
     service.app.advance(STEP);
@@ -184,12 +184,12 @@ async fn throttled_verification_costs_at_most_three_store_calls() {
     app.advance(Duration::from_secs(5));
     let (before, records) = (app.store.calls(), app.store.records());
     let results = join_all((0..160).map(|_| service.verify(&phone.id, &wrong))).await;
-    for refused in results {
-        assert!(matches!(refused.shared_refusal(), Refusal::Throttled { .. }));
+    for rejected in results {
+        assert!(matches!(rejected.shared_refusal(), Refusal::Throttled { .. }));
     }
     let calls = app.store.calls() - before;
-    println!("{calls} calls of the store for 160 throttled validations");
-    assert!(calls <= 160 * 3, "{calls} calls of the store");
+    println!("{calls} store calls for 160 throttled validations");
+    assert!(calls <= 160 * 3, "{calls} store calls");
     assert_eq!(app.store.records(), records, "something was written");
 }
 
@@ -206,13 +206,13 @@ async fn concurrent_failures_are_each_counted_with_one_store_call() {
     let wrong: Vec<String> = phones.iter().map(|phone| phone.wrong_code(app.now())).collect();
     join_all(phones.iter().zip(&wrong).map(|(phone, wrong)| service.verify(&phone.id, wrong))).await;
     let calls = app.store.calls() - before;
-    assert!(calls <= 40 * 4, "{calls} calls of the store");
+    assert!(calls <= 40 * 4, "{calls} store calls");
     assert_eq!(service.usage().await, (40, 0, 40));
 }
 
 #[tokio::test]
 async fn write_failure_does_not_count_correct_code_as_failed_attempt() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let phone = service.totp_user().await;
     service.app.advance(MINUTE);
     let caller = service.caller().await;

@@ -1,4 +1,4 @@
-//! Raw U2F of clients' users, and such a key in WebAuthn.
+//! Legacy U2F through the client API, including U2F keys used with WebAuthn.
 
 use postern_app::clients::Result;
 use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
@@ -6,20 +6,20 @@ use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 
-use crate::clients::app::{ADA, ExpectAnswer, SHOP, Service};
+use crate::clients::app::{ADA, ApiClient, ResultExt, SHOP};
 
 const APP: &str = "https://shop.example/app-id.json";
 
-impl Service {
+impl ApiClient {
     async fn start_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
         let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
         (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn submit_u2f(&self, id: &SubjectId, answer: &Value) -> Result<()> {
-        let answer = RawRegisterResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.caller().await.finish_u2f(id, &answer).await.map(drop)
+    async fn submit_u2f(&self, id: &SubjectId, response: &Value) -> Result<()> {
+        let response = RawRegisterResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
+        self.caller().await.finish_u2f(id, &response).await.map(drop)
     }
 
     pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
@@ -33,20 +33,20 @@ impl Service {
         Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn submit_sign(&self, id: &SubjectId, answer: &Value) -> Result<()> {
-        let answer = RawSignResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.caller().await.finish_u2f_sign(id, &answer).await
+    async fn submit_sign(&self, id: &SubjectId, response: &Value) -> Result<()> {
+        let response = RawSignResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
+        self.caller().await.finish_u2f_sign(id, &response).await
     }
 }
 
 #[tokio::test]
-async fn key_registers_and_signs_each_challenge_once() {
-    let service = Service::start().await;
+async fn u2f_registration_and_sign_challenges_are_single_use() {
+    let service = ApiClient::start().await;
     let mut token = U2fToken::new(1);
     let (id, challenge) = service.start_u2f().await;
-    let answer = token.register(&challenge, SHOP, |_| {});
-    service.submit_u2f(&id, &answer).await.done();
-    assert_eq!(service.submit_u2f(&id, &answer).await.key_error(), KeyResponseError::NoCeremony);
+    let response = token.register(&challenge, SHOP, |_| {});
+    service.submit_u2f(&id, &response).await.done();
+    assert_eq!(service.submit_u2f(&id, &response).await.key_error(), KeyResponseError::NoCeremony);
     let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
     service.submit_sign(&id, &signed).await.done();
     assert_eq!(service.submit_sign(&id, &signed).await.key_error(), KeyResponseError::NoCeremony);
@@ -54,7 +54,7 @@ async fn key_registers_and_signs_each_challenge_once() {
 
 #[tokio::test]
 async fn challenge_is_bound_to_user_and_ceremony_type() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let other = service.u2f_user(&mut U2fToken::new(2)).await;
@@ -65,8 +65,8 @@ async fn challenge_is_bound_to_user_and_ceremony_type() {
 }
 
 #[tokio::test]
-async fn non_increasing_sign_count_is_refused() {
-    let service = Service::start().await;
+async fn non_increasing_sign_count_is_rejected() {
+    let service = ApiClient::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let mut copy = token.clone();
@@ -76,8 +76,8 @@ async fn non_increasing_sign_count_is_refused() {
 }
 
 #[tokio::test]
-async fn u2f_key_signs_in_through_both_webauthn_and_u2f() {
-    let service = Service::start().await;
+async fn u2f_key_works_with_both_webauthn_and_u2f() {
+    let service = ApiClient::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let options = service.start_login(SHOP, &id).await.done();
@@ -88,8 +88,8 @@ async fn u2f_key_signs_in_through_both_webauthn_and_u2f() {
 }
 
 #[tokio::test]
-async fn user_may_have_keys_of_both_kinds_and_is_removed_with_both() {
-    let service = Service::start().await;
+async fn removing_u2f_user_also_removes_their_webauthn_keys() {
+    let service = ApiClient::start().await;
     let (mut token, mut key) = (U2fToken::new(1), Authenticator::new(2));
     let id = service.u2f_user(&mut token).await;
     service.register(SHOP, Some(id), &mut key).await.done();
@@ -101,7 +101,7 @@ async fn user_may_have_keys_of_both_kinds_and_is_removed_with_both() {
 
 #[tokio::test]
 async fn user_without_u2f_key_or_of_other_client_is_not_found() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let mut token = U2fToken::new(1);
     let (u2f, webauthn) =

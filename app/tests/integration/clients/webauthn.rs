@@ -1,4 +1,4 @@
-//! Security keys of clients' users, for whichever relying parties the client names.
+//! WebAuthn through the client API, with client-supplied relying parties.
 
 use futures::future::join;
 use postern_app::clients::{CeremonyParams, Preference};
@@ -6,51 +6,51 @@ use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 use tokio::task::yield_now;
 
-use crate::clients::app::{ADA, BANK, ExpectAnswer, MINUTE, SHOP, Service, TestApp, user};
+use crate::clients::app::{ADA, ApiClient, BANK, MINUTE, ResultExt, SHOP, TestApp, user};
 
 #[tokio::test]
 async fn key_works_only_for_its_own_relying_party() {
-    let service = Service::start().await;
-    let (mut one, mut two) = (Authenticator::new(1), Authenticator::new(2));
-    let id = service.register(SHOP, None, &mut one).await.done();
-    assert_eq!(service.register(BANK, Some(id), &mut two).await.done(), id);
-    service.log_in(SHOP, &id, &mut one).await.done();
-    service.log_in(BANK, &id, &mut two).await.done();
+    let service = ApiClient::start().await;
+    let (mut first_key, mut second_key) = (Authenticator::new(1), Authenticator::new(2));
+    let id = service.register(SHOP, None, &mut first_key).await.done();
+    assert_eq!(service.register(BANK, Some(id), &mut second_key).await.done(), id);
+    service.log_in(SHOP, &id, &mut first_key).await.done();
+    service.log_in(BANK, &id, &mut second_key).await.done();
     let options = service.start_login(SHOP, &id).await.done();
     assert_eq!(options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
     assert_eq!(
-        service.submit_login(SHOP, &id, &two.get(&options, SHOP, |_| {})).await.key_error(),
+        service.submit_login(SHOP, &id, &second_key.get(&options, SHOP, |_| {})).await.key_error(),
         KeyResponseError::UnknownKey
     );
     assert_eq!(service.usage().await, (0, 1, 1));
 }
 
 #[tokio::test]
-async fn response_for_other_relying_party_is_refused() {
-    let service = Service::start().await;
+async fn response_for_other_relying_party_is_rejected() {
+    let service = ApiClient::start().await;
     let mut key = Authenticator::new(1);
     let (id, options) = service.start_registration(SHOP, None).await.done();
-    let answer = key.create(&options, SHOP, |_| {});
-    assert_eq!(service.submit_registration(BANK, &id, &answer).await.key_error(), KeyResponseError::RpIdMismatch);
-    // The ceremony is spent.
-    assert_eq!(service.submit_registration(SHOP, &id, &answer).await.key_error(), KeyResponseError::NoCeremony);
+    let response = key.create(&options, SHOP, |_| {});
+    assert_eq!(service.submit_registration(BANK, &id, &response).await.key_error(), KeyResponseError::RpIdMismatch);
+    // The failed attempt consumed the challenge.
+    assert_eq!(service.submit_registration(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
 async fn ceremony_is_single_use_and_bound_to_user() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     let other = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
-    let answer = key.get(&service.start_login(SHOP, &id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_login(SHOP, &other, &answer).await.key_error(), KeyResponseError::NoCeremony);
-    service.submit_login(SHOP, &id, &answer).await.done();
-    assert_eq!(service.submit_login(SHOP, &id, &answer).await.key_error(), KeyResponseError::NoCeremony);
+    let response = key.get(&service.start_login(SHOP, &id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_login(SHOP, &other, &response).await.key_error(), KeyResponseError::NoCeremony);
+    service.submit_login(SHOP, &id, &response).await.done();
+    assert_eq!(service.submit_login(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
 async fn credential_is_unique_per_client_and_relying_party() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
@@ -62,29 +62,29 @@ async fn credential_is_unique_per_client_and_relying_party() {
 
 #[tokio::test]
 async fn removing_last_key_deletes_user_and_frees_credential() {
-    let service = Service::start().await;
-    let (mut one, mut two) = (Authenticator::new(1), Authenticator::new(2));
-    let id = service.register(SHOP, None, &mut one).await.done();
-    service.register(SHOP, Some(id), &mut two).await.done();
-    let hash = service.log_in(SHOP, &id, &mut one).await.done().hash();
+    let service = ApiClient::start().await;
+    let (mut first_key, mut second_key) = (Authenticator::new(1), Authenticator::new(2));
+    let id = service.register(SHOP, None, &mut first_key).await.done();
+    service.register(SHOP, Some(id), &mut second_key).await.done();
+    let hash = service.log_in(SHOP, &id, &mut first_key).await.done().hash();
     let caller = service.caller().await;
     assert_eq!(caller.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
     caller.remove_credential(&id, &hash).await.done();
     assert_eq!(caller.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
-    service.register(SHOP, Some(id), &mut one).await.done();
+    service.register(SHOP, Some(id), &mut first_key).await.done();
     caller.remove_credential(&id, &hash).await.done();
-    let last = service.log_in(SHOP, &id, &mut two).await.done().hash();
+    let last = service.log_in(SHOP, &id, &mut second_key).await.done().hash();
     caller.remove_credential(&id, &last).await.done();
     assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.usage().await.1, 0);
-    service.register(SHOP, None, &mut two).await.done();
+    service.register(SHOP, None, &mut second_key).await.done();
     caller.remove_user(&id).await.done();
 }
 
-/// The removal loads a user with one key, and may find two when it writes.
+/// A second security key may be registered between the removal's read and its write.
 #[tokio::test]
-async fn key_that_is_registered_while_the_last_other_one_is_removed_stays() {
-    let mut were_registered = 0;
+async fn newly_registered_key_survives_concurrent_removal_of_last_key() {
+    let mut registered_count = 0;
     for seed in 0..60 {
         let app = TestApp::interleaved(seed).await;
         let service = app.service(ADA).await;
@@ -92,7 +92,7 @@ async fn key_that_is_registered_while_the_last_other_one_is_removed_stays() {
         let id = service.register(SHOP, None, &mut last).await.done();
         let hash = service.log_in(SHOP, &id, &mut last).await.done().hash();
         let (_, options) = service.start_registration(SHOP, Some(id)).await.done();
-        let answer = new.create(&options, SHOP, |_| {});
+        let response = new.create(&options, SHOP, |_| {});
         let caller = service.caller().await;
         let removal = async {
             for _ in 0..seed {
@@ -100,20 +100,20 @@ async fn key_that_is_registered_while_the_last_other_one_is_removed_stays() {
             }
             caller.remove_credential(&id, &hash).await
         };
-        let (removed, registered) = join(removal, service.submit_registration(SHOP, &id, &answer)).await;
+        let (removed, registered) = join(removal, service.submit_registration(SHOP, &id, &response)).await;
         removed.done();
         if registered.is_ok() {
-            were_registered += 1;
+            registered_count += 1;
             service.log_in(SHOP, &id, &mut new).await.done();
         }
     }
-    assert!((1..60).contains(&were_registered), "only one order was tried: {were_registered} of 60");
+    assert!((1..60).contains(&registered_count), "only one order was tried: {registered_count} of 60");
 }
 
-/// Fails the store at each call in turn, and asserts that the result matches the stored state.
+/// Fails each store call in turn and asserts that the result matches the stored state.
 async fn assert_removal_result_matches_state(is_single_key: bool) {
     for calls in 0..50 {
-        let service = Service::start().await;
+        let service = ApiClient::start().await;
         let id = service.register(SHOP, None, &mut Authenticator::new(1)).await.done();
         let mut key = Authenticator::new(2);
         service.register(SHOP, Some(id), &mut key).await.done();
@@ -123,11 +123,11 @@ async fn assert_removal_result_matches_state(is_single_key: bool) {
         app.store.fail_after(calls);
         let removed =
             if is_single_key { caller.remove_credential(&id, &hash).await } else { caller.remove_user(&id).await };
-        let ran_to_end = app.store.calls() - before <= calls;
+        let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
-        let is_left = service.log_in(SHOP, &id, &mut key).await.is_ok();
-        assert_eq!(removed.is_ok(), !is_left, "with a fault after {calls} calls of the store");
-        if ran_to_end {
+        let key_still_works = service.log_in(SHOP, &id, &mut key).await.is_ok();
+        assert_eq!(removed.is_ok(), !key_still_works, "failure after {calls} store calls");
+        if ran_without_failure {
             return;
         }
     }
@@ -142,13 +142,13 @@ async fn committed_removal_succeeds_despite_store_failure() {
 
 #[tokio::test]
 async fn user_of_other_client_is_not_found() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     for id in [id, SubjectId::from([7; 16])] {
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
-        // Ids can be chosen, so this is another user.
+        // User IDs are scoped to the client, so this creates a separate user.
         other.start_registration(SHOP, Some(id)).await.done();
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
         other.caller().await.remove_user(&id).await.done();
@@ -158,7 +158,7 @@ async fn user_of_other_client_is_not_found() {
 
 #[tokio::test]
 async fn user_without_key_expires_after_a_day() {
-    let service = Service::start().await;
+    let service = ApiClient::start().await;
     let (id, _) = service.start_registration(SHOP, None).await.done();
     service.app.advance(MINUTE * 60 * 23);
     service.start_registration(SHOP, Some(id)).await.done();
@@ -170,8 +170,8 @@ async fn user_without_key_expires_after_a_day() {
 }
 
 #[tokio::test]
-async fn non_increasing_sign_count_is_refused() {
-    let service = Service::start().await;
+async fn non_increasing_sign_count_is_rejected() {
+    let service = ApiClient::start().await;
     let mut key = Authenticator::new(1);
     let id = service.register(SHOP, None, &mut key).await.done();
     let mut copy = key.clone();
@@ -180,12 +180,12 @@ async fn non_increasing_sign_count_is_refused() {
 }
 
 #[tokio::test]
-async fn client_may_ask_for_a_key_that_is_not_discoverable() {
-    let service = Service::start().await;
+async fn resident_key_preference_is_passed_to_creation_options() {
+    let service = ApiClient::start().await;
     for (resident_key, expected) in [(Preference::Preferred, "preferred"), (Preference::Discouraged, "discouraged")] {
         let user = CeremonyParams { resident_key, ..user(SHOP) };
-        let started = service.caller().await.begin_registration(&user, None).await.done();
-        let options = serde_json::to_value(started.1).expect("JSON");
+        let enrolment = service.caller().await.begin_registration(&user, None).await.done();
+        let options = serde_json::to_value(enrolment.1).expect("JSON");
         assert_eq!(options["publicKey"]["authenticatorSelection"]["residentKey"], expected);
     }
 }

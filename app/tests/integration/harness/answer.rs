@@ -3,13 +3,13 @@
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::model::Refusal;
 
-pub trait ExpectAnswer<T> {
+pub trait ResultExt<T> {
     fn done(self) -> T;
     fn refusal(self) -> Refusal;
     fn internal_error(self) -> InternalError;
 }
 
-impl<T> ExpectAnswer<T> for Result<T> {
+impl<T> ResultExt<T> for Result<T> {
     #[track_caller]
     fn done(self) -> T {
         match self {

@@ -11,11 +11,11 @@ where
     F: Future<Output = T> + Send + 'static,
 {
     let tasks: Vec<_> = futures.into_iter().map(tokio::spawn).collect();
-    let mut answers = Vec::with_capacity(tasks.len());
+    let mut results = Vec::with_capacity(tasks.len());
     for task in tasks {
-        answers.push(task.await.expect("nobody panics"));
+        results.push(task.await.expect("nobody panics"));
     }
-    answers
+    results
 }
 
 /// Yields `calls` times, then runs the future.

@@ -22,7 +22,7 @@ use postern_core::port::{Clock, Lane, Store};
 use postern_core::seal::MasterBytes;
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
-pub use answer::ExpectAnswer;
+pub use answer::ResultExt;
 pub use concurrency::{after, concurrently};
 pub use interleaved::Interleaved;
 pub use phone::Phone;
@@ -43,7 +43,7 @@ pub struct TestApp {
     networks: Arc<AtomicU32>,
 }
 
-/// Expands each byte into a master key, newest first.
+/// Builds one master key per byte by repeating it. The first key is the newest.
 pub fn masters(keys: &[u8]) -> Vec<MasterBytes> {
     keys.iter().map(|byte| Secret::new([*byte; 32])).collect()
 }
@@ -57,12 +57,12 @@ impl TestApp {
         Self::start_with(Arc::default(), Arc::default(), &[1], 1, (skew, Settings::default())).await.expect("a portal")
     }
 
-    /// Starts with the given settings; the origin is always [`ORIGIN`].
+    /// Starts an instance with `settings`, overriding the origin with [`ORIGIN`].
     pub async fn with(settings: Settings) -> Self {
         Self::start_with(Arc::default(), Arc::default(), &[1], 1, (1, settings)).await.expect("startup")
     }
 
-    /// Starts on a store that other instances may share.
+    /// Starts an instance on an existing, possibly shared, store.
     pub async fn over(
         store: Arc<MemoryStore>,
         clock: Arc<ManualClock>,
@@ -130,7 +130,7 @@ impl TestApp {
         Visitor::new(self.clone(), session, network)
     }
 
-    /// Starts a 30-day session: the back-off for 50 wrong codes exceeds the usual 60 minutes.
+    /// Starts a 30-day session, since the total backoff for 50 wrong codes exceeds the default session lifetime.
     pub async fn long_lived_visitor(&self) -> Visitor {
         let mut visitor = self.visitor().await;
         visitor.visit.session.expires_at = self.now() + Duration::from_hours(30 * 24);

@@ -30,10 +30,13 @@ impl Phone {
         self.code(if steps < 0 { at - duration } else { at + duration })
     }
 
-    /// Returns a code that matches no time step within three of `at`.
+    /// Returns a code that is invalid within three time steps of `at`.
     pub fn wrong_code(&self, at: Timestamp) -> String {
-        let near: Vec<_> = (-3..=3).map(|steps| self.code_steps_away(steps, at)).collect();
+        let nearby_codes: Vec<_> = (-3..=3).map(|steps| self.code_steps_away(steps, at)).collect();
         let width = usize::from(self.setting.digits);
-        (0..8).map(|n| format!("{n:0width$}")).find(|code| !near.contains(code)).expect("seven steps have seven codes")
+        (0..8)
+            .map(|n| format!("{n:0width$}"))
+            .find(|code| !nearby_codes.contains(code))
+            .expect("seven steps have seven codes")
     }
 }

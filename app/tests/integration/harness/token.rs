@@ -9,7 +9,7 @@ use postern_core::model::Secret;
 pub struct Token {
     pub secret: Vec<u8>,
     pub setting: Setting,
-    /// The counter of the next press.
+    /// The counter value used for the next code.
     pub next: u64,
 }
 
@@ -39,8 +39,11 @@ impl Token {
 
     /// Returns a code that matches no counter within 200 of the current one.
     pub fn wrong_code(&self) -> String {
-        let near: Vec<_> = (self.next.saturating_sub(200)..self.next + 200).map(|at| self.code(at)).collect();
+        let nearby_codes: Vec<_> = (self.next.saturating_sub(200)..self.next + 200).map(|at| self.code(at)).collect();
         let width = usize::from(self.setting.digits);
-        (0..1_000).map(|n| format!("{n:0width$}")).find(|code| !near.contains(code)).expect("400 counters, 1000 codes")
+        (0..1_000)
+            .map(|n| format!("{n:0width$}"))
+            .find(|code| !nearby_codes.contains(code))
+            .expect("400 counters, 1000 codes")
     }
 }

@@ -14,11 +14,11 @@ use postern_core::model::{
     Browser, Code, Email, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session, Visit,
 };
 
-use super::{ExpectAnswer, Phone, TestApp, Token};
+use super::{Phone, ResultExt, TestApp, Token};
 
 pub const ADA: &str = "Ada.Byron@Example.org";
 
-/// One browser's session. Clones are further tabs of it.
+/// A browser session. Clones act as additional tabs.
 #[derive(Clone)]
 pub struct Visitor {
     pub app: TestApp,
@@ -57,7 +57,7 @@ impl Visitor {
     }
 
     /// Returns the latest email code that this session requested.
-    pub async fn mailed_code(&self) -> String {
+    pub async fn emailed_code(&self) -> String {
         let emails = self.app.emails().await;
         let mut requested = emails.iter().rev().filter(|email| email.requested_by == Some(self.visit.session.handle));
         let codes =
@@ -66,10 +66,10 @@ impl Visitor {
     }
 
     /// Returns a wrong code of the correct length.
-    pub async fn wrong_mailed_code(&self) -> String {
-        let right = self.mailed_code().await;
-        let first = if right.starts_with('0') { "1" } else { "0" };
-        format!("{first}{}", &right[1..])
+    pub async fn wrong_emailed_code(&self) -> String {
+        let correct_code = self.emailed_code().await;
+        let first = if correct_code.starts_with('0') { "1" } else { "0" };
+        format!("{first}{}", &correct_code[1..])
     }
 
     pub async fn submit_email_code(&self, digits: &str) -> Result<Passed> {
@@ -79,11 +79,11 @@ impl Visitor {
     /// Requests an email code and submits it.
     pub async fn verify_address(&self, address: &str) -> Passed {
         self.request_code(address).await.done();
-        self.submit_email_code(&self.mailed_code().await).await.done()
+        self.submit_email_code(&self.emailed_code().await).await.done()
     }
 
     pub async fn fail_email_code(&self) -> NextAttempt {
-        next(self.submit_email_code(&self.wrong_mailed_code().await).await.refusal())
+        next(self.submit_email_code(&self.wrong_emailed_code().await).await.refusal())
     }
 
     /// Returns the attempts left for the pending email code.
@@ -114,7 +114,7 @@ impl Visitor {
         self.app.portal.totp.verify(&self.visit, &code(digits)).await
     }
 
-    /// Enrols an app, confirms it, and waits until it shows another code.
+    /// Enrols and confirms a TOTP factor, then advances the clock to the next time step.
     pub async fn enrol_totp(&self) -> Phone {
         let phone = self.start_totp().await;
         assert!(self.submit_totp(&phone.code(self.app.now())).await.done().confirmed_now);
@@ -122,7 +122,7 @@ impl Visitor {
         phone
     }
 
-    pub async fn pass_totp(&self, phone: &Phone) -> Result<Passed> {
+    pub async fn submit_current_totp(&self, phone: &Phone) -> Result<Passed> {
         self.submit_totp(&phone.code(self.app.now())).await
     }
 
@@ -172,7 +172,7 @@ impl Visitor {
             .collect()
     }
 
-    /// The one factor of a kind, confirmed or not.
+    /// Returns the ID of the first factor of this kind, including pending enrolments.
     pub async fn factor(&self, kind: &FactorKind) -> Option<FactorId> {
         let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
         state.factors().find(|factor| factor.kind == *kind).map(|factor| factor.id)

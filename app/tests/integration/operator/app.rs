@@ -31,8 +31,8 @@ pub struct TestApp {
     pub portal: Services,
 }
 
-/// One browser.
-pub struct Person<'h> {
+/// A simulated browser session.
+pub struct BrowserSession<'h> {
     pub app: &'h TestApp,
     pub visit: Visit,
 }
@@ -45,8 +45,8 @@ fn code(digits: &str) -> Code {
     digits.parse().expect("a code")
 }
 
-pub fn refusal<T: std::fmt::Debug>(answer: Result<T>) -> Refusal {
-    match answer {
+pub fn refusal<T: std::fmt::Debug>(result: Result<T>) -> Refusal {
+    match result {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("{other:?}"),
     }
@@ -61,12 +61,12 @@ impl TestApp {
         Self::start(Arc::default(), Arc::default(), &[1], settings).await.expect("startup")
     }
 
-    /// Another instance over the same store, with other master keys.
+    /// Starts a new instance on the same store with the given master keys.
     pub async fn restart(&self, masters: &[u8]) -> Result<Self, OpenError> {
         self.over(Arc::clone(&self.store), masters).await
     }
 
-    /// Another instance over another store.
+    /// Starts a new instance on `store`, sharing this instance's clock.
     pub async fn over(&self, store: Arc<MemoryStore>, masters: &[u8]) -> Result<Self, OpenError> {
         Self::start(store, Arc::clone(&self.clock), masters, Settings::default()).await
     }
@@ -117,18 +117,18 @@ impl TestApp {
         emails.remove(0)
     }
 
-    pub async fn person(&self) -> Person<'_> {
+    pub async fn person(&self) -> BrowserSession<'_> {
         let network = Network::from(CLIENT_IP.parse::<IpAddr>().expect("an address"));
         let session = self.portal.holders.begin_visit(network).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
         };
-        Person { app: self, visit: Visit::new(session, network, browser) }
+        BrowserSession { app: self, visit: Visit::new(session, network, browser) }
     }
 
     /// Creates an account, signs in and discards the resulting emails.
-    pub async fn account(&self, address: &str) -> Person<'_> {
+    pub async fn account(&self, address: &str) -> BrowserSession<'_> {
         let mut person = self.person().await;
         let SignInOutcome::SignedIn(signed_in) = person.sign_in(address).await.expect("sign-in") else {
             panic!("a second factor is asked for")
@@ -139,16 +139,16 @@ impl TestApp {
     }
 
     pub async fn diagnose(&self, text: &str) -> Vec<Reason> {
-        self.portal.admin.diagnose(&address(text), None).await.expect("an answer").reasons
+        self.portal.admin.diagnose(&address(text), None).await.expect("a valid response").reasons
     }
 }
 
-impl Person<'_> {
+impl BrowserSession<'_> {
     pub async fn request_code(&self, address: &str) -> Result<String> {
         self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await?;
         let emails = self.app.emails().await;
         let text = emails.last().expect("an email").text.expose().clone();
-        Ok(text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned())
+        Ok(text.lines().find(|summary| summary.parse::<Code>().is_ok()).expect("a code").to_owned())
     }
 
     pub async fn sign_in(&self, address: &str) -> Result<SignInOutcome> {
@@ -159,11 +159,11 @@ impl Person<'_> {
     /// Changes the account's address and discards the resulting emails.
     pub async fn change_address(&self, address: &str) {
         let portal = &self.app.portal;
-        // Waits out the resend interval.
+        // Advances the clock past the resend interval.
         self.app.advance(Duration::from_secs(30));
         portal.accounts.begin_address_change(&self.visit, address).await.expect("an email");
         let text = self.app.email().await.text.expose().clone();
-        let digits = text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned();
+        let digits = text.lines().find(|summary| summary.parse::<Code>().is_ok()).expect("a code").to_owned();
         portal.accounts.finish_address_change(&self.visit, &code(&digits)).await.expect("a correct code");
         self.app.emails().await;
     }
@@ -178,8 +178,8 @@ impl Person<'_> {
         let portal = &self.app.portal;
         let enrolment = portal.totp.begin_enrolment(&self.visit, Setting::default(), None).await.expect("an enrolment");
         let phone = Phone::scan(&enrolment);
-        let right = phone.code(self.app.now());
-        portal.totp.verify(&self.visit, &code(&right)).await.expect("a correct code");
+        let correct_code = phone.code(self.app.now());
+        portal.totp.verify(&self.visit, &code(&correct_code)).await.expect("a correct code");
         self.app.emails().await;
         phone
     }

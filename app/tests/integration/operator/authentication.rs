@@ -21,7 +21,7 @@ const PASSWORD: &str = "correct horse battery";
 const CLIENT_IP: &str = "192.0.2.7";
 const OTHER_IP: &str = "198.51.100.7";
 
-/// Counts the jobs that it runs.
+/// A blocking pool that runs jobs inline and counts them.
 #[derive(Default)]
 struct CountingPool(Arc<AtomicU32>);
 
@@ -89,7 +89,7 @@ impl AdminFixture {
 }
 
 #[tokio::test]
-async fn every_wrong_user_or_password_costs_one_hash() {
+async fn wrong_username_or_password_computes_exactly_one_hash() {
     let fixture = AdminFixture::open().await;
     for (user, password) in [("root", ""), ("ROOT", PASSWORD), ("", PASSWORD), ("nobody", "nothing"), ("root", "root")]
     {
@@ -173,7 +173,7 @@ async fn store_outage_allows_login_and_throttles_failures_globally() {
 }
 
 #[tokio::test]
-async fn slow_wrong_passwords_of_one_ipv6_site_are_counted_together() {
+async fn slow_wrong_passwords_are_rate_limited_per_ipv6_48() {
     let fixture = AdminFixture::open().await;
     let network = |number: u32| format!("2001:db8:7:{number:x}::1");
     for number in 0..200 {

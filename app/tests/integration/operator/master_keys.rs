@@ -24,21 +24,21 @@ async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
 }
 
 #[tokio::test]
-async fn after_a_rotation_the_new_key_alone_opens_everything() {
+async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
-    let both = app.restart(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
+    let app_with_both_keys = app.restart(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
     let missing = app.restart(&[2]).await.err();
     assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
 
-    let counts = reseal(&both, OLD_KEY_GRACE_PERIOD).await;
+    let counts = reseal(&app_with_both_keys, OLD_KEY_GRACE_PERIOD).await;
     assert!(counts.changed >= 3, "an account, its address and its activity: {counts:?}");
     assert_eq!((counts.contended, counts.unreadable, counts.of_clients), (0, 0, 0));
     assert_eq!(
-        reseal(&both, OLD_KEY_GRACE_PERIOD).await,
+        reseal(&app_with_both_keys, OLD_KEY_GRACE_PERIOD).await,
         RotationCounts { newest: counts.changed + counts.newest, ..RotationCounts::default() }
     );
-    both.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
+    app_with_both_keys.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
 
     app.advance(OLD_KEY_GRACE_PERIOD.saturating_sub(Duration::from_secs(1)));
     assert!(app.restart(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
@@ -51,7 +51,7 @@ async fn after_a_rotation_the_new_key_alone_opens_everything() {
 #[tokio::test]
 async fn key_that_another_instance_still_uses_is_not_retired() {
     let app = TestApp::open().await;
-    // First every instance accepts the new key, and then they seal with it, one after the other.
+    // Rolling rotation: all instances first accept the new master key, then switch to encrypting with it.
     let old = app.restart(&[1, 2]).await.expect("startup");
     let new = app.restart(&[2, 1]).await.expect("startup");
     new.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
@@ -61,15 +61,15 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
 }
 
 #[tokio::test]
-async fn key_retired_without_grace_can_be_removed_at_once_and_short_lived_records_stay_readable() {
+async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
     app.portal.admin.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
     let invited = app.diagnose("bob@example.org").await;
-    let both = app.restart(&[2, 1]).await.expect("startup");
+    let app_with_both_keys = app.restart(&[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
-        assert_eq!(reseal(&both, grace).await.unreadable, 0);
-        both.portal.maintenance.retire_older_keys(grace).await.expect("a store");
+        assert_eq!(reseal(&app_with_both_keys, grace).await.unreadable, 0);
+        app_with_both_keys.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
     let new = app.restart(&[2]).await.expect("the old key is not needed");
     assert_eq!(new.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);

@@ -23,7 +23,7 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
 }
 
 #[tokio::test]
-async fn accounts_are_listed_and_visitors_are_not() {
+async fn account_list_excludes_visitors() {
     let app = TestApp::open().await;
     app.account("zoe@example.org").await;
     let ada = app.account("Ada@Example.org").await;
@@ -38,8 +38,10 @@ async fn accounts_are_listed_and_visitors_are_not() {
         .expect("a visitor's enrolment");
     let mut accounts = accounts(&app).await;
     accounts.sort_by(|one, other| one.address.address.cmp(&other.address.address));
-    let shown: Vec<_> =
-        accounts.iter().map(|line| (line.address.address.as_str(), line.factors.join(","), line.sessions)).collect();
+    let shown: Vec<_> = accounts
+        .iter()
+        .map(|summary| (summary.address.address.as_str(), summary.factors.join(","), summary.sessions))
+        .collect();
     assert_eq!(shown, [("Ada@Example.org", "totp".to_owned(), 1), ("zoe@example.org", String::new(), 1)]);
     assert_eq!(accounts[0].created_at, "2001-09-09T01:46:40Z");
 }
@@ -113,8 +115,8 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
     app.account(ADA).await;
     for _ in 0..2 {
         let eve = app.person().await;
-        let right = eve.request_code(ADA).await.expect("an email");
-        let wrong = format!("{}{}", if right.starts_with('0') { "1" } else { "0" }, &right[1..]);
+        let correct_code = eve.request_code(ADA).await.expect("an email");
+        let wrong = format!("{}{}", if correct_code.starts_with('0') { "1" } else { "0" }, &correct_code[1..]);
         for _ in 0..5 {
             eve.app
                 .portal
@@ -132,7 +134,7 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
 }
 
 #[tokio::test]
-async fn diagnosis_reports_email_limit_without_consuming_it() {
+async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
     let app = TestApp::open().await;
     for _ in 0..5 {
         app.diagnose(ADA).await;
@@ -140,7 +142,7 @@ async fn diagnosis_reports_email_limit_without_consuming_it() {
             .admin
             .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
             .await
-            .expect("an answer");
+            .expect("a valid response");
         app.person().await.request_code(ADA).await.expect("an email");
     }
     let until = (app.now() + Duration::from_hours(1)).rfc3339();
@@ -149,14 +151,14 @@ async fn diagnosis_reports_email_limit_without_consuming_it() {
         .admin
         .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
         .await
-        .expect("an answer");
+        .expect("a valid response");
     let limit = SendLimit::AddressAndNetwork;
     assert_eq!(diagnosis.reasons, [Reason::NoAccount, Reason::SendsUsedUp { limit, until }]);
     assert_eq!(app.diagnose(ADA).await, [Reason::NoAccount], "other networks are not limited");
 }
 
 #[tokio::test]
-async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
+async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     let phone = ada.enrol_totp().await;
@@ -193,7 +195,7 @@ async fn ending_all_sessions_keeps_factors() {
 }
 
 #[tokio::test]
-async fn deleted_account_leaves_only_a_reservation_of_its_address() {
+async fn deleted_account_keeps_its_email_address_reserved() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
@@ -210,7 +212,7 @@ async fn deleted_account_leaves_only_a_reservation_of_its_address() {
 }
 
 #[tokio::test]
-async fn deletion_by_operator_notifies_every_restorable_address() {
+async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.change_address("new@example.net").await;
@@ -222,7 +224,7 @@ async fn deletion_by_operator_notifies_every_restorable_address() {
 }
 
 #[tokio::test]
-async fn changes_to_unknown_account_are_refused() {
+async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
     let (portal, eve) = (&app.portal, address(EVE));
     assert_eq!(refusal(portal.admin.unblock(&eve).await), Refusal::NotEnrolled);
@@ -233,7 +235,7 @@ async fn changes_to_unknown_account_are_refused() {
 }
 
 #[tokio::test]
-async fn invitation_opens_a_closed_portal_for_one_address_for_seven_days() {
+async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed]);
     assert_eq!(refusal(app.person().await.sign_in(ADA).await), Refusal::SignUpClosed);
@@ -264,7 +266,7 @@ async fn missing_required_second_factor_is_diagnosed() {
 }
 
 #[tokio::test]
-async fn invitation_is_written_in_the_language_that_the_operator_chose() {
+async fn invitation_email_uses_requested_language() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     for (language, subject) in [(Language::German, "eingeladen"), (Language::English, "invited")] {
         app.portal.admin.invite(&address(ADA), language).await.expect("done");
@@ -274,7 +276,7 @@ async fn invitation_is_written_in_the_language_that_the_operator_chose() {
 }
 
 #[tokio::test]
-async fn invitation_shows_no_address_in_the_store() {
+async fn invited_email_address_is_not_stored_in_plaintext() {
     let app = TestApp::open().await;
     app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
     assert!(!app.store.contains_bytes(b"ada@example") && !app.store.contains_bytes(b"example.org"));

@@ -19,7 +19,7 @@ use postern_core::seal::Sealer;
 use postern_core::testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::restore::{back_up, restore_over};
-use crate::operator::app::{ADA, Person, TestApp, address};
+use crate::operator::app::{ADA, BrowserSession, TestApp, address};
 use crate::vault::app as vault_app;
 
 const BOB: &str = "bob@example.org";
@@ -27,7 +27,7 @@ const EVE: &str = "eve@example.org";
 
 async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
-    // Repeating the key changes the seed, so that new ids differ from those of `app`.
+    // Listing the master key twice changes the RNG seed, which avoids ID collisions with `app`.
     let restored = app.over(store, &[1, 1]).await.expect("startup");
     restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
     (restored, report)
@@ -39,12 +39,12 @@ async fn backup(app: &TestApp) -> Snapshot {
 
 /// Returns all accounts, without their sessions.
 async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
-    let mut lines = app.portal.admin.list_accounts().await.expect("a store").try_concat().await.expect("a list");
-    lines.sort_by_key(|line| line.address.address.clone());
-    lines.into_iter().map(|line| AccountSummary { sessions: 0, ..line }).collect()
+    let mut summaries = app.portal.admin.list_accounts().await.expect("a store").try_concat().await.expect("a list");
+    summaries.sort_by_key(|summary| summary.address.address.clone());
+    summaries.into_iter().map(|summary| AccountSummary { sessions: 0, ..summary }).collect()
 }
 
-fn holder_key(person: &Person<'_>) -> Key {
+fn holder_key(person: &BrowserSession<'_>) -> Key {
     Key::new(person.visit.session.holder, "holder")
 }
 
@@ -54,8 +54,8 @@ async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
     holder.factors.iter().map(|factor| factor.state.expose().clone()).collect()
 }
 
-/// Returns a portal and a backup after which a factor, a group and an account were removed, an account enrolled its
-/// first factor, and another one was created.
+/// Takes a backup, then removes a factor, a group membership and an account, enrols a factor and creates an account.
+/// Returns the modified application and the backup.
 async fn changed_after_backup() -> (TestApp, Snapshot) {
     let (app, admins) = (TestApp::open().await, "admins".parse().expect("a group"));
     app.account(ADA).await.enrol_totp().await;
@@ -102,7 +102,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 }
 
 #[tokio::test]
-async fn recovery_link_in_a_backup_is_void_because_it_may_have_been_redeemed() {
+async fn restore_invalidates_recovery_links() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
     let link = app.portal.admin.issue_recovery_link(&address(ADA)).await.expect("a link");
@@ -113,7 +113,7 @@ async fn recovery_link_in_a_backup_is_void_because_it_may_have_been_redeemed() {
 }
 
 #[tokio::test]
-async fn account_whose_index_entry_the_backup_lacks_gets_it_back() {
+async fn restore_rebuilds_missing_email_index_entry() {
     let app = TestApp::open().await;
     app.account(ADA).await;
     let mut backup = backup(&app).await;
@@ -123,7 +123,7 @@ async fn account_whose_index_entry_the_backup_lacks_gets_it_back() {
 }
 
 #[tokio::test]
-async fn restore_keeps_the_accounts_of_the_newer_store_and_notifies_their_owners() {
+async fn restore_keeps_newer_account_records_and_notifies_owners() {
     let (app, backup) = changed_after_backup().await;
     let expected = accounts(&app).await;
     let activity = app.portal.admin.account(&address(ADA)).await.expect("an account").activity;
@@ -176,7 +176,7 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
 }
 
 #[tokio::test]
-async fn used_invitation_and_expired_account_do_not_return() {
+async fn used_invitation_and_expired_account_are_not_restored() {
     let month = Duration::from_hours(30 * 24);
     let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
@@ -192,21 +192,21 @@ async fn used_invitation_and_expired_account_do_not_return() {
 }
 
 #[tokio::test]
-async fn store_older_than_the_backup_is_refused() {
+async fn restore_is_rejected_if_store_is_older_than_backup() {
     let (app, first) = changed_after_backup().await;
     let (standby, _) = restore(&app, &first, Arc::default()).await;
-    let refused = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
-    assert_eq!(refused.expect_err("a refusal").0, "the store has diverged");
+    let rejected = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
+    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
 }
 
 #[tokio::test]
-async fn emptied_store_is_refused_once_it_has_an_account() {
+async fn restore_is_rejected_if_wiped_store_has_new_account() {
     let (app, backup) = changed_after_backup().await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
-    let refused = restore_over(&*app.store, &backup, app.now()).await;
-    assert_eq!(refused.expect_err("a refusal").0, "the store has diverged");
+    let rejected = restore_over(&*app.store, &backup, app.now()).await;
+    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
 }
 
 #[tokio::test]
@@ -225,18 +225,18 @@ async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
 }
 
 #[tokio::test]
-async fn store_that_branched_off_before_the_end_of_the_journal_is_refused() {
-    for (branched_at, continues) in [(9, false), (10, true)] {
+async fn restore_is_rejected_if_store_diverged_before_backup_position() {
+    for (branched_at, is_restorable) in [(9, false), (10, true)] {
         let (app, backup) = changed_after_backup().await;
         app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
         app.portal.maintenance.add_checkpoint(Some(99)).await;
         let backup = Snapshot { position: Some(10), ..backup };
-        assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), continues);
+        assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), is_restorable);
     }
 }
 
 #[tokio::test]
-async fn deleted_account_is_not_taken_from_the_newer_store() {
+async fn restore_drops_account_that_backup_marks_as_deleted() {
     let app = TestApp::open().await;
     let key = holder_key(&app.account(ADA).await);
     let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
@@ -248,7 +248,7 @@ async fn deleted_account_is_not_taken_from_the_newer_store() {
 }
 
 #[tokio::test]
-async fn store_in_a_newer_format_contributes_only_its_deletions() {
+async fn restore_over_newer_format_store_preserves_only_deletions() {
     let (app, backup) = changed_after_backup().await;
     let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
     app.store.write(upgrade, app.now()).await.expect("a store");
@@ -258,7 +258,7 @@ async fn store_in_a_newer_format_contributes_only_its_deletions() {
 }
 
 #[tokio::test]
-async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is_a_day_old() {
+async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
@@ -278,7 +278,7 @@ async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is
 }
 
 #[tokio::test]
-async fn vaults_come_from_the_earlier_snapshot_and_accounts_from_the_later_one() {
+async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
     let app = TestApp::open().await;
     let vault = Key::new("slot", "vault");
     let sealed = Sealer::with_key(&Secret::new([1; 32])).seal(&vault, b"entries", &SeededEntropy::new(1));
@@ -296,7 +296,7 @@ async fn vaults_come_from_the_earlier_snapshot_and_accounts_from_the_later_one()
 }
 
 #[tokio::test]
-async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole() {
+async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
     let app = TestApp::open().await;
     let vaults = Vaults::new(app.portal.backend.clone());
     let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
@@ -320,7 +320,7 @@ async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole()
 }
 
 #[tokio::test]
-async fn emptied_store_is_not_backed_up_until_it_is_restored() {
+async fn backup_of_wiped_store_fails_until_restore() {
     let (app, backup) = changed_after_backup().await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     assert!(app.portal.maintenance.backup().await.is_err());

@@ -8,7 +8,7 @@ use crate::quorum::{TestApp, network, or_refusal};
 /// Returns a share with the same index, different bytes and a valid checksum.
 fn forged(share: &str, offset: u8) -> String {
     let mut share: Share = share.parse().expect("a share");
-    // Not linear over GF(256), or several of them might make the secret together.
+    // The change is non-linear over GF(256), so that forged shares cannot combine into the real secret.
     share.bytes =
         Secret::new(share.bytes.expose().iter().map(|byte| byte.wrapping_mul(167).wrapping_add(offset)).collect());
     share.encode().expose().clone()
@@ -23,10 +23,10 @@ async fn forged_shares_at_every_index_do_not_block_genuine_shares() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(3, 5).await;
     let session = app.begin(&shares[0]).await;
-    for (at, share) in shares.iter().enumerate().skip(1) {
+    for (position, share) in shares.iter().enumerate().skip(1) {
         for offset in 1..=6 {
-            let joined = submit_from(&app, &session.id, 66, &forged(share, offset)).await;
-            assert_eq!(joined, Ok(ShareStatus::Counted), "forged {offset} for {at}");
+            let status = submit_from(&app, &session.id, 66, &forged(share, offset)).await;
+            assert_eq!(status, Ok(ShareStatus::Counted), "forged {offset} for {position}");
         }
     }
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
@@ -46,7 +46,7 @@ async fn genuine_share_is_accepted_after_forgeries_from_same_network() {
     let shares = app.deal_shares(2, 3).await;
     let session = app.begin(&shares[0]).await;
     for offset in 1..=9 {
-        submit_from(&app, &session.id, 1, &forged(&shares[1], offset)).await.expect("joined");
+        submit_from(&app, &session.id, 1, &forged(&shares[1], offset)).await.expect("share accepted");
     }
     assert_eq!(submit_from(&app, &session.id, 1, &shares[1]).await, Ok(ShareStatus::Counted));
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
@@ -57,37 +57,37 @@ async fn later_forgeries_do_not_evict_genuine_share() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 3).await;
     let session = app.begin(&shares[0]).await;
-    submit_from(&app, &session.id, 10, &shares[1]).await.expect("joined");
+    submit_from(&app, &session.id, 10, &shares[1]).await.expect("share accepted");
     for offset in 1..=20 {
-        submit_from(&app, &session.id, 66, &forged(&shares[1], offset)).await.expect("joined");
+        submit_from(&app, &session.id, 66, &forged(&shares[1], offset)).await.expect("share accepted");
     }
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 
 #[tokio::test]
-async fn forged_share_is_remembered_and_refused_when_it_comes_again() {
+async fn known_forged_share_is_rejected_on_resubmission() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 4).await;
     let session = app.begin(&shares[0]).await;
     let (forgery, waiting) = (forged(&shares[1], 1), forged(&shares[3], 2));
-    submit_from(&app, &session.id, 66, &forgery).await.expect("joined");
-    submit_from(&app, &session.id, 10, &shares[2]).await.expect("joined");
+    submit_from(&app, &session.id, 66, &forgery).await.expect("share accepted");
+    submit_from(&app, &session.id, 10, &shares[2]).await.expect("share accepted");
     app.submit_encrypted(&session, 66, &waiting).await.expect("pending");
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
     assert_eq!(submit_from(&app, &session.id, 67, &forgery).await, Err(QuorumRefusal::ForgedShare(2)));
     assert_eq!(submit_from(&app, &session.id, 67, &waiting).await, Err(QuorumRefusal::ForgedShare(4)));
-    // An index with a verified share accepts no further candidates.
+    // Once a share is verified, other shares with the same index are rejected.
     assert_eq!(submit_from(&app, &session.id, 67, &forged(&shares[2], 3)).await, Err(QuorumRefusal::DuplicateShare(3)));
     assert_eq!(submit_from(&app, &session.id, 11, &shares[1]).await, Ok(ShareStatus::Counted));
 }
 
 #[tokio::test]
-async fn share_search_is_not_repeated_without_new_shares() {
+async fn secret_reconstruction_is_not_retried_without_new_shares() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(3, 5).await;
     let session = app.begin(&shares[0]).await;
     for share in &shares[1..] {
-        submit_from(&app, &session.id, 66, &forged(share, 1)).await.expect("joined");
+        submit_from(&app, &session.id, 66, &forged(share, 1)).await.expect("share accepted");
     }
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
     let job_count = app.job_count();
@@ -96,7 +96,7 @@ async fn share_search_is_not_repeated_without_new_shares() {
     }
     assert_eq!(app.job_count(), job_count, "no work without a new share");
     for (host, share) in (10..).zip(&shares[1..3]) {
-        submit_from(&app, &session.id, host, share).await.expect("joined");
+        submit_from(&app, &session.id, host, share).await.expect("share accepted");
     }
     app.code(&session).await.expect("a code");
     let writes = app.store.records();
@@ -110,17 +110,17 @@ async fn session_started_with_forged_share_gives_no_code() {
     let shares = app.deal_shares(2, 3).await;
     let session = app.begin(&forged(&shares[0], 1)).await;
     for share in &shares[1..] {
-        submit_from(&app, &session.id, 10, share).await.expect("joined");
+        submit_from(&app, &session.id, 10, share).await.expect("share accepted");
     }
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
 }
 
 #[tokio::test]
-async fn code_rate_limit_counts_only_correct_private_key() {
+async fn code_rate_limit_ignores_requests_with_wrong_private_key() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     let session = app.begin(&shares[0]).await;
-    submit_from(&app, &session.id, 10, &shares[1]).await.expect("joined");
+    submit_from(&app, &session.id, 10, &shares[1]).await.expect("share accepted");
     for _ in 0..30 {
         or_refusal(app.quorum.code(&session.id, network(1), "guess").await).expect_err("a wrong key");
     }
@@ -136,12 +136,12 @@ async fn code_rate_limit_counts_only_correct_private_key() {
 }
 
 #[tokio::test]
-async fn shares_for_one_session_are_bounded_by_network() {
+async fn share_submissions_are_rate_limited_per_session_and_network() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 3).await;
     let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
     for number in 0..60 {
-        submit_from(&app, &session.id, 66, &forged(&shares[1], number + 1)).await.expect("joined");
+        submit_from(&app, &session.id, 66, &forged(&shares[1], number + 1)).await.expect("share accepted");
     }
     assert!(matches!(submit_from(&app, &session.id, 66, &shares[1]).await, Err(QuorumRefusal::TooManyRequests { .. })));
     assert_eq!(submit_from(&app, &session.id, 10, &shares[1]).await, Ok(ShareStatus::Counted), "from elsewhere");
@@ -149,13 +149,13 @@ async fn shares_for_one_session_are_bounded_by_network() {
 }
 
 #[tokio::test]
-async fn groups_above_max_shares_are_refused() {
+async fn groups_above_max_shares_are_rejected() {
     let app = TestApp::open().await;
     assert_eq!(app.deal_shares(2, 32).await.len(), 32);
     let too_many = QuorumRefusal::TooManyShares { limit: 32 };
     assert_eq!(app.deal((2, 33), &[]).await.map(drop), Err(too_many.clone()));
-    let wide = TestApp { quorum: app.quorum.clone().with_max_shares(255), ..TestApp::open().await };
-    let shares = wide.deal_shares(2, 255).await;
+    let high_limit_app = TestApp { quorum: app.quorum.clone().with_max_shares(255), ..TestApp::open().await };
+    let shares = high_limit_app.deal_shares(2, 255).await;
     assert_eq!(app.try_begin(&shares[0], 600, (None, None)).await.map(drop), Err(too_many));
-    wide.begin(&shares[0]).await;
+    high_limit_app.begin(&shares[0]).await;
 }

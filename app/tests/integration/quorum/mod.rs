@@ -1,4 +1,4 @@
-//! Quorum sessions, from the first share to the code.
+//! Quorum sessions, which combine secret shares to generate a TOTP code.
 
 mod forged;
 mod redeal;
@@ -77,8 +77,8 @@ impl TestApp {
     }
 
     async fn deal_shares(&self, threshold: u64, size: u64) -> Vec<String> {
-        let dealt = self.deal((threshold, size), &[]).await.expect("a deal");
-        dealt.shares.iter().map(|share| share.expose().clone()).collect()
+        let share_set = self.deal((threshold, size), &[]).await.expect("a deal");
+        share_set.shares.iter().map(|share| share.expose().clone()).collect()
     }
 
     async fn begin(&self, first: &str) -> NewSession {
@@ -105,10 +105,10 @@ impl TestApp {
         or_refusal(self.quorum.submit_share(id, network(1), SubmittedShare::Plain(share)).await)
     }
 
-    /// A share encrypted to the session, as a custodian with `age` does it.
+    /// Encrypts a share to the session's `age` public key and submits it.
     async fn submit_encrypted(&self, session: &NewSession, host: u8, text: &str) -> Result<ShareStatus, QuorumRefusal> {
-        let tek: age::x25519::Recipient = session.public_key.parse().expect("a recipient");
-        let file = age::encrypt_and_armor(&tek, text.as_bytes()).expect("an age file");
+        let recipient: age::x25519::Recipient = session.public_key.parse().expect("a recipient");
+        let file = age::encrypt_and_armor(&recipient, text.as_bytes()).expect("an age file");
         or_refusal(self.quorum.submit_share(&session.id, network(host), SubmittedShare::Encrypted(&file)).await)
     }
 
@@ -127,8 +127,8 @@ fn network(host: u8) -> Network {
     std::net::IpAddr::from([192, 0, 2, host]).into()
 }
 
-fn or_refusal<T>(answer: Result<T, UseCaseError>) -> Result<T, QuorumRefusal> {
-    answer.map_err(|error| match error {
+fn or_refusal<T>(result: Result<T, UseCaseError>) -> Result<T, QuorumRefusal> {
+    result.map_err(|error| match error {
         UseCaseError::Refused(refusal) => refusal,
         UseCaseError::InternalError(fault) => panic!("fault: {fault}"),
     })
@@ -154,7 +154,7 @@ async fn code_requires_threshold_of_shares() {
 }
 
 #[tokio::test]
-async fn share_counts_once_and_only_in_its_own_group() {
+async fn duplicate_foreign_and_corrupt_shares_are_rejected() {
     let app = TestApp::open().await;
     let (shares, others) = (app.deal_shares(2, 3).await, app.deal_shares(2, 3).await);
     let session = app.begin(&shares[0]).await;
@@ -204,9 +204,9 @@ async fn pending_shares_are_limited_per_session_and_network() {
     assert_eq!(app.submit(&session.id, &shares[1]).await, Ok(ShareStatus::Counted));
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
     for bad in ["", "junk", "-----BEGIN AGE ENCRYPTED FILE-----", &"x".repeat(5000)] {
-        let given = SubmittedShare::Encrypted(bad);
-        let answer = or_refusal(app.quorum.submit_share(&session.id, network(9), given).await);
-        assert_eq!(answer, Err(QuorumRefusal::NotEncrypted), "{bad:.40}");
+        let submitted = SubmittedShare::Encrypted(bad);
+        let result = or_refusal(app.quorum.submit_share(&session.id, network(9), submitted).await);
+        assert_eq!(result, Err(QuorumRefusal::NotEncrypted), "{bad:.40}");
     }
 }
 
@@ -215,7 +215,7 @@ async fn getting_code_or_ending_session_requires_private_key() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
-    app.submit(&session.id, &shares[1]).await.expect("joined");
+    app.submit(&session.id, &shares[1]).await.expect("share accepted");
     for private in ["", "AGE-SECRET-KEY-1", other.private_key.expose(), &session.public_key] {
         assert_eq!(
             or_refusal(app.quorum.code(&session.id, network(2), private).await).map(drop),
@@ -229,16 +229,16 @@ async fn getting_code_or_ending_session_requires_private_key() {
     or_refusal(app.quorum.end(&session.id, network(1), session.private_key.expose()).await).expect("ended");
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
     assert_eq!(app.submit(&session.id, &shares[1]).await, Err(QuorumRefusal::SessionEnded));
-    let nobody = SessionId::from([7; 16]);
-    assert_eq!(app.submit(&nobody, &shares[1]).await, Err(QuorumRefusal::NoSession));
+    let unknown_id = SessionId::from([7; 16]);
+    assert_eq!(app.submit(&unknown_id, &shares[1]).await, Err(QuorumRefusal::NoSession));
 }
 
 #[tokio::test]
-async fn session_ends_by_itself_and_is_forgotten_a_day_later() {
+async fn session_expires_after_ttl_and_is_deleted_a_day_later() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     let session = app.begin(&shares[0]).await;
-    app.submit(&session.id, &shares[1]).await.expect("joined");
+    app.submit(&session.id, &shares[1]).await.expect("share accepted");
     app.advance(HOUR - 1);
     app.code(&session).await.expect("a code");
     app.advance(1);
@@ -261,39 +261,39 @@ async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
     bytes[20] ^= 1;
     forgery.bytes = Secret::new(bytes);
     let session = app.begin(&shares[0]).await;
-    app.submit(&session.id, forgery.encode().expose()).await.expect("joined");
+    app.submit(&session.id, forgery.encode().expose()).await.expect("share accepted");
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
-    app.submit(&session.id, &shares[2]).await.expect("joined");
+    app.submit(&session.id, &shares[2]).await.expect("share accepted");
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 
 #[tokio::test]
-async fn store_never_has_the_secret_a_share_or_the_private_key() {
+async fn store_never_contains_plaintext_secret_shares_or_private_key() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(3, 5).await;
     let key = b"12345678901234567890";
-    let hidden = |session: &NewSession| {
-        let mut hidden = vec![key.to_vec(), session.private_key.expose().clone().into_bytes()];
+    let sensitive = |session: &NewSession| {
+        let mut sensitive = vec![key.to_vec(), session.private_key.expose().clone().into_bytes()];
         for share in &shares {
-            hidden.push(share.clone().into_bytes());
+            sensitive.push(share.clone().into_bytes());
             let read: postern_app::quorum::Share = share.parse().expect("a share");
-            hidden.push(read.bytes.expose().clone());
+            sensitive.push(read.bytes.expose().clone());
         }
-        hidden
+        sensitive
     };
     let sealer = postern_core::seal::Sealer::new(&[Secret::new([1; 32])]).expect("a key");
     let assert_no_leak = |session: &NewSession, step: &str| {
         for (record_key, value) in app.store.records() {
-            let opened = sealer.open(&record_key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
-            for secret in hidden(session) {
+            let decrypted = sealer.open(&record_key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
+            for secret in sensitive(session) {
                 let found = |text: &[u8]| text.windows(secret.len()).any(|window| window == secret);
-                assert!(!found(&value) && !found(&opened), "after {step}, at {record_key}");
+                assert!(!found(&value) && !found(&decrypted), "after {step}, at {record_key}");
             }
         }
     };
     let session = app.begin(&shares[0]).await;
     assert_no_leak(&session, "session start");
-    app.submit(&session.id, &shares[1]).await.expect("joined");
+    app.submit(&session.id, &shares[1]).await.expect("share accepted");
     assert_no_leak(&session, "a share");
     app.submit_encrypted(&session, 1, &shares[2]).await.expect("pending");
     assert_no_leak(&session, "an encrypted share");
@@ -303,52 +303,53 @@ async fn store_never_has_the_secret_a_share_or_the_private_key() {
 
 /// `public/tests/quorum-shares.test.js` creates these shares.
 #[tokio::test]
-async fn shares_that_a_browser_created_give_the_code() {
-    let dealt: serde_json::Value = serde_json::from_str(include_str!("shares.json")).expect("JSON");
-    let shares: Vec<&str> = dealt["shares"].as_array().expect("a list").iter().filter_map(|it| it.as_str()).collect();
-    let secret: SharedSecret = dealt["secret"].as_str().expect("text").parse().expect("a secret");
+async fn browser_generated_shares_produce_correct_code() {
+    let share_set: serde_json::Value = serde_json::from_str(include_str!("shares.json")).expect("JSON");
+    let shares: Vec<&str> =
+        share_set["shares"].as_array().expect("a list").iter().filter_map(|it| it.as_str()).collect();
+    let secret: SharedSecret = share_set["secret"].as_str().expect("text").parse().expect("a secret");
     let app = TestApp::open().await;
     for others in [[1, 2], [3, 4], [4, 1]] {
         let session = app.begin(shares[0]).await;
-        for at in others {
-            app.submit(&session.id, shares[at]).await.expect("joined");
+        for position in others {
+            app.submit(&session.id, shares[position]).await.expect("share accepted");
         }
         assert_eq!(app.code(&session).await, Ok(secret.code(app.now()).0.expose().clone()), "{others:?}");
     }
 }
 
 #[tokio::test]
-async fn numbers_times_and_recipients_out_of_range_are_refused() {
+async fn invalid_threshold_ttl_or_recipients_are_rejected() {
     let app = TestApp::open().await;
     for (threshold, size) in [(1, 5), (6, 5), (0, 0), (2, 1), (2, 256), (300, 300)] {
         let refusal = app.deal((threshold, size), &[]).await.map(drop);
         assert_eq!(refusal, Err(QuorumRefusal::InvalidNumbers), "{threshold} of {size}");
     }
     let key = age::x25519::Identity::generate().to_public().to_string();
-    let alone = app.deal((2, 2), std::slice::from_ref(&key)).await.map(drop);
-    assert_eq!(alone, Err(QuorumRefusal::RecipientCount));
+    let too_few_recipients = app.deal((2, 2), std::slice::from_ref(&key)).await.map(drop);
+    assert_eq!(too_few_recipients, Err(QuorumRefusal::RecipientCount));
     let bad = [key, "age1nobody".to_owned()];
     assert_eq!(app.deal((2, 2), &bad).await.map(drop), Err(QuorumRefusal::InvalidRecipient(2)));
     let shares = app.deal_shares(2, 3).await;
     for ttl_secs in [0, 59, 86_401] {
-        let answer = app.try_begin(&shares[0], ttl_secs, (None, None)).await;
-        assert_eq!(answer.map(drop), Err(QuorumRefusal::InvalidDuration), "{ttl_secs}");
+        let result = app.try_begin(&shares[0], ttl_secs, (None, None)).await;
+        assert_eq!(result.map(drop), Err(QuorumRefusal::InvalidDuration), "{ttl_secs}");
     }
-    let answer = app.try_begin(&shares[0], HOUR, (Some(3), None)).await;
-    assert_eq!(answer.map(drop), Err(QuorumRefusal::ParameterMismatch { threshold: 2, size: 3 }));
+    let result = app.try_begin(&shares[0], HOUR, (Some(3), None)).await;
+    assert_eq!(result.map(drop), Err(QuorumRefusal::ParameterMismatch { threshold: 2, size: 3 }));
 }
 
 #[tokio::test]
-async fn shares_for_recipients_open_with_their_own_identity_alone() {
+async fn encrypted_share_can_be_decrypted_only_by_its_recipient() {
     let app = TestApp::open().await;
     let identities: Vec<_> = (0..3).map(|_| age::x25519::Identity::generate()).collect();
     let recipients: Vec<String> = identities.iter().map(|identity| identity.to_public().to_string()).collect();
-    let dealt = app.deal((2, 3), &recipients).await.expect("a deal");
-    for (at, file) in dealt.shares.iter().enumerate() {
-        let opened = age::decrypt(&identities[at], file.expose().as_bytes()).expect("a share");
-        let share: postern_app::quorum::Share = String::from_utf8(opened).expect("text").parse().expect("a share");
-        assert_eq!(usize::from(share.index), at + 1);
-        assert!(age::decrypt(&identities[(at + 1) % 3], file.expose().as_bytes()).is_err());
+    let share_set = app.deal((2, 3), &recipients).await.expect("a deal");
+    for (position, file) in share_set.shares.iter().enumerate() {
+        let decrypted = age::decrypt(&identities[position], file.expose().as_bytes()).expect("a share");
+        let share: postern_app::quorum::Share = String::from_utf8(decrypted).expect("text").parse().expect("a share");
+        assert_eq!(usize::from(share.index), position + 1);
+        assert!(age::decrypt(&identities[(position + 1) % 3], file.expose().as_bytes()).is_err());
     }
 }
 
@@ -357,7 +358,7 @@ async fn only_wrong_private_keys_are_throttled() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     let session = app.begin(&shares[0]).await;
-    app.submit(&session.id, &shares[1]).await.expect("joined");
+    app.submit(&session.id, &shares[1]).await.expect("share accepted");
     let wrong = async |host| or_refusal(app.quorum.code(&session.id, network(host), "guess").await).map(drop);
     for _ in 0..20 {
         assert_eq!(wrong(1).await, Err(QuorumRefusal::WrongPrivateKey));
@@ -370,7 +371,7 @@ async fn only_wrong_private_keys_are_throttled() {
 }
 
 #[tokio::test]
-async fn deals_sessions_and_shares_are_bounded_by_network() {
+async fn splits_sessions_and_share_submissions_are_rate_limited_per_network() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     for _ in 1..60 {

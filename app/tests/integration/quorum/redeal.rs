@@ -1,4 +1,4 @@
-//! Replacing the shares of a group.
+//! Resharing: splitting a group's secret again for new custodians.
 
 use age::x25519::Identity;
 use postern_app::quorum::{
@@ -60,11 +60,11 @@ impl TestApp {
 }
 
 #[tokio::test]
-async fn new_shares_give_the_same_codes_and_old_ones_are_refused() {
+async fn new_shares_give_the_same_codes_and_old_ones_are_rejected() {
     let (app, custodians) = (TestApp::open().await, Custodians::new(3));
     let shares = app.deal_shares(2, 3).await;
     let other = app.begin(&shares[2]).await;
-    app.submit(&other.id, &shares[0]).await.expect("joined");
+    app.submit(&other.id, &shares[0]).await.expect("share accepted");
     let redeal = app.request_redeal(&shares[0], &custodians).await.expect("a session");
     assert_eq!(app.code(&redeal).await, Err(QuorumRefusal::ReplacesShares), "it gives no codes");
     assert_eq!(app.submit(&redeal.id, &shares[1]).await, Err(QuorumRefusal::ReplacesShares), "unseen");
@@ -80,7 +80,7 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_refused() {
     assert_eq!(app.new_shares(&redeal).await.as_ref(), Some(&files), "the same ones");
     let new = custodians.open(&files);
     let session = app.begin(&new[2]).await;
-    app.submit(&session.id, &new[0]).await.expect("joined");
+    app.submit(&session.id, &new[0]).await.expect("share accepted");
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 
     assert_eq!(app.code(&other).await, Err(QuorumRefusal::Retired), "also in a session that was complete");
@@ -92,7 +92,7 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_refused() {
 }
 
 #[tokio::test]
-async fn only_one_of_two_requests_replaces_the_shares() {
+async fn second_of_two_competing_reshares_is_rejected() {
     let (app, custodians) = (TestApp::open().await, Custodians::new(2));
     let shares = app.deal_shares(2, 2).await;
     let mut redeal = Vec::new();
@@ -106,22 +106,22 @@ async fn only_one_of_two_requests_replaces_the_shares() {
     assert!(app.new_shares(&redeal[0]).await.is_some() && app.new_shares(&redeal[1]).await.is_none());
 }
 
-/// Gives every group the same id.
-struct SameId([u8; 16]);
+/// An entropy source that returns a fixed group ID.
+struct FixedEntropy([u8; 16]);
 
-impl Entropy for SameId {
+impl Entropy for FixedEntropy {
     fn fill(&self, bytes: &mut [u8]) {
         bytes.copy_from_slice(&self.0);
     }
 }
 
 #[tokio::test]
-async fn custodian_alone_cannot_retire_the_shares_of_their_group() {
+async fn resharing_forged_group_with_same_id_does_not_retire_real_shares() {
     let (app, custodians) = (TestApp::open().await, Custodians::new(2));
     let shares = app.deal_shares(3, 5).await;
-    let own: Share = shares[4].parse().expect("a share");
+    let genuine_share: Share = shares[4].parse().expect("a share");
     let forged = Deal { secret: Secret::new(SECRET.to_owned()), size: 2, threshold: 2, recipients: Vec::new() };
-    let forged = forged.split(&SameId(own.group.id)).expect("a deal").shares;
+    let forged = forged.split(&FixedEntropy(genuine_share.group.id)).expect("a deal").shares;
     let redeal = app.request_redeal(forged[0].expose(), &custodians).await.expect("a session");
     app.approve(&redeal, forged[1].expose()).await.expect("agreed");
     app.redeal(&redeal).await.expect("new shares");
@@ -129,7 +129,7 @@ async fn custodian_alone_cannot_retire_the_shares_of_their_group() {
 }
 
 #[tokio::test]
-async fn each_new_custodian_needs_a_key_of_their_own() {
+async fn duplicate_custodian_public_key_is_rejected() {
     let (app, mut custodians) = (TestApp::open().await, Custodians::new(2));
     let shares = app.deal_shares(2, 2).await;
     let first = custodians.0[0].clone();

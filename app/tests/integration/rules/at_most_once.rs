@@ -4,9 +4,9 @@ use postern_app::holders::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Refusal;
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 
-const RACERS: usize = 50;
+const CONCURRENT_REQUESTS: usize = 50;
 
 #[derive(Clone, Copy)]
 enum CodeKind {
@@ -17,8 +17,8 @@ enum CodeKind {
 /// Submits one code from 50 tabs concurrently, across two instances.
 async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
-    concurrently((0..RACERS).map(|racer| {
-        let (tab, digits) = (visitor.via(&instances[racer % 2]), digits.to_owned());
+    concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
+        let (tab, digits) = (visitor.via(&instances[task_index % 2]), digits.to_owned());
         async move {
             match kind {
                 CodeKind::Mail => tab.submit_email_code(&digits).await,
@@ -30,13 +30,13 @@ async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Result<Pas
 }
 
 /// Counts the successes and asserts that there was no internal error.
-fn count_accepted(answers: &[Result<Passed>]) -> usize {
-    assert_eq!(answers.len(), RACERS);
+fn count_accepted(results: &[Result<Passed>]) -> usize {
+    assert_eq!(results.len(), CONCURRENT_REQUESTS);
     assert!(
-        !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
-        "internal error in {answers:?}"
+        !results.iter().any(|result| matches!(result, Err(UseCaseError::InternalError(_)))),
+        "internal error in {results:?}"
     );
-    answers.iter().filter(|answer| answer.is_ok()).count()
+    results.iter().filter(|result| result.is_ok()).count()
 }
 
 #[tokio::test]
@@ -44,8 +44,8 @@ async fn concurrent_uses_of_email_code_succeed_once() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let answers = race(&ada, CodeKind::Mail, &ada.mailed_code().await).await;
-    assert_eq!(count_accepted(&answers), 1);
+    let results = race(&ada, CodeKind::Mail, &ada.emailed_code().await).await;
+    assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.level().await, 1);
 }
 
@@ -54,10 +54,10 @@ async fn concurrent_totp_confirmations_succeed_once() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
-    let answers = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
-    assert_eq!(count_accepted(&answers), 1);
-    let replayed = |answer: &&Result<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
-    assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
+    let results = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
+    assert_eq!(count_accepted(&results), 1);
+    let replayed = |result: &&Result<Passed>| matches!(result, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    assert!(results.iter().filter(replayed).count() >= 4, "the race was not run: {results:?}");
 }
 
 #[tokio::test]
@@ -65,10 +65,10 @@ async fn concurrent_totp_verifications_succeed_once() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
-    let answers = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
-    assert_eq!(count_accepted(&answers), 1);
-    let replayed = |answer: &&Result<Passed>| matches!(answer, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
-    assert!(answers.iter().filter(replayed).count() >= 4, "the race was not run: {answers:?}");
+    let results = race(&ada, CodeKind::Totp, &phone.code(app.now())).await;
+    assert_eq!(count_accepted(&results), 1);
+    let replayed = |result: &&Result<Passed>| matches!(result, Err(UseCaseError::Refused(Refusal::Replayed { .. })));
+    assert!(results.iter().filter(replayed).count() >= 4, "the race was not run: {results:?}");
 }
 
 #[tokio::test]
@@ -78,13 +78,13 @@ async fn concurrent_adjacent_totp_codes_are_each_accepted_at_most_once() {
     let phone = ada.enrol_totp().await;
     app.advance(std::time::Duration::from_mins(1));
     let steps = [1, 0, -1, 1, 0];
-    let answers = Box::pin(concurrently(steps.map(|steps| {
+    let results = Box::pin(concurrently(steps.map(|steps| {
         let (tab, digits) = (ada.clone(), phone.code_steps_away(steps, app.now()));
         async move { tab.submit_totp(&digits).await.is_ok() }
     })))
     .await;
     let mut accepted: Vec<i32> =
-        steps.into_iter().zip(answers).filter_map(|(steps, passed)| passed.then_some(steps)).collect();
+        steps.into_iter().zip(results).filter_map(|(steps, passed)| passed.then_some(steps)).collect();
     accepted.sort_unstable();
     assert!(accepted.windows(2).all(|two| two[0] < two[1]), "twice: {accepted:?}");
     let newest = *accepted.last().expect("the first answer was right");
@@ -100,17 +100,17 @@ async fn email_code_is_single_use() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.verify_address(ADA).await;
-    let used = ada.mailed_code().await;
+    let used = ada.emailed_code().await;
     assert_eq!(ada.submit_email_code(&used).await.refusal(), Refusal::NoPendingCode);
     assert_eq!(ada.via(&app.second_instance().await).submit_email_code(&used).await.refusal(), Refusal::NoPendingCode);
 }
 
 #[tokio::test]
-async fn code_used_before_a_restart_is_not_accepted_after_it() {
+async fn used_totp_code_is_rejected_after_restart() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     let after = ada.via(&app.second_instance().await);
-    assert!(matches!(after.pass_totp(&phone).await.refusal(), Refusal::Replayed { .. }));
+    assert!(matches!(after.submit_current_totp(&phone).await.refusal(), Refusal::Replayed { .. }));
 }

@@ -1,17 +1,17 @@
-//! State written while the clock was ahead lasts no longer than its normal duration after the clock is corrected.
+//! Moving the clock backwards must not extend backoffs, rate limits or sessions.
 
 use std::net::IpAddr;
 use std::time::Duration;
 
 use postern_core::model::{NextAttempt, Refusal, SendLimit};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 const YEAR: Duration = Duration::from_hours(24 * 365);
 const STEP: Duration = Duration::from_secs(30);
 
 #[tokio::test]
-async fn back_off_keeps_its_duration_after_clock_moves_back() {
+async fn backoff_keeps_its_duration_after_clock_moves_back() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
@@ -27,9 +27,9 @@ async fn back_off_keeps_its_duration_after_clock_moves_back() {
         app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
         NextAttempt::At(until)
     );
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(STEP);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
@@ -62,10 +62,10 @@ async fn session_from_the_future_is_invalid_beyond_small_skew() {
     app.advance(YEAR);
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let code = ada.mailed_code().await;
+    let code = ada.emailed_code().await;
     app.clock.set(now);
     assert_eq!(ada.visit.session.check_live(app.now()), Err(Refusal::NoSession));
-    // A clock of another instance may be a little ahead.
+    // Small clock skew between instances is tolerated.
     app.advance(YEAR.saturating_sub(Duration::from_mins(1)));
     assert_eq!(ada.visit.session.check_live(app.now()), Ok(()));
     ada.submit_email_code(&code).await.done();

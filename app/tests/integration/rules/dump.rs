@@ -5,18 +5,18 @@ use std::time::Duration;
 use data_encoding::{BASE32, BASE64, BASE64URL_NOPAD, HEXLOWER, HEXUPPER};
 use postern_core::factor::totp;
 
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};
 
 /// Searches the store for labelled sensitive values.
 struct LeakDetector {
     app: TestApp,
-    hidden: Vec<(String, Vec<u8>)>,
+    sensitive: Vec<(String, Vec<u8>)>,
 }
 
 impl LeakDetector {
     fn text(&mut self, label: &str, text: &str) {
         for spelling in [text.to_owned(), text.to_ascii_lowercase(), text.to_ascii_uppercase()] {
-            self.hidden.push((label.to_owned(), spelling.into_bytes()));
+            self.sensitive.push((label.to_owned(), spelling.into_bytes()));
         }
     }
 
@@ -24,30 +24,30 @@ impl LeakDetector {
         let base32 = BASE32.encode(&phone.secret);
         self.text("a secret in base32", base32.trim_end_matches('='));
         for encoded in [HEXLOWER, HEXUPPER, BASE64, BASE64URL_NOPAD].map(|encoding| encoding.encode(&phone.secret)) {
-            self.hidden.push(("an encoded secret".to_owned(), encoded.into_bytes()));
+            self.sensitive.push(("an encoded secret".to_owned(), encoded.into_bytes()));
         }
-        self.hidden.push(("a secret".to_owned(), phone.secret.clone()));
+        self.sensitive.push(("a secret".to_owned(), phone.secret.clone()));
     }
 
     fn assert_no_leak(&self, step: &str) {
-        for (label, bytes) in &self.hidden {
+        for (label, bytes) in &self.sensitive {
             assert!(!self.app.store.contains_bytes(bytes), "after {step} the store holds {label}");
         }
     }
 }
 
-/// Runs a whole visit and checks the store after each step.
+/// Runs a full visitor session and checks the store for leaks after each step.
 async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     let app = &ada.app;
     ada.request_code(ADA).await.done();
     detector.assert_no_leak("an email was requested");
-    detector.text("an email code", &ada.mailed_code().await);
+    detector.text("an email code", &ada.emailed_code().await);
     detector.assert_no_leak("the email was sent");
     app.portal.demo.deliver(&ada.email().await).await.expect("a store");
     detector.assert_no_leak("the demo stored the email");
     ada.fail_email_code().await;
     detector.assert_no_leak("a wrong email code");
-    ada.submit_email_code(&ada.mailed_code().await).await.done();
+    ada.submit_email_code(&ada.emailed_code().await).await.done();
     detector.assert_no_leak("the email code was passed");
     let phone = ada.start_totp().await;
     detector.secret(&phone);
@@ -59,11 +59,11 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     app.portal.demo.phone_scan(&ada.visit).await.done();
     detector.assert_no_leak("the demo's phone scanned");
     ada.fail_totp(&phone).await;
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     detector.assert_no_leak("the enrolment was confirmed");
     app.advance(Duration::from_secs(30));
     detector.text("a code", &phone.code(app.now()));
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     detector.assert_no_leak("the app was passed");
     let factor = ada.factor(&totp::KIND).await.expect("an app");
     detector.text("a name", "Countess of Lovelace");
@@ -71,7 +71,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     app.portal.notes.put(&ada.visit, "/", &ADA).await.expect("a store");
     detector.assert_no_leak("a factor was renamed and a note left");
     ada.request_code("other@example.org").await.done();
-    detector.text("an email code", &ada.mailed_code().await);
+    detector.text("an email code", &ada.emailed_code().await);
     detector.assert_no_leak("another email was requested");
     app.portal.totp.remove(&ada.visit).await.done();
     detector.assert_no_leak("the app was removed");
@@ -80,14 +80,14 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
 }
 
 #[tokio::test]
-async fn at_no_step_does_the_store_hold_a_code_a_secret_an_address_or_a_network() {
+async fn store_never_contains_plaintext_codes_secrets_emails_or_ip_addresses() {
     let app = TestApp::open().await;
     let ada = app.visitor_from("2001:db8:aaaa:bbbb::1".parse().expect("an address")).await;
-    let mut detector = LeakDetector { app: app.clone(), hidden: Vec::new() };
+    let mut detector = LeakDetector { app: app.clone(), sensitive: Vec::new() };
     for text in [ADA, "other@example.org", "Byron", "example.org", "2001:db8:aaaa", "Postern:"] {
         detector.text(text, text);
     }
-    detector.hidden.push(("the master key".to_owned(), vec![1; 32]));
+    detector.sensitive.push(("the master key".to_owned(), vec![1; 32]));
     run_visit(&ada, &mut detector).await;
 }
 

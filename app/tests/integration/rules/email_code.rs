@@ -7,15 +7,15 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::{Lane, Store as _};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, after, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, after, concurrently};
 
 #[tokio::test]
-async fn email_has_six_digit_code_and_same_expiry() {
+async fn email_contains_six_digit_code_and_expires_with_the_code() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let sent = ada.request_code(ADA).await.done();
     let email = ada.email().await;
-    assert_eq!(ada.mailed_code().await.len(), 6);
+    assert_eq!(ada.emailed_code().await.len(), 6);
     assert_eq!(email.to.to_string(), ADA, "mailed as typed");
     assert_eq!((email.expires_at, sent.expires_at), (app.now() + Duration::from_mins(5), email.expires_at));
     assert_eq!(email.requested_by, Some(ada.visit.session.handle));
@@ -31,12 +31,12 @@ async fn expired_email_is_not_sent() {
 }
 
 #[tokio::test]
-async fn code_lives_for_five_minutes() {
+async fn email_code_expires_after_five_minutes() {
     let app = TestApp::open().await;
     let (quick, slow) = (app.visitor().await, app.visitor().await);
     quick.request_code(ADA).await.done();
     slow.request_code(ADA).await.done();
-    let (good, late) = (quick.mailed_code().await, slow.mailed_code().await);
+    let (good, late) = (quick.emailed_code().await, slow.emailed_code().await);
     app.advance(Duration::from_millis(299_999));
     quick.submit_email_code(&good).await.done();
     app.advance(Duration::from_millis(1));
@@ -49,10 +49,10 @@ async fn code_expiry_is_capped_at_session_expiry() {
     let ada = app.visitor().await;
     app.advance(Duration::from_mins(58));
     let sent = ada.request_code(ADA).await.done();
-    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
+    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
     let expires_at = ada.visit.session.expires_at;
     assert_eq!(
-        (sent.expires_at, waiting.expires_at, ada.email().await.expires_at),
+        (sent.expires_at, pending_code.expires_at, ada.email().await.expires_at),
         (expires_at, expires_at, expires_at)
     );
     assert!(ada.email().await.text.expose().contains("2 minutes"), "{:?}", ada.email().await.text.expose());
@@ -69,10 +69,10 @@ async fn five_wrong_attempts_invalidate_code() {
     }
     assert_eq!(ada.fail_email_code().await, NextAttempt::Never);
     assert_eq!(ada.email_attempts().await, NextAttempt::Never);
-    let right = ada.mailed_code().await;
-    assert_eq!(ada.submit_email_code(&right).await.refusal(), Refusal::CodeVoid { resend_at });
+    let correct_code = ada.emailed_code().await;
+    assert_eq!(ada.submit_email_code(&correct_code).await.refusal(), Refusal::CodeVoid { resend_at });
     app.advance(Duration::from_secs(30));
-    assert_eq!(ada.submit_email_code(&right).await.refusal(), Refusal::CodeVoid { resend_at });
+    assert_eq!(ada.submit_email_code(&correct_code).await.refusal(), Refusal::CodeVoid { resend_at });
     ada.verify_address(ADA).await;
 }
 
@@ -84,7 +84,7 @@ async fn correct_code_is_accepted_on_fifth_attempt() {
     for _ in 0..4 {
         ada.fail_email_code().await;
     }
-    ada.submit_email_code(&ada.mailed_code().await).await.done();
+    ada.submit_email_code(&ada.emailed_code().await).await.done();
 }
 
 #[tokio::test]
@@ -92,14 +92,14 @@ async fn only_five_concurrent_guesses_are_checked() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let wrong = ada.wrong_mailed_code().await;
-    let answers = concurrently((0..200).map(|_| {
-        let (tab, wrong) = (ada.clone(), wrong.clone());
-        async move { tab.submit_email_code(&wrong).await.refusal() }
+    let wrong_code = ada.wrong_emailed_code().await;
+    let results = concurrently((0..200).map(|_| {
+        let (tab, wrong_code) = (ada.clone(), wrong_code.clone());
+        async move { tab.submit_email_code(&wrong_code).await.refusal() }
     }))
     .await;
-    assert_eq!(answers.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count(), 5);
-    assert_eq!(answers.iter().filter(|refusal| matches!(refusal, Refusal::CodeVoid { .. })).count(), 195);
+    assert_eq!(results.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count(), 5);
+    assert_eq!(results.iter().filter(|refusal| matches!(refusal, Refusal::CodeVoid { .. })).count(), 195);
 }
 
 #[tokio::test]
@@ -107,10 +107,10 @@ async fn resend_invalidates_previous_code() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let old = ada.mailed_code().await;
+    let old = ada.emailed_code().await;
     app.advance(Duration::from_secs(30));
     ada.request_code(ADA).await.done();
-    let new = ada.mailed_code().await;
+    let new = ada.emailed_code().await;
     assert_ne!(old, new);
     assert!(matches!(ada.submit_email_code(&old).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_email_code(&new).await.done();
@@ -122,11 +122,11 @@ async fn verification_racing_with_resend_does_not_consume_new_code() {
         let app = TestApp::open().await;
         let ada = app.visitor().await;
         ada.request_code(ADA).await.done();
-        let old = ada.mailed_code().await;
+        let old = ada.emailed_code().await;
         app.advance(Duration::from_secs(30));
         let (resent, _) = tokio::join!(ada.request_code(ADA), after(calls, ada.submit_email_code(&old)));
         resent.done();
-        ada.submit_email_code(&ada.mailed_code().await).await.done();
+        ada.submit_email_code(&ada.emailed_code().await).await.done();
     }
 }
 
@@ -135,12 +135,12 @@ async fn request_for_other_address_invalidates_pending_code() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let first = ada.mailed_code().await;
+    let first = ada.emailed_code().await;
     app.advance(Duration::from_secs(30));
     ada.request_code("countess@example.org").await.done();
     assert!(matches!(ada.submit_email_code(&first).await.refusal(), Refusal::Wrong { .. }));
-    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
-    assert_eq!(waiting.to.to_string(), "countess@example.org");
+    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
+    assert_eq!(pending_code.to.to_string(), "countess@example.org");
 }
 
 #[tokio::test]
@@ -148,7 +148,7 @@ async fn cancel_invalidates_code_and_keeps_resend_interval() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let code = ada.mailed_code().await;
+    let code = ada.emailed_code().await;
     app.portal.email_codes.cancel(&ada.visit, Purpose::Prove).await.done();
     assert_eq!(ada.submit_email_code(&code).await.refusal(), Refusal::NoPendingCode);
     let until = app.now() + Duration::from_secs(30);
@@ -156,12 +156,12 @@ async fn cancel_invalidates_code_and_keeps_resend_interval() {
 }
 
 #[tokio::test]
-async fn another_sessions_code_is_wrong_even_for_the_same_address() {
+async fn code_from_other_session_is_rejected_even_for_same_address() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     ada.request_code(ADA).await.done();
     eve.request_code(ADA).await.done();
-    let (ada_code, eve_code) = (ada.mailed_code().await, eve.mailed_code().await);
+    let (ada_code, eve_code) = (ada.emailed_code().await, eve.emailed_code().await);
     assert!(matches!(eve.submit_email_code(&ada_code).await.refusal(), Refusal::Wrong { .. }));
     assert!(matches!(ada.submit_email_code(&eve_code).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_email_code(&ada_code).await.done();
@@ -172,7 +172,7 @@ async fn code_is_accepted_after_network_change() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    ada.with_ip("2001:db8::7").submit_email_code(&ada.mailed_code().await).await.done();
+    ada.with_ip("2001:db8::7").submit_email_code(&ada.emailed_code().await).await.done();
 }
 
 #[tokio::test]
@@ -187,17 +187,17 @@ async fn attempts_without_pending_code_are_not_counted() {
 }
 
 #[tokio::test]
-async fn answer_is_the_same_for_an_address_that_is_known_and_one_that_is_not() {
+async fn known_and_unknown_addresses_get_identical_responses() {
     let app = TestApp::open().await;
     app.visitor().await.verify_address(ADA).await;
-    let mut answers = Vec::new();
+    let mut results = Vec::new();
     for address in ["ada.byron@example.org", "nobody.here@example.org"] {
         let visitor = app.visitor().await;
         let calls = app.store.calls();
         let sent = visitor.request_code(address).await.done();
-        answers.push((sent.expires_at, sent.resend_at, app.store.calls() - calls, visitor.mailed_code().await.len()));
+        results.push((sent.expires_at, sent.resend_at, app.store.calls() - calls, visitor.emailed_code().await.len()));
     }
-    assert_eq!(answers[0], answers[1]);
+    assert_eq!(results[0], results[1]);
 }
 
 #[tokio::test]
@@ -212,7 +212,7 @@ async fn invalid_address_sends_no_email_and_uses_no_quota() {
 }
 
 #[tokio::test]
-async fn new_address_replaces_previous_factor_and_its_proofs() {
+async fn verifying_new_address_replaces_email_factor_and_its_verifications() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let first = ada.verify_address(ADA).await;
@@ -226,7 +226,7 @@ async fn new_address_replaces_previous_factor_and_its_proofs() {
 }
 
 #[tokio::test]
-async fn same_address_in_other_case_keeps_factor() {
+async fn reverifying_address_in_different_letter_case_keeps_factor() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let first = ada.verify_address(ADA).await;
@@ -244,7 +244,7 @@ async fn queued_email_is_encrypted_and_authenticated() {
     ada.request_code(ADA).await.done();
     let now = app.now();
     let mut job = app.store.lease(Lane::Urgent, now, now).await.expect("a store").expect("an email");
-    let code = ada.mailed_code().await;
+    let code = ada.emailed_code().await;
     for plain in [code.as_str(), ADA, "Postern", "minutes"] {
         assert!(!job.value.windows(plain.len()).any(|window| window == plain.as_bytes()), "{plain}");
     }

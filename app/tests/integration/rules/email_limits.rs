@@ -6,9 +6,9 @@ use std::time::Duration;
 use postern_app::backend::Settings;
 use postern_core::model::{Refusal, SendLimit};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
-const PAUSE: Duration = Duration::from_secs(30);
+const RESEND_INTERVAL: Duration = Duration::from_secs(30);
 const HOUR: Duration = Duration::from_hours(1);
 
 fn network(n: u8) -> IpAddr {
@@ -21,18 +21,18 @@ async fn emails_from(app: &TestApp, network: IpAddr, address: impl Fn(u32) -> St
     for n in 0..sessions {
         match app.visitor_from(network).await.request_code(&address(n)).await {
             Ok(_) => sent += 1,
-            refused => assert!(matches!(refused.refusal(), Refusal::TooManySends { .. })),
+            rejected => assert!(matches!(rejected.refusal(), Refusal::TooManySends { .. })),
         }
     }
     sent
 }
 
 #[tokio::test]
-async fn emails_of_one_session_are_half_a_minute_apart() {
+async fn session_is_limited_to_one_email_per_30_seconds() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let sent = ada.request_code(ADA).await.done();
-    let until = app.now() + PAUSE;
+    let until = app.now() + RESEND_INTERVAL;
     assert_eq!(sent.resend_at, until);
     app.advance(Duration::from_millis(29_999));
     assert_eq!(ada.request_code(ADA).await.refusal(), Refusal::SendTooSoon { until });
@@ -43,7 +43,7 @@ async fn emails_of_one_session_are_half_a_minute_apart() {
 }
 
 #[tokio::test]
-async fn address_gets_five_emails_an_hour_from_one_network_in_any_spelling() {
+async fn email_limit_per_address_and_network_is_five_per_hour_and_case_insensitive() {
     let app = TestApp::open().await;
     let start = app.now();
     let spelling = |n: u32| if n.is_multiple_of(2) { ADA.to_owned() } else { ADA.to_ascii_uppercase() };
@@ -57,7 +57,7 @@ async fn address_gets_five_emails_an_hour_from_one_network_in_any_spelling() {
 }
 
 #[tokio::test]
-async fn address_gets_twenty_emails_an_hour_in_all() {
+async fn address_is_limited_to_20_emails_per_hour_across_networks() {
     let app = TestApp::open().await;
     let mut sent = 0;
     for n in 1..=6 {
@@ -67,7 +67,7 @@ async fn address_gets_twenty_emails_an_hour_in_all() {
 }
 
 #[tokio::test]
-async fn network_sends_twenty_emails_an_hour_and_an_ipv6_64_is_one_network() {
+async fn ipv4_address_or_ipv6_64_is_limited_to_20_emails_per_hour() {
     let app = TestApp::open().await;
     let to = |n: u32| format!("reader{n}@example.org");
     assert_eq!(emails_from(&app, network(1), to, 25).await, 20);
@@ -80,7 +80,7 @@ async fn network_sends_twenty_emails_an_hour_and_an_ipv6_64_is_one_network() {
 }
 
 #[tokio::test]
-async fn refused_emails_do_not_count_against_address_limit() {
+async fn rejected_emails_do_not_count_against_address_limit() {
     let app = TestApp::open().await;
     let elsewhere = |n: u32| format!("reader{n}@example.org");
     emails_from(&app, network(1), elsewhere, 20).await;
@@ -93,7 +93,7 @@ async fn refused_emails_do_not_count_against_address_limit() {
 }
 
 #[tokio::test]
-async fn ipv6_site_has_ten_times_the_email_limit() {
+async fn email_limit_per_ipv6_48_is_ten_times_the_network_limit() {
     let app = TestApp::open().await;
     let mut sent = 0;
     for network in 0..300_u16 {
@@ -101,7 +101,7 @@ async fn ipv6_site_has_ten_times_the_email_limit() {
         let to = format!("reader{network}@example.org");
         match app.visitor_from(from).await.request_code(&to).await {
             Ok(_) => sent += 1,
-            refused => assert_eq!(limit_of(refused.refusal()), SendLimit::Site),
+            rejected => assert_eq!(limit_of(rejected.refusal()), SendLimit::Site),
         }
     }
     assert_eq!(sent, 200);
@@ -110,17 +110,17 @@ async fn ipv6_site_has_ten_times_the_email_limit() {
 }
 
 #[tokio::test]
-async fn plus_addresses_count_with_their_base_address() {
+async fn plus_addresses_share_rate_limit_with_base_address() {
     let app = TestApp::open().await;
     let mut sent = 0;
     for n in 1..=25 {
         sent += emails_from(&app, network(n), |n| format!("Ada.Byron+{n}@example.org"), 1).await;
     }
     assert_eq!(sent, 20);
-    let refused = app.visitor().await.request_code("ada.byron@example.org").await.refusal();
-    assert_eq!(limit_of(refused), SendLimit::Address);
+    let rejected = app.visitor().await.request_code("ada.byron@example.org").await.refusal();
+    assert_eq!(limit_of(rejected), SendLimit::Address);
     assert_eq!(emails_from(&app, network(30), |_| "ada@example.org".to_owned(), 1).await, 1, "another mailbox");
-    // They also share the limit of five per address and network.
+    // Plus addresses also share the limit of five emails per address and network.
     assert_eq!(emails_from(&app, network(31), |n| format!("bob+{n}@example.org"), 9).await, 5);
 }
 
@@ -130,15 +130,15 @@ async fn network_and_global_email_limits_are_configurable() {
     let app = TestApp::with(settings).await;
     let to = |n: u32| format!("reader{n}@example.org");
     assert_eq!(emails_from(&app, network(1), to, 5).await, 3);
-    let refused = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
-    assert_eq!(limit_of(refused), SendLimit::Network);
+    let rejected = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
+    assert_eq!(limit_of(rejected), SendLimit::Network);
     assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
     assert_eq!(emails_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
     // Bulk emails count towards the global limit when sent.
     app.portal.emails.count_bulk().await.expect("a store");
     assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
-    let refused = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
-    assert_eq!(refused, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
+    let rejected = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
+    assert_eq!(rejected, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
     assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), Some(app.now() + HOUR));
     app.advance(HOUR);
     assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
@@ -153,9 +153,9 @@ fn limit_of(refusal: Refusal) -> SendLimit {
 }
 
 /// Submits wrong codes, five per session, each session from a new network.
-async fn submit_wrong_codes(app: &TestApp, address: &str, wrong: u32) {
+async fn submit_wrong_codes(app: &TestApp, address: &str, count: u32) {
     let mut guesser: Option<Visitor> = None;
-    for n in 0..wrong {
+    for n in 0..count {
         if n % 5 == 0 {
             let visitor = app.visitor().await;
             visitor.request_code(address).await.done();
@@ -168,18 +168,18 @@ async fn submit_wrong_codes(app: &TestApp, address: &str, wrong: u32) {
 async fn code_length(app: &TestApp, address: &str) -> usize {
     let visitor = app.visitor().await;
     visitor.request_code(address).await.done();
-    visitor.mailed_code().await.len()
+    visitor.emailed_code().await.len()
 }
 
 #[tokio::test]
-async fn ten_wrong_guesses_switch_address_to_eight_digits_until_success() {
+async fn email_codes_have_eight_digits_after_ten_wrong_guesses_until_success() {
     let app = TestApp::open().await;
     submit_wrong_codes(&app, ADA, 9).await;
     assert_eq!(code_length(&app, ADA).await, 6);
     submit_wrong_codes(&app, "ada.byron@EXAMPLE.ORG", 1).await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let long = ada.mailed_code().await;
+    let long = ada.emailed_code().await;
     assert_eq!(long.len(), 8);
     assert_eq!(code_length(&app, "other@example.org").await, 6, "nobody else's are longer");
     ada.submit_email_code(&long).await.done();
@@ -196,7 +196,7 @@ async fn guesses_without_valid_pending_code_do_not_lengthen_codes() {
         eve.fail_email_code().await;
     }
     for _ in 0..30 {
-        eve.submit_email_code(&eve.wrong_mailed_code().await).await.refusal();
+        eve.submit_email_code(&eve.wrong_emailed_code().await).await.refusal();
     }
     assert_eq!(code_length(&app, ADA).await, 8, "the tenth guess counted");
     submit_wrong_codes(&app, "other@example.org", 5).await;

@@ -28,12 +28,12 @@ async fn oversized_record_is_not_written() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     put_flash(&ada, "/totp", "done").await;
-    let refused = app
+    let rejected = app
         .portal
         .notes
         .put(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
         .await;
-    assert!(matches!(refused, Err(postern_core::engine::InternalError::TooLarge { .. })), "{refused:?}");
+    assert!(matches!(rejected, Err(postern_core::engine::InternalError::TooLarge { .. })), "{rejected:?}");
     assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
 }
 

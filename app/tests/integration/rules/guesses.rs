@@ -7,58 +7,58 @@ use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{NextAttempt, Refusal};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 
-/// Returns sessions from different networks, each with its pending code for Ada's address.
+/// Returns `count` sessions on different networks, each with a pending email code for `ADA`.
 async fn with_codes(app: &TestApp, count: u8) -> Vec<(Visitor, String)> {
     let mut sessions = Vec::new();
     for number in 1..=count {
         let visitor = app.visitor_from(IpAddr::from([198, 51, 100, number])).await;
         visitor.request_code(ADA).await.done();
-        let code = visitor.mailed_code().await;
+        let code = visitor.emailed_code().await;
         sessions.push((visitor, code));
     }
     sessions
 }
 
 #[tokio::test]
-async fn address_allows_ten_guesses_across_pending_codes() {
+async fn guesses_are_limited_to_ten_per_address_across_pending_codes() {
     let app = TestApp::open().await;
     let sessions = with_codes(&app, 20).await;
     assert!(sessions.iter().all(|(_, code)| code.len() == 6));
-    let mut wrong = 0;
+    let mut checked_guesses = 0;
     for (visitor, code) in &sessions[..19] {
         let guess = if code == "000000" { "111111" } else { "000000" };
         for _ in 0..4 {
             match visitor.submit_email_code(guess).await.refusal() {
-                Refusal::Wrong { .. } => wrong += 1,
+                Refusal::Wrong { .. } => checked_guesses += 1,
                 refusal => assert!(matches!(refusal, Refusal::CodeVoid { .. }), "{refusal:?}"),
             }
         }
     }
-    assert_eq!(wrong, 10);
-    // A code that had no attempts is invalidated too.
-    let (last, right) = &sessions[19];
+    assert_eq!(checked_guesses, 10);
+    // Pending codes with no failed attempts are also invalidated.
+    let (last, correct_code) = &sessions[19];
     assert_eq!(last.email_attempts().await, NextAttempt::Never);
-    assert!(matches!(last.submit_email_code(right).await.refusal(), Refusal::CodeVoid { .. }));
+    assert!(matches!(last.submit_email_code(correct_code).await.refusal(), Refusal::CodeVoid { .. }));
     app.advance(Duration::from_hours(1));
     let new_visitor = app.visitor_from(IpAddr::from([198, 51, 100, 200])).await;
     new_visitor.request_code(ADA).await.done();
-    let longer = new_visitor.mailed_code().await;
+    let longer = new_visitor.emailed_code().await;
     assert_eq!(longer.len(), 8);
     new_visitor.submit_email_code(&longer).await.done();
 }
 
 #[tokio::test]
-async fn address_allows_ten_concurrent_guesses_across_codes() {
+async fn concurrent_guesses_are_limited_to_ten_per_address() {
     let app = TestApp::open().await;
     let sessions = with_codes(&app, 20).await;
-    let answers = concurrently(sessions.into_iter().map(|(visitor, code)| async move {
+    let results = concurrently(sessions.into_iter().map(|(visitor, code)| async move {
         let guess = if code == "000000" { "111111" } else { "000000" };
         visitor.submit_email_code(guess).await.refusal()
     }))
     .await;
-    assert_eq!(answers.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count(), 10);
+    assert_eq!(results.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count(), 10);
 }
 
 #[tokio::test]
@@ -82,18 +82,18 @@ async fn write_failure_does_not_count_correct_email_code_as_failed_attempt() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
-    let right = ada.mailed_code().await;
+    let correct_code = ada.emailed_code().await;
     app.store.set_full(true);
     for _ in 0..20 {
-        let error = ada.submit_email_code(&right).await;
+        let error = ada.submit_email_code(&correct_code).await;
         assert!(matches!(error, Err(UseCaseError::InternalError(_))), "{error:?}");
     }
     assert_eq!(ada.fail_email_code().await, NextAttempt::Left(4), "a wrong one still counts");
     app.store.set_full(false);
     assert_eq!(ada.email_attempts().await, NextAttempt::Left(4));
-    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
-    assert_eq!(waiting.digits, 6);
-    ada.submit_email_code(&right).await.done();
+    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
+    assert_eq!(pending_code.digits, 6);
+    ada.submit_email_code(&correct_code).await.done();
 }
 
 #[tokio::test]
@@ -104,9 +104,9 @@ async fn write_failure_does_not_count_correct_totp_code_as_failed_attempt() {
     app.advance(Duration::from_secs(30));
     app.store.set_full(true);
     for _ in 0..20 {
-        let error = ada.pass_totp(&phone).await;
+        let error = ada.submit_current_totp(&phone).await;
         assert!(matches!(error, Err(UseCaseError::InternalError(_))), "{error:?}");
     }
     app.store.set_full(false);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }

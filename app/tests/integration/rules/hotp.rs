@@ -8,9 +8,9 @@ use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
 use postern_core::model::{Hint, NextAttempt, Refusal};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Token, Visitor, code, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, Token, Visitor, code, concurrently};
 
-const RACERS: usize = 50;
+const CONCURRENT_REQUESTS: usize = 50;
 
 fn from_counter(counter: u64) -> Setting {
     Setting::validate(None, None, Some(counter), None).expect("a setting")
@@ -30,16 +30,16 @@ async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Ve
     .await
 }
 
-fn count(answers: &[Result<Passed>], predicate: impl Fn(&Refusal) -> bool) -> usize {
+fn count(results: &[Result<Passed>], predicate: impl Fn(&Refusal) -> bool) -> usize {
     assert!(
-        !answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))),
-        "internal error in {answers:?}"
+        !results.iter().any(|result| matches!(result, Err(UseCaseError::InternalError(_)))),
+        "internal error in {results:?}"
     );
-    answers.iter().filter(|answer| matches!(answer, Err(UseCaseError::Refused(refusal)) if predicate(refusal))).count()
+    results.iter().filter(|result| matches!(result, Err(UseCaseError::Refused(refusal)) if predicate(refusal))).count()
 }
 
-fn count_accepted(answers: &[Result<Passed>]) -> usize {
-    answers.iter().filter(|answer| answer.is_ok()).count()
+fn count_accepted(results: &[Result<Passed>]) -> usize {
+    results.iter().filter(|result| result.is_ok()).count()
 }
 
 const fn is_replayed(refusal: &Refusal) -> bool {
@@ -80,7 +80,7 @@ async fn skipped_codes_are_rejected_and_look_ahead_is_inclusive() {
 }
 
 #[tokio::test]
-async fn resync_consumes_two_consecutive_codes_within_next_hundred() {
+async fn resync_accepts_two_consecutive_codes_within_100_counter_window() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let mut token = ada.start_hotp().await;
@@ -105,12 +105,14 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     let ada = app.visitor().await;
     let mut token = ada.start_hotp().await;
     ada.submit_hotp(&token.press()).await.done();
-    let wrong = token.wrong_code();
+    let wrong_code = token.wrong_code();
     for left in [4, 3, 2, 1] {
-        let Refusal::Wrong { next, .. } = ada.resync(&wrong, &token.code(2)).await.refusal() else { panic!("right") };
+        let Refusal::Wrong { next, .. } = ada.resync(&wrong_code, &token.code(2)).await.refusal() else {
+            panic!("right")
+        };
         assert_eq!(next, NextAttempt::Left(left));
     }
-    ada.submit_hotp(&wrong).await.refusal();
+    ada.submit_hotp(&wrong_code).await.refusal();
     let until = app.now() + Duration::from_secs(30);
     assert_eq!(ada.resync(&token.press(), &token.press()).await.refusal(), Refusal::Throttled { until });
     app.advance(Duration::from_secs(30));
@@ -127,9 +129,9 @@ async fn concurrent_uses_of_one_code_succeed_once() {
     let ada = app.visitor().await;
     let mut token = ada.start_hotp().await;
     for _ in 0..2 {
-        let answers = submit_concurrently(&ada, RACERS, &token.press()).await;
-        assert_eq!(count_accepted(&answers), 1);
-        assert!(count(&answers, is_replayed) >= 4, "the race was not run: {answers:?}");
+        let results = submit_concurrently(&ada, CONCURRENT_REQUESTS, &token.press()).await;
+        assert_eq!(count_accepted(&results), 1);
+        assert!(count(&results, is_replayed) >= 4, "the race was not run: {results:?}");
         app.advance(Duration::from_mins(15));
         // Resets the failure count, which would throttle the next round.
         ada.submit_hotp(&token.press()).await.done();
@@ -146,33 +148,33 @@ async fn concurrent_resyncs_succeed_once() {
     token.skip_codes(40);
     let (first, second) = (token.press(), token.press());
     let instances = [app.clone(), app.second_instance().await];
-    let answers = concurrently((0..RACERS).map(|tab| {
+    let results = concurrently((0..CONCURRENT_REQUESTS).map(|tab| {
         let (tab, first, second) = (ada.via(&instances[tab % 2]), first.clone(), second.clone());
         async move { tab.resync(&first, &second).await }
     }))
     .await;
-    assert_eq!(count_accepted(&answers), 1);
+    assert_eq!(count_accepted(&results), 1);
     assert_eq!(next_counter(&ada).await, 43);
 }
 
 #[tokio::test]
-async fn neighbouring_codes_at_once_never_move_the_counter_back() {
+async fn concurrent_adjacent_codes_never_decrease_counter() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let mut token = ada.start_hotp().await;
     ada.submit_hotp(&token.press()).await.done();
     let input = [3, 1, 2, 3, 1].map(|counter| token.code(counter));
     let other = app.second_instance().await;
-    let answers = concurrently(input.into_iter().enumerate().map(|(nth, digits)| {
+    let results = concurrently(input.into_iter().enumerate().map(|(nth, digits)| {
         let tab = if nth % 2 == 0 { ada.clone() } else { ada.via(&other) };
         async move { tab.submit_hotp(&digits).await.is_ok() }
     }))
     .await;
-    assert!(answers[0] != answers[3] || !answers[0], "counter 3 passed twice: {answers:?}");
-    assert_eq!(next_counter(&ada).await, 4, "{answers:?}");
-    for dead in 1..=3 {
+    assert!(results[0] != results[3] || !results[0], "counter 3 passed twice: {results:?}");
+    assert_eq!(next_counter(&ada).await, 4, "{results:?}");
+    for used_counter in 1..=3 {
         app.advance(Duration::from_mins(5));
-        assert!(is_replayed(&ada.submit_hotp(&token.code(dead)).await.refusal()), "{dead}");
+        assert!(is_replayed(&ada.submit_hotp(&token.code(used_counter)).await.refusal()), "{used_counter}");
     }
 }
 
@@ -180,11 +182,11 @@ async fn neighbouring_codes_at_once_never_move_the_counter_back() {
 async fn two_processes_never_accept_one_counter_twice() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let elsewhere = ada.via(&app.second_instance().await);
+    let other_instance = ada.via(&app.second_instance().await);
     let mut token = ada.start_hotp().await;
     for _ in 0..20 {
         let digits = token.press();
-        let both = concurrently([ada.clone(), elsewhere.clone()].map(|tab| {
+        let both = concurrently([ada.clone(), other_instance.clone()].map(|tab| {
             let digits = digits.clone();
             async move { tab.submit_hotp(&digits).await.is_ok() }
         }))
@@ -192,26 +194,26 @@ async fn two_processes_never_accept_one_counter_twice() {
         assert_eq!(both.iter().filter(|passed| **passed).count(), 1);
         ada.submit_hotp(&token.press()).await.done();
     }
-    assert_eq!(next_counter(&elsewhere).await, 40);
+    assert_eq!(next_counter(&other_instance).await, 40);
 }
 
 #[tokio::test]
-async fn concurrent_wrong_codes_throttle_correct_code() {
+async fn correct_code_is_throttled_after_concurrent_failures() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let mut token = ada.start_hotp().await;
     ada.submit_hotp(&token.press()).await.done();
-    let answers = submit_concurrently(&ada, 200, &token.wrong_code()).await;
-    assert_eq!(count(&answers, |refusal| matches!(refusal, Refusal::Wrong { .. })), 5);
-    assert_eq!(count(&answers, |refusal| matches!(refusal, Refusal::Throttled { .. })), 195);
-    let right = token.press();
-    assert!(matches!(ada.submit_hotp(&right).await.refusal(), Refusal::Throttled { .. }));
+    let results = submit_concurrently(&ada, 200, &token.wrong_code()).await;
+    assert_eq!(count(&results, |refusal| matches!(refusal, Refusal::Wrong { .. })), 5);
+    assert_eq!(count(&results, |refusal| matches!(refusal, Refusal::Throttled { .. })), 195);
+    let correct_code = token.press();
+    assert!(matches!(ada.submit_hotp(&correct_code).await.refusal(), Refusal::Throttled { .. }));
     app.advance(Duration::from_secs(30));
-    ada.submit_hotp(&right).await.done();
+    ada.submit_hotp(&correct_code).await.done();
 }
 
 #[tokio::test]
-async fn code_used_before_a_restart_is_not_accepted_after_it() {
+async fn used_hotp_code_is_rejected_after_restart() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let mut token = ada.start_hotp_with(from_counter((1 << 53) - 1)).await;
@@ -226,7 +228,7 @@ async fn code_used_before_a_restart_is_not_accepted_after_it() {
 }
 
 #[tokio::test]
-async fn hints_are_given_only_before_confirmation() {
+async fn wrong_code_hints_are_given_only_during_enrolment() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let mut token = ada.start_hotp_with(Setting::validate(Some("SHA256"), Some(8), Some(7), None).expect("one")).await;
@@ -263,7 +265,7 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
     assert!(matches!(ada.submit_hotp(&first.press()).await.refusal(), Refusal::Wrong { .. }));
     app.advance(Duration::from_mins(10));
     assert_eq!(ada.submit_hotp(&second.press()).await.refusal(), Refusal::NotEnrolled);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 
     let mut third = ada.start_hotp().await;
     ada.submit_hotp(&third.press()).await.done();
@@ -284,29 +286,29 @@ async fn demo_phone_scans_totp_and_hotp_and_keeps_own_counter() {
     let totp = ada.start_totp().await;
     let token = ada.start_hotp_with(from_counter(44)).await;
     app.portal.demo.phone_scan(&ada.visit).await.done();
-    let shown = async || app.portal.demo.phone_codes(&ada.visit).await.done();
-    let entries = shown().await;
+    let phone_codes = async || app.portal.demo.phone_codes(&ada.visit).await.done();
+    let entries = phone_codes().await;
     assert_eq!(entries.len(), 2);
     assert_eq!(entries[0].code.expose(), &totp.code(app.now()));
     assert_eq!(entries[1].code.expose(), &token.code(44));
     ada.submit_hotp(&token.code(44)).await.done();
     for counter in 45..48 {
         app.portal.demo.phone_press(&ada.visit, entries[1].factor).await.done();
-        assert_eq!(shown().await[1].code.expose(), &token.code(counter));
+        assert_eq!(phone_codes().await[1].code.expose(), &token.code(counter));
     }
     app.portal.demo.phone_scan(&ada.visit).await.done();
-    assert_eq!(shown().await[1].code.expose(), &token.code(47), "scanning anew does not turn it back");
+    assert_eq!(phone_codes().await[1].code.expose(), &token.code(47), "scanning anew does not turn it back");
     ada.submit_hotp(&token.code(47)).await.done();
     assert_eq!(next_counter(&ada).await, 48);
 }
 
 #[tokio::test]
-async fn resync_without_hotp_factor_is_refused() {
+async fn resync_without_hotp_factor_is_rejected() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let digits = phone.code(app.now());
     let pair = app.portal.hotp.resync(&ada.visit, &code(&digits), &code(&digits)).await;
     assert_eq!(pair.refusal(), Refusal::NotEnrolled);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use postern_core::model::{NextAttempt, Refusal};
 
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, concurrently};
 
-/// Submits 50 wrong codes, waiting out each back-off.
+/// Submits 50 wrong codes, waiting out each backoff.
 async fn lock_totp(visitor: &Visitor, phone: &Phone) {
     for failures in 1..=50 {
         match visitor.fail_totp(phone).await {
@@ -31,7 +31,7 @@ async fn with_locked_totp() -> (TestApp, Visitor, Phone) {
 async fn lockout_after_50_failures_does_not_expire() {
     let (app, ada, phone) = with_locked_totp().await;
     for _ in 0..3 {
-        assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+        assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
         assert_eq!(
             app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
             NextAttempt::Never
@@ -41,12 +41,12 @@ async fn lockout_after_50_failures_does_not_expire() {
 }
 
 #[tokio::test]
-async fn only_verification_after_lockout_unlocks_factor() {
+async fn locked_factor_is_unlocked_by_later_verification_of_another_factor() {
     let (app, ada, phone) = with_locked_totp().await;
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
     ada.verify_address(ADA).await;
     app.advance(Duration::from_secs(30));
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
@@ -64,7 +64,7 @@ async fn one_verification_unlocks_factor_only_once() {
     let (_, ada, phone) = with_locked_totp().await;
     ada.verify_address(ADA).await;
     lock_totp(&ada, &phone).await;
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
 }
 
 #[tokio::test]
@@ -72,13 +72,13 @@ async fn only_five_concurrent_guesses_are_checked_after_unlock() {
     let (app, ada, phone) = with_locked_totp().await;
     ada.verify_address(ADA).await;
     let instances = [app.clone(), app.second_instance().await];
-    let wrong = phone.wrong_code(app.now());
-    let answers = concurrently((0..200).map(|tab| {
-        let (tab, wrong) = (ada.via(&instances[tab % 2]), wrong.clone());
-        async move { tab.submit_totp(&wrong).await.refusal() }
+    let wrong_code = phone.wrong_code(app.now());
+    let results = concurrently((0..200).map(|tab| {
+        let (tab, wrong_code) = (ada.via(&instances[tab % 2]), wrong_code.clone());
+        async move { tab.submit_totp(&wrong_code).await.refusal() }
     }))
     .await;
-    let checked = answers.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count();
+    let checked = results.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count();
     assert_eq!(checked, 5);
 }
 
@@ -95,5 +95,5 @@ async fn restarting_enrolment_does_not_clear_lockout() {
         }
     }
     let phone = ada.start_totp().await;
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
 }

@@ -14,7 +14,7 @@ use tracing::level_filters::LevelFilter;
 use tracing::subscriber::DefaultGuard;
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, masters};
+use crate::harness::{ADA, ResultExt, TestApp, masters};
 
 /// Captures this thread's log output at every level.
 #[derive(Clone, Default)]
@@ -35,7 +35,7 @@ impl Log {
         String::from_utf8(self.0.lock().expect("no panic").clone()).expect("text")
     }
 
-    /// The results of the authentication events since the last time.
+    /// Returns the `result` field of each authentication event logged since the previous call.
     fn events(&self, seen: &mut usize) -> Vec<String> {
         let text = self.text();
         let new: Vec<_> = text.lines().filter(|line| line.contains("postern::auth")).skip(*seen).collect();
@@ -64,7 +64,7 @@ impl MakeWriter<'_> for Log {
 }
 
 #[tokio::test]
-async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_whole_address() {
+async fn authentication_events_are_logged_once_without_codes_secrets_or_full_addresses() {
     let (log, _guard) = Log::capture();
     let mut seen = 0;
     let mut expect = |result: &str| {
@@ -77,8 +77,8 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
 
     ada.request_code(ADA).await.done();
     expect("asked");
-    let mailed = ada.mailed_code().await;
-    let mistyped = ada.wrong_mailed_code().await;
+    let mailed = ada.emailed_code().await;
+    let mistyped = ada.wrong_emailed_code().await;
     ada.submit_email_code(&mistyped).await.refusal();
     expect("problem=wrong");
     ada.submit_email_code(&mailed).await.done();
@@ -89,18 +89,18 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
     expect("problem=not-enrolled");
 
     let phone = ada.start_totp().await;
-    let shown = phone.code(app.now());
+    let totp_code = phone.code(app.now());
     ada.hint_for(&phone.code(app.now() + Duration::from_mins(2))).await;
     expect("problem=wrong");
-    ada.submit_totp(&shown).await.done();
+    ada.submit_totp(&totp_code).await.done();
     expect("passed");
-    ada.submit_totp(&shown).await.refusal();
+    ada.submit_totp(&totp_code).await.refusal();
     expect("replayed problem=wrong");
     for _ in 0..4 {
         ada.fail_totp(&phone).await;
         expect("problem=wrong");
     }
-    ada.submit_totp(&shown).await.refusal();
+    ada.submit_totp(&totp_code).await.refusal();
     expect("problem=throttled");
     app.portal.totp.remove(&ada.visit).await.done();
     expect("removed");
@@ -108,10 +108,10 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
 
     let text = log.text();
     let lower = text.to_ascii_lowercase();
-    for hidden in [
+    for sensitive in [
         mailed,
         mistyped,
-        shown,
+        totp_code,
         phone.code(app.now() + Duration::from_mins(2)),
         BASE64.encode(&phone.secret),
         format!("{:?}", phone.secret),
@@ -120,7 +120,7 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
         "byron".to_owned(),
         "otpauth".to_owned(),
     ] {
-        assert!(!lower.contains(&hidden), "{hidden} is in the log:\n{text}");
+        assert!(!lower.contains(&sensitive), "{sensitive} is in the log:\n{text}");
     }
     let reported = [ada.visit.session.holder.to_string(), ada.visit.network.to_string(), KIND.to_string()];
     for line in text.lines().filter(|line| line.contains(KIND.as_str())) {
@@ -163,14 +163,14 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let sent = ada.request_code(ADA).await.done();
     let enrolment = ada.try_start_totp(postern_core::factor::totp::Setting::default()).await.done();
     app.portal.demo.phone_scan(&ada.visit).await.done();
-    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
+    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
     let codes = app.portal.demo.phone_codes(&ada.visit).await.done();
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    let (email, code) = (ada.email().await, ada.mailed_code().await);
+    let (email, code) = (ada.email().await, ada.emailed_code().await);
     let input = crate::harness::code(&code);
-    let printed = format!("{sent:?} {enrolment:?} {waiting:?} {codes:?} {state:?} {email:?} {input:?}");
-    let hidden = [ADA, "yron", &code, enrolment.provisioning.key.expose(), codes[0].code.expose(), "otpauth:"];
-    for hidden in hidden {
-        assert!(!printed.contains(hidden), "{hidden} in {printed}");
+    let printed = format!("{sent:?} {enrolment:?} {pending_code:?} {codes:?} {state:?} {email:?} {input:?}");
+    let sensitive = [ADA, "yron", &code, enrolment.provisioning.key.expose(), codes[0].code.expose(), "otpauth:"];
+    for sensitive in sensitive {
+        assert!(!printed.contains(sensitive), "{sensitive} in {printed}");
     }
 }

@@ -10,29 +10,29 @@ use crate::harness::TestApp;
 
 const THREE_AN_HOUR: Window = Window { limit: 3, span: Duration::from_hours(1) };
 
-/// A network of the site `2001:db8:site::/48`.
+/// Returns the network `2001:db8:{site}:{number}::/64`.
 fn network(site: u16, number: u16) -> Network {
     IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()
 }
 
 #[tokio::test]
-async fn ipv6_site_has_ten_times_the_network_limit() {
+async fn limit_per_ipv6_48_is_ten_times_the_network_limit() {
     let app = TestApp::open().await;
     let (backend, now) = (app.portal.backend.clone(), app.clock.now());
-    let full_until =
+    let limited_until =
         async |from| backend.network_limited_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
     let count = async |from| backend.count_by_network(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
 
     for number in 0..10 {
         let from = network(7, number);
         for _ in 0..THREE_AN_HOUR.limit {
-            assert_eq!(full_until(from).await, None);
+            assert_eq!(limited_until(from).await, None);
             assert!(matches!(count(from).await, Count::Within(_)));
         }
-        assert!(full_until(from).await.is_some(), "the network limit is reached");
+        assert!(limited_until(from).await.is_some(), "the network limit is reached");
     }
     let end = now + THREE_AN_HOUR.span;
-    assert_eq!(full_until(network(7, 10)).await, Some(end), "the site limit is reached");
+    assert_eq!(limited_until(network(7, 10)).await, Some(end), "the site limit is reached");
     assert_eq!(count(network(7, 10)).await, Count::Over(end));
-    assert_eq!(full_until(network(8, 0)).await, None, "others are not limited");
+    assert_eq!(limited_until(network(8, 0)).await, None, "others are not limited");
 }

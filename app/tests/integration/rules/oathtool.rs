@@ -7,7 +7,7 @@ use postern_core::factor::hotp;
 use postern_core::factor::totp::Setting;
 use postern_core::model::Timestamp;
 
-use crate::harness::{ExpectAnswer, Phone, TestApp};
+use crate::harness::{Phone, ResultExt, TestApp};
 
 /// Returns oathtool's TOTP code for a base32 key.
 fn oathtool(phone: &Phone, key: &str, at: Timestamp) -> String {
@@ -37,7 +37,7 @@ fn run_oathtool(args: &[&str]) -> String {
 }
 
 #[tokio::test]
-async fn oathtool_confirms_and_passes_every_setting() {
+async fn oathtool_totp_codes_are_accepted_for_all_algorithms_digits_and_periods() {
     let app = TestApp::open().await;
     for algorithm in ["SHA1", "SHA256", "SHA512"] {
         for digits in [6, 8] {
@@ -47,10 +47,10 @@ async fn oathtool_confirms_and_passes_every_setting() {
                 let enrolment = ada.try_start_totp(setting).await.done();
                 let (phone, key) = (Phone::scan(&enrolment), enrolment.provisioning.key.expose());
                 for _ in 0..3 {
-                    let shown = oathtool(&phone, key, app.now());
-                    assert_eq!(shown.len(), usize::from(digits));
-                    assert_eq!(shown, phone.code(app.now()), "{setting:?}");
-                    ada.submit_totp(&shown).await.done();
+                    let code = oathtool(&phone, key, app.now());
+                    assert_eq!(code.len(), usize::from(digits));
+                    assert_eq!(code, phone.code(app.now()), "{setting:?}");
+                    ada.submit_totp(&code).await.done();
                     app.advance(Duration::from_secs(period));
                 }
             }
@@ -59,7 +59,7 @@ async fn oathtool_confirms_and_passes_every_setting() {
 }
 
 #[tokio::test]
-async fn oathtool_confirms_and_passes_every_counter() {
+async fn oathtool_hotp_codes_are_accepted_at_boundary_counters() {
     let app = TestApp::open().await;
     for digits in [6, 8] {
         for first in [0, 36, 44, 62, (1 << 31) - 1, (1 << 32) - 1, (1 << 53) - 1] {
@@ -69,9 +69,9 @@ async fn oathtool_confirms_and_passes_every_counter() {
             let key = enrolment.provisioning.key.expose();
             assert!(enrolment.provisioning.uri.expose().ends_with(&format!("&counter={first}")));
             for counter in first..first + 3 {
-                let shown = oathtool_hotp(digits, key, counter);
-                assert_eq!(shown.len(), usize::from(digits));
-                ada.submit_hotp(&shown).await.done();
+                let code = oathtool_hotp(digits, key, counter);
+                assert_eq!(code.len(), usize::from(digits));
+                ada.submit_hotp(&code).await.done();
             }
             assert_eq!(app.portal.hotp.counter(&ada.visit).await.done(), first + 3);
         }

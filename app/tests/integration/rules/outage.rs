@@ -3,7 +3,7 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::totp::Setting;
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 
 #[tokio::test]
 async fn store_outage_fails_closed_without_consuming_codes() {
@@ -11,15 +11,15 @@ async fn store_outage_fails_closed_without_consuming_codes() {
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
     let phone = ada.start_totp().await;
-    let (mailed, shown) = (ada.mailed_code().await, phone.code(app.now()));
+    let (email_code, totp_code) = (ada.emailed_code().await, phone.code(app.now()));
     app.store.set_down(true);
-    assert!(ada.submit_email_code(&mailed).await.internal_error().is_outage());
-    assert!(ada.submit_totp(&shown).await.internal_error().is_outage());
+    assert!(ada.submit_email_code(&email_code).await.internal_error().is_outage());
+    assert!(ada.submit_totp(&totp_code).await.internal_error().is_outage());
     assert!(ada.request_code(ADA).await.internal_error().is_outage());
     assert!(app.portal.holders.begin_visit(ada.visit.network).await.internal_error().is_outage());
     app.store.set_down(false);
-    ada.submit_email_code(&mailed).await.done();
-    ada.submit_totp(&shown).await.done();
+    ada.submit_email_code(&email_code).await.done();
+    ada.submit_totp(&totp_code).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
@@ -27,13 +27,13 @@ async fn store_outage_fails_closed_without_consuming_codes() {
 async fn contended_changes_succeed_or_fail_with_retryable_error() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let answers = concurrently((0..120).map(|_| {
+    let results = concurrently((0..120).map(|_| {
         let tab = ada.clone();
         async move { tab.try_start_totp(Setting::default()).await.map(drop) }
     }))
     .await;
-    for answer in &answers {
-        assert!(!matches!(answer, Err(UseCaseError::InternalError(error)) if !error.is_outage()), "{answer:?}");
+    for result in &results {
+        assert!(!matches!(result, Err(UseCaseError::InternalError(error)) if !error.is_outage()), "{result:?}");
     }
-    assert!(answers.iter().any(Result::is_ok));
+    assert!(results.iter().any(Result::is_ok));
 }

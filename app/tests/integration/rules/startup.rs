@@ -8,7 +8,7 @@ use postern_app::maintenance::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
 use postern_core::testing::{ManualClock, MemoryStore};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 
 /// A store that persists across restarts.
 #[derive(Clone, Default)]
@@ -38,7 +38,7 @@ impl Deployment {
 }
 
 #[tokio::test]
-async fn empty_store_is_set_up_and_the_same_key_opens_it_again() {
+async fn empty_store_is_initialised_and_reopens_with_same_master_key() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
     assert_eq!(deployment.record("version").await.as_deref(), Some(b"4".as_slice()));
@@ -46,7 +46,7 @@ async fn empty_store_is_set_up_and_the_same_key_opens_it_again() {
     let phone = ada.enrol_totp().await;
     let records = (deployment.record("canary").await, deployment.record("lookup-key").await);
     let again = deployment.start_with(&[1]).await.expect("open");
-    ada.via(&again).pass_totp(&phone).await.done();
+    ada.via(&again).submit_current_totp(&phone).await.done();
     assert_eq!(
         (deployment.record("canary").await, deployment.record("lookup-key").await),
         records,
@@ -55,7 +55,7 @@ async fn empty_store_is_set_up_and_the_same_key_opens_it_again() {
 }
 
 #[tokio::test]
-async fn wrong_key_and_no_key_are_refused_and_change_nothing() {
+async fn wrong_or_missing_master_key_fails_startup_without_modifying_store() {
     let deployment = Deployment::default();
     deployment.start_with(&[1]).await.expect("open");
     let records = deployment.identity().await;
@@ -68,20 +68,20 @@ async fn wrong_key_and_no_key_are_refused_and_change_nothing() {
 }
 
 #[tokio::test]
-async fn newest_key_seals_and_the_older_is_needed_until_a_rotation() {
+async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
     let deployment = Deployment::default();
     let first = deployment.start_with(&[1]).await.expect("open");
     let ada = first.visitor().await;
     let phone = ada.enrol_totp().await;
     ada.request_code(ADA).await.done();
-    let mailed = ada.mailed_code().await;
+    let email_code = ada.emailed_code().await;
     let before = (deployment.record("canary").await, deployment.record("lookup-key").await);
 
     let both = deployment.start_with(&[2, 1]).await.expect("open");
     let after = (deployment.record("canary").await, deployment.record("lookup-key").await);
     assert!(before.0 != after.0 && before.1 != after.1, "identity records are resealed");
-    ada.via(&both).pass_totp(&phone).await.done();
-    ada.via(&both).submit_email_code(&mailed).await.done();
+    ada.via(&both).submit_current_totp(&phone).await.done();
+    ada.via(&both).submit_email_code(&email_code).await.done();
 
     let newest_alone = deployment.start_with(&[2]).await.err();
     assert!(matches!(newest_alone, Some(OpenError::MasterKeyMissing(_))), "records are left that the older key sealed");
@@ -114,7 +114,7 @@ async fn corrupt_canary_or_lookup_key_fails_startup() {
 }
 
 #[tokio::test]
-async fn two_instances_that_open_an_empty_store_at_once_agree_on_the_lookup_key() {
+async fn concurrent_first_startups_agree_on_lookup_key() {
     for seed in 0..30 {
         let deployment = Deployment::default();
         let app = |seed| TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1], seed, 1);
@@ -122,12 +122,12 @@ async fn two_instances_that_open_an_empty_store_at_once_agree_on_the_lookup_key(
         let (first, second) = (first.expect("open"), second.expect("open"));
         let ada = first.visitor().await;
         ada.request_code(ADA).await.done();
-        ada.via(&second).submit_email_code(&ada.mailed_code().await).await.done();
+        ada.via(&second).submit_email_code(&ada.emailed_code().await).await.done();
     }
 }
 
 #[tokio::test]
-async fn two_instances_that_rotate_at_once_both_open() {
+async fn concurrent_startups_with_new_master_key_both_succeed() {
     let deployment = Deployment::default();
     deployment.start_with(&[1]).await.expect("open");
     let instances = concurrently((0..2).map(|n| {
@@ -154,7 +154,7 @@ impl Deployment {
 }
 
 #[tokio::test]
-async fn store_that_lost_a_record_of_its_identity_is_not_set_up_again() {
+async fn missing_identity_record_fails_startup_without_reinitialising_store() {
     for lost in [&IDENTITY[..1], &IDENTITY[1..2], &IDENTITY[2..], &IDENTITY[..]] {
         let deployment = Deployment::default();
         let app = deployment.start_with(&[1]).await.expect("open");
@@ -172,7 +172,7 @@ async fn store_that_lost_a_record_of_its_identity_is_not_set_up_again() {
 }
 
 #[tokio::test]
-async fn interrupted_first_start_is_completed() {
+async fn interrupted_initialisation_completes_on_next_startup() {
     for lost in [&IDENTITY[1..], &IDENTITY[2..]] {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
@@ -184,7 +184,7 @@ async fn interrupted_first_start_is_completed() {
 }
 
 #[tokio::test]
-async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
+async fn startup_fails_if_expected_store_was_wiped_or_replaced() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
     let known = app.portal.maintenance.store_identity().to_owned();
@@ -195,7 +195,7 @@ async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
     assert!(matches!(&refusal, Some(OpenError::StoreEmptied(expected)) if *expected == known), "{refusal:?}");
 
     let other = Deployment::default();
-    // The seed depends on the call count, so this extra call yields a different identity.
+    // The RNG seed depends on the store's call count, so this extra read yields a different store ID.
     other.record("version").await;
     other.start_with(&[1]).await.expect("open");
     let refusal = TestApp::try_start(other.store, expecting).await.err();
@@ -203,7 +203,7 @@ async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
 }
 
 #[tokio::test]
-async fn emptied_store_regains_identity_and_fails_readiness_for_a_minute() {
+async fn wiped_store_has_identity_records_rewritten_and_fails_readiness_for_a_minute() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
     assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
@@ -223,7 +223,7 @@ async fn swapped_store_fails_readiness() {
     let (deployment, other) = (Deployment::default(), Deployment::default());
     let app = deployment.start_with(&[1]).await.expect("open");
     let before = deployment.store.snapshot();
-    // The seed depends on the call count, so this extra call yields a different identity.
+    // The RNG seed depends on the store's call count, so this extra read yields a different store ID.
     other.record("version").await;
     other.start_with(&[1]).await.expect("open");
     deployment.store.restore_snapshot(&other.store.snapshot());
@@ -235,7 +235,7 @@ async fn swapped_store_fails_readiness() {
 }
 
 #[tokio::test]
-async fn store_that_takes_no_writes_is_not_ready() {
+async fn unwritable_store_fails_readiness() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
     // The ping and three reads succeed; the write fails.
@@ -248,7 +248,7 @@ async fn store_that_takes_no_writes_is_not_ready() {
 }
 
 #[tokio::test]
-async fn resealing_identity_keeps_other_instance_ready() {
+async fn reencrypting_identity_records_keeps_other_instance_ready() {
     let deployment = Deployment::default();
     let both = deployment.start_with(&[2, 1]).await.expect("open");
     let old = TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1, 2], 7, 1).await.expect("open");

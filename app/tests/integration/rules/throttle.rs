@@ -7,14 +7,14 @@ use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{NextAttempt, Refusal};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 
-fn is_wrong(answer: &Result<Passed>) -> bool {
-    matches!(answer, Err(UseCaseError::Refused(Refusal::Wrong { .. })))
+fn is_wrong(result: &Result<Passed>) -> bool {
+    matches!(result, Err(UseCaseError::Refused(Refusal::Wrong { .. })))
 }
 
-fn is_throttled(answer: &Result<Passed>) -> bool {
-    matches!(answer, Err(UseCaseError::Refused(Refusal::Throttled { .. })))
+fn is_throttled(result: &Result<Passed>) -> bool {
+    matches!(result, Err(UseCaseError::Refused(Refusal::Throttled { .. })))
 }
 
 /// Submits one code from many tabs concurrently, across two instances.
@@ -32,17 +32,17 @@ async fn only_five_concurrent_guesses_are_checked_before_throttling() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
-    let answers = submit_concurrently(&ada, 200, &phone.wrong_code(app.now())).await;
-    assert_eq!(answers.iter().filter(|answer| is_wrong(answer)).count(), 5);
-    assert_eq!(answers.iter().filter(|answer| is_throttled(answer)).count(), 195);
+    let results = submit_concurrently(&ada, 200, &phone.wrong_code(app.now())).await;
+    assert_eq!(results.iter().filter(|result| is_wrong(result)).count(), 5);
+    assert_eq!(results.iter().filter(|result| is_throttled(result)).count(), 195);
     let until = app.now() + Duration::from_secs(30);
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(Duration::from_secs(30));
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
-async fn back_off_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
+async fn backoff_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
     let app = TestApp::open().await;
     let ada = app.long_lived_visitor().await;
     let phone = ada.enrol_totp().await;
@@ -61,7 +61,7 @@ async fn back_off_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
 }
 
 #[tokio::test]
-async fn attempt_during_back_off_is_refused_without_extending_it() {
+async fn attempt_during_backoff_is_rejected_without_extending_it() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
@@ -71,14 +71,14 @@ async fn attempt_during_back_off_is_refused_without_extending_it() {
     let until = app.now() + Duration::from_secs(30);
     app.advance(Duration::from_millis(29_999));
     for _ in 0..100 {
-        assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
+        assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });
     }
     app.advance(Duration::from_millis(1));
     assert_eq!(ada.fail_totp(&phone).await, NextAttempt::At(app.now() + Duration::from_mins(1)));
 }
 
 #[tokio::test]
-async fn right_code_resets_its_own_count_and_no_other() {
+async fn correct_code_resets_failure_count_only_for_its_factor() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
@@ -87,15 +87,15 @@ async fn right_code_resets_its_own_count_and_no_other() {
         ada.fail_email_code().await;
         ada.fail_totp(&phone).await;
     }
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
     assert_eq!(ada.email_attempts().await, NextAttempt::Left(2));
     assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(4));
-    ada.submit_email_code(&ada.mailed_code().await).await.done();
+    ada.submit_email_code(&ada.emailed_code().await).await.done();
     assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(3));
 }
 
 #[tokio::test]
-async fn failure_count_survives_new_enrolment_email_and_network_change() {
+async fn failure_count_is_not_reset_by_reenrolment_email_request_or_ip_change() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
@@ -106,9 +106,9 @@ async fn failure_count_survives_new_enrolment_email_and_network_change() {
     assert_eq!(ada.fail_totp(&phone).await, NextAttempt::Left(2));
     app.advance(Duration::from_secs(30));
     ada.request_code(ADA).await.done();
-    let elsewhere = ada.with_ip("2001:db8::7");
-    assert_eq!(elsewhere.fail_totp(&phone).await, NextAttempt::Left(1));
-    assert!(matches!(elsewhere.fail_totp(&phone).await, NextAttempt::At(_)));
+    let from_other_ip = ada.with_ip("2001:db8::7");
+    assert_eq!(from_other_ip.fail_totp(&phone).await, NextAttempt::Left(1));
+    assert!(matches!(from_other_ip.fail_totp(&phone).await, NextAttempt::At(_)));
 }
 
 #[tokio::test]
@@ -119,8 +119,8 @@ async fn visitors_are_throttled_independently() {
     for _ in 0..5 {
         eve.fail_totp(&eve_phone).await;
     }
-    ada.pass_totp(&ada_phone).await.done();
-    assert!(matches!(eve.pass_totp(&eve_phone).await.refusal(), Refusal::Throttled { .. }));
+    ada.submit_current_totp(&ada_phone).await.done();
+    assert!(matches!(eve.submit_current_totp(&eve_phone).await.refusal(), Refusal::Throttled { .. }));
 }
 
 #[tokio::test]
@@ -147,11 +147,11 @@ async fn verification_retries_on_write_conflict_and_counts_once() {
         tokio::spawn(async move { tab.app.portal.holders.rename_factor(&tab.visit, factor, &name).await.done() })
     });
     let renamings: Vec<_> = renamings.collect();
-    let passing = {
+    let verification = {
         let (tab, digits) = (ada.clone(), phone.code(app.now()));
         tokio::spawn(async move { tab.submit_totp(&digits).await.done() })
     };
-    passing.await.expect("no panic");
+    verification.await.expect("no panic");
     for renaming in renamings {
         renaming.await.expect("no panic");
     }

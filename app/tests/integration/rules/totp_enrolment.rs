@@ -6,7 +6,7 @@ use postern_app::factors::totp::TotpStatus;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::Refusal;
 
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp};
+use crate::harness::{ADA, Phone, ResultExt, TestApp};
 
 const TEN_MINUTES: Duration = Duration::from_mins(10);
 
@@ -20,17 +20,17 @@ async fn factor_is_enrolled_only_after_correct_code() {
     ada.fail_totp(&phone).await;
     assert!(!ada.enrolled().await.contains(&KIND));
     assert_eq!(ada.level().await, 1);
-    let passed = ada.pass_totp(&phone).await.done();
+    let passed = ada.submit_current_totp(&phone).await.done();
     assert!(passed.confirmed_now && passed.elevated);
     assert!(ada.enrolled().await.contains(&KIND));
     assert_eq!(ada.level().await, 2);
     app.advance(Duration::from_secs(30));
-    let again = ada.pass_totp(&phone).await.done();
+    let again = ada.submit_current_totp(&phone).await.done();
     assert!(!again.confirmed_now && !again.elevated);
 }
 
 #[tokio::test]
-async fn app_without_a_proved_address_is_level_zero() {
+async fn totp_without_verified_email_grants_level_0() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.enrol_totp().await;
@@ -40,7 +40,7 @@ async fn app_without_a_proved_address_is_level_zero() {
 }
 
 #[tokio::test]
-async fn unconfirmed_secret_lives_for_ten_minutes() {
+async fn pending_enrolment_expires_after_ten_minutes() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let enrolment = ada.try_start_totp(Setting::default()).await.done();
@@ -49,7 +49,7 @@ async fn unconfirmed_secret_lives_for_ten_minutes() {
     app.clock.set(enrolment.expires_at - Duration::from_millis(1));
     ada.fail_totp(&phone).await;
     app.clock.set(enrolment.expires_at);
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
 }
@@ -66,33 +66,33 @@ async fn expired_enrolment_cannot_be_renamed_or_removed() {
 }
 
 #[tokio::test]
-async fn enrolment_never_lapses_once_it_is_confirmed() {
+async fn confirmed_enrolment_does_not_expire() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     app.advance(Duration::from_mins(50));
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
-async fn starting_over_replaces_a_secret_that_was_not_confirmed() {
+async fn restarting_enrolment_replaces_unconfirmed_secret() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let (first, second) = (ada.start_totp().await, ada.start_totp().await);
     assert_ne!(first.secret, second.secret);
-    assert!(matches!(ada.pass_totp(&first).await.refusal(), Refusal::Wrong { .. }));
-    ada.pass_totp(&second).await.done();
+    assert!(matches!(ada.submit_current_totp(&first).await.refusal(), Refusal::Wrong { .. }));
+    ada.submit_current_totp(&second).await.done();
 }
 
 #[tokio::test]
-async fn new_enrolment_never_disturbs_a_confirmed_one() {
+async fn new_enrolment_does_not_replace_confirmed_factor() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     for setting in [Setting::default(), Setting::validate(Some("SHA512"), Some(8), Some(60)).expect("a setting")] {
         assert_eq!(ada.try_start_totp(setting).await.refusal(), Refusal::AlreadyEnrolled);
     }
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
@@ -113,15 +113,15 @@ async fn confirmation_racing_with_new_enrolment_leaves_one_working_secret() {
         };
         app.advance(Duration::from_secs(30));
         match (started, confirmed) {
-            (Ok(enrolment), Err(_)) => ada.pass_totp(&Phone::scan(&enrolment)).await.done(),
-            (Err(_), Ok(_)) => ada.pass_totp(&old).await.done(),
+            (Ok(enrolment), Err(_)) => ada.submit_current_totp(&Phone::scan(&enrolment)).await.done(),
+            (Err(_), Ok(_)) => ada.submit_current_totp(&old).await.done(),
             (started, confirmed) => panic!("{started:?} and {confirmed:?}"),
         };
     }
 }
 
 #[tokio::test]
-async fn secrets_are_as_long_as_their_hash() {
+async fn secret_length_matches_hash_output_length() {
     let app = TestApp::open().await;
     for (algorithm, bytes) in [("SHA1", 20), ("SHA256", 32), ("SHA512", 64)] {
         let setting = Setting::validate(Some(algorithm), None, None).expect("a setting");
@@ -132,7 +132,7 @@ async fn secrets_are_as_long_as_their_hash() {
 }
 
 #[tokio::test]
-async fn uri_label_is_requested_name_or_verified_address_or_visitor() {
+async fn uri_label_defaults_to_verified_email_or_placeholder() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:visitor?"));
@@ -165,14 +165,14 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
 }
 
 #[tokio::test]
-async fn factor_of_other_holder_is_not_found() {
+async fn factor_of_other_user_is_not_found() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let phone = ada.enrol_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
     assert_eq!(app.portal.holders.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.portal.holders.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
-    ada.pass_totp(&phone).await.done();
+    ada.submit_current_totp(&phone).await.done();
 }
 
 #[tokio::test]
@@ -184,7 +184,7 @@ async fn factor_removal_lowers_level() {
     assert_eq!(ada.level().await, 2);
     app.portal.totp.remove(&ada.visit).await.done();
     assert_eq!(ada.level().await, 1);
-    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
     let fresh = ada.start_totp().await;
     assert_ne!(fresh.secret, phone.secret);

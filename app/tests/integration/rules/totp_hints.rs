@@ -1,4 +1,4 @@
-//! Hints about wrong codes are given only before confirmation.
+//! Troubleshooting hints for wrong TOTP codes, which are given only during enrolment.
 
 use std::time::Duration;
 
@@ -11,13 +11,13 @@ fn sha256_8_60() -> Setting {
     Setting::validate(Some("SHA256"), Some(8), Some(60)).expect("a setting")
 }
 
-/// Returns the same app with the default algorithm, digits and period.
+/// Returns a copy of `phone` that uses the default algorithm, digits and period.
 fn with_defaults(phone: &Phone) -> Phone {
     Phone { setting: Setting { algorithm: Algorithm::SHA1, digits: 6, period: 30 }, ..phone.clone() }
 }
 
 #[tokio::test]
-async fn clock_drift_gives_hint_before_confirmation() {
+async fn clock_drift_produces_hint_during_enrolment() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
@@ -30,7 +30,7 @@ async fn clock_drift_gives_hint_before_confirmation() {
 }
 
 #[tokio::test]
-async fn ignored_settings_give_hint_before_confirmation() {
+async fn mismatched_totp_parameters_produce_hint_during_enrolment() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = with_defaults(&ada.start_totp_with(sha256_8_60()).await);
@@ -40,7 +40,7 @@ async fn ignored_settings_give_hint_before_confirmation() {
 }
 
 #[tokio::test]
-async fn code_that_earned_a_hint_confirms_nothing() {
+async fn code_from_drifted_clock_does_not_confirm_enrolment() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
@@ -49,11 +49,11 @@ async fn code_that_earned_a_hint_confirms_nothing() {
 }
 
 #[tokio::test]
-async fn once_confirmed_there_is_no_hint_whatever_is_typed() {
+async fn no_hints_are_given_after_enrolment_is_confirmed() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp_with(sha256_8_60()).await;
-    ada.pass_totp(&phone).await.expect("confirmed");
+    ada.submit_current_totp(&phone).await.expect("confirmed");
     app.advance(Duration::from_mins(5));
     assert_eq!(ada.hint_for(&phone.code(app.now() + Duration::from_mins(4))).await, None);
     assert_eq!(ada.hint_for(&phone.code(app.now() - Duration::from_mins(4))).await, None);

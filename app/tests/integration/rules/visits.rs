@@ -8,7 +8,7 @@ use postern_core::factor::totp::Setting;
 use postern_core::model::Refusal;
 use postern_core::port::{Key, Store};
 
-use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const HOUR: Duration = Duration::from_hours(1);
 
@@ -26,7 +26,7 @@ async fn populated_visitor(app: &TestApp) -> Visitor {
     ada
 }
 
-/// Returns the keys of this visit that are still in the store.
+/// Returns the store keys that still exist for this visitor session.
 async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
     let (handle, holder) = (visitor.visit.session.handle, visitor.visit.session.holder);
     let (store, now) = (&visitor.app.store, visitor.app.now());
@@ -50,7 +50,7 @@ async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn active_visit_has_records_in_store() {
+async fn active_visitor_session_has_records_in_store() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
@@ -59,7 +59,7 @@ async fn active_visit_has_records_in_store() {
 }
 
 #[tokio::test]
-async fn after_sixty_minutes_nothing_of_a_visit_is_left() {
+async fn visitor_session_data_expires_after_60_minutes() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
     assert_eq!(ada.visit.session.expires_at, ada.visit.session.started_at + HOUR);
@@ -73,7 +73,7 @@ async fn after_sixty_minutes_nothing_of_a_visit_is_left() {
 }
 
 #[tokio::test]
-async fn once_a_visit_has_ended_nothing_is_enrolled_or_sent_in_it() {
+async fn expired_session_cannot_enrol_factors_or_send_emails() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
     let emails = app.emails().await.len();
@@ -84,7 +84,7 @@ async fn once_a_visit_has_ended_nothing_is_enrolled_or_sent_in_it() {
 }
 
 #[tokio::test]
-async fn visit_that_is_ended_leaves_nothing() {
+async fn ending_visitor_session_deletes_its_data() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
@@ -95,7 +95,7 @@ async fn visit_that_is_ended_leaves_nothing() {
 }
 
 #[tokio::test]
-async fn ending_one_visit_leaves_the_others() {
+async fn ending_visitor_session_does_not_affect_other_sessions() {
     let app = TestApp::open().await;
     let (ada, eve) = (populated_visitor(&app).await, populated_visitor(&app).await);
     app.portal.holders.end_visit(&eve.visit).await.done();
@@ -103,24 +103,24 @@ async fn ending_one_visit_leaves_the_others() {
 }
 
 #[tokio::test]
-async fn network_begins_at_most_120_sessions_a_minute() {
+async fn network_is_limited_to_120_new_sessions_per_minute() {
     let app = TestApp::open().await;
-    let here: IpAddr = "2001:db8:0:1::1".parse().expect("an address");
+    let client_ip: IpAddr = "2001:db8:0:1::1".parse().expect("an address");
     let neighbour: IpAddr = "2001:db8:0:1:ffff::2".parse().expect("an address");
     for n in 0..120 {
-        app.visitor_from(if n % 2 == 0 { here } else { neighbour }).await;
+        app.visitor_from(if n % 2 == 0 { client_ip } else { neighbour }).await;
     }
     let until = app.now() + Duration::from_mins(1);
-    for from in [here, neighbour] {
+    for from in [client_ip, neighbour] {
         assert_eq!(app.portal.holders.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
     }
     app.visitor_from("2001:db8:0:2::1".parse().expect("an address")).await;
     app.clock.set(until);
-    app.visitor_from(here).await;
+    app.visitor_from(client_ip).await;
 }
 
 #[tokio::test]
-async fn holders_and_handles_are_all_different() {
+async fn user_ids_and_session_handles_are_unique() {
     let app = TestApp::open().await;
     let mut seen = HashSet::new();
     for _ in 0..100 {

@@ -1,4 +1,4 @@
-//! U2F keys in WebAuthn ceremonies, by the `appid` extension (WebAuthn Level 3, 10.1.1 and 10.1.2).
+//! Using U2F keys with WebAuthn through the `appid` extension (WebAuthn Level 3 §10.1.1 and §10.1.2).
 
 use postern_core::factor::security_key::{
     Assertion, AuthenticationCeremony, AuthenticationResponse, KIND, RegistrationCeremony, RegistrationResponse,
@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use crate::security_keys::setup::{ORIGIN, response_error};
 
-const APP: &str = "https://door.example.org/app-id.json";
-const OTHER_APP: &str = "https://door.example.org/other.json";
+const APP_ID: &str = "https://door.example.org/app-id.json";
+const OTHER_APP_ID: &str = "https://door.example.org/other.json";
 
 fn rp() -> RelyingParty {
     RelyingParty::from_origin("Door", ORIGIN)
@@ -24,50 +24,51 @@ fn begin(keys: &[State]) -> (AuthenticationCeremony, Value) {
     (ceremony, serde_json::to_value(options).expect("JSON"))
 }
 
-/// A U2F key of an app on the same origin.
+/// Registers a U2F key for the given app ID and returns its stored state.
 fn u2f_key(token: &U2fToken, app: &str) -> State {
     let ceremony = u2f::Ceremony { challenge: vec![5; 32], app_id: app.parse().expect("an app id") };
-    let answer =
+    let response =
         token.register(&json!({ "appId": app, "challenge": ceremony.challenge_text() }), ORIGIN, |_| {}).to_string();
-    let answer = u2f::RawRegisterResponse::parse(&answer).expect("an answer");
-    u2f::verify_registration(&ceremony, b"handle", &answer).expect("registered")
+    let response = u2f::RawRegisterResponse::parse(&response).expect("a valid response");
+    u2f::verify_registration(&ceremony, b"handle", &response).expect("registered")
 }
 
 fn begin_registration(others: &[State]) -> (RegistrationCeremony, Value) {
-    let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
-    let (ceremony, options) = RegistrationCeremony::begin(rp(), person, others).expect("options");
+    let user = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
+    let (ceremony, options) = RegistrationCeremony::begin(rp(), user, others).expect("options");
     (ceremony, serde_json::to_value(options).expect("JSON"))
 }
 
 fn webauthn_key(key: &mut Authenticator) -> State {
     let (ceremony, options) = begin_registration(&[]);
-    let answer = key.create(&options, ORIGIN, |_| {}).to_string();
-    verify_registration(&ceremony, &RegistrationResponse::parse(&answer).expect("an answer")).expect("registered")
+    let response = key.create(&options, ORIGIN, |_| {}).to_string();
+    verify_registration(&ceremony, &RegistrationResponse::parse(&response).expect("a valid response"))
+        .expect("registered")
 }
 
-fn verify(ceremony: &AuthenticationCeremony, key: &State, answer: &Value) -> Result<Assertion, KeyResponseError> {
-    verify_assertion(ceremony, key, &AuthenticationResponse::parse(&answer.to_string())?).map_err(response_error)
+fn verify(ceremony: &AuthenticationCeremony, key: &State, response: &Value) -> Result<Assertion, KeyResponseError> {
+    verify_assertion(ceremony, key, &AuthenticationResponse::parse(&response.to_string())?).map_err(response_error)
 }
 
 /// Verifies a U2F key's `appid` assertion after applying `change`.
 fn verify_changed(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyResponseError> {
     let mut token = U2fToken::new(1);
-    let keys = [u2f_key(&token, APP)];
+    let keys = [u2f_key(&token, APP_ID)];
     let (ceremony, options) = begin(&keys);
     verify(&ceremony, &keys[0], &token.get(&options, ORIGIN, change))
 }
 
 #[test]
-fn u2f_key_signs_in_by_its_app_id() {
+fn u2f_key_is_accepted_with_appid_extension() {
     let mut token = U2fToken::new(1);
-    let keys = [u2f_key(&token, APP)];
+    let keys = [u2f_key(&token, APP_ID)];
     let (ceremony, options) = begin(&keys);
-    assert_eq!(options["publicKey"]["extensions"], json!({ "appid": APP }));
+    assert_eq!(options["publicKey"]["extensions"], json!({ "appid": APP_ID }));
     assert_eq!(options["publicKey"]["allowCredentials"][0]["transports"], json!(["usb"]));
-    let passed = verify(&ceremony, &keys[0], &token.get(&options, ORIGIN, |_| {})).expect("passed");
+    let verified_assertion = verify(&ceremony, &keys[0], &token.get(&options, ORIGIN, |_| {})).expect("passed");
     let credential_id = keys[0].credential_id.clone();
     assert_eq!(
-        passed,
+        verified_assertion,
         Assertion { credential_id, count: 1, verified: false, backup_eligible: false, backed_up: false }
     );
 }
@@ -75,13 +76,13 @@ fn u2f_key_signs_in_by_its_app_id() {
 #[test]
 fn appid_assertion_updates_sign_count_of_u2f_key() {
     let mut token = U2fToken::new(1);
-    let key = u2f_key(&token, APP);
+    let key = u2f_key(&token, APP_ID);
     let keys = std::slice::from_ref(&key);
     let (ceremony, options) = begin(keys);
-    let passed = verify(&ceremony, &key, &token.get(&options, ORIGIN, |_| {})).expect("passed");
+    let verified_assertion = verify(&ceremony, &key, &token.get(&options, ORIGIN, |_| {})).expect("passed");
     let verdict = |state: &State| {
         let now = Timestamp::from_secs(1_000_000_000);
-        SecurityKey.verify(&state.write(), &Submission::Assertion(&passed), now).expect("a readable state")
+        SecurityKey.verify(&state.write(), &Submission::Assertion(&verified_assertion), now).expect("a readable state")
     };
     let Verdict::Correct { state } = verdict(&key) else { panic!("{KIND} was not accepted") };
     let stored = State::read(&state).expect("a readable state");
@@ -90,24 +91,24 @@ fn appid_assertion_updates_sign_count_of_u2f_key() {
 }
 
 #[test]
-fn u2f_key_is_refused_unless_ceremony_requested_its_app_id() {
+fn u2f_key_is_rejected_unless_ceremony_requested_its_app_id() {
     let mut token = U2fToken::new(1);
-    let keys = [u2f_key(&token, APP)];
-    // A ceremony without U2F keys, and one with a key of another app.
-    for others in [vec![], vec![u2f_key(&U2fToken::new(2), OTHER_APP)]] {
+    let keys = [u2f_key(&token, APP_ID)];
+    // Covers a ceremony with no U2F keys and a ceremony for a different app ID.
+    for others in [vec![], vec![u2f_key(&U2fToken::new(2), OTHER_APP_ID)]] {
         let (ceremony, mut options) = begin(&others);
-        options["publicKey"]["extensions"] = json!({ "appid": APP });
-        let answer = token.get(&options, ORIGIN, |_| {});
-        assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyResponseError::UnknownKey));
-        // The key is also refused under the relying party id.
+        options["publicKey"]["extensions"] = json!({ "appid": APP_ID });
+        let response = token.get(&options, ORIGIN, |_| {});
+        assert_eq!(verify(&ceremony, &keys[0], &response), Err(KeyResponseError::UnknownKey));
+        // An assertion signed for the RP ID is also rejected.
         options["publicKey"].as_object_mut().expect("options").remove("extensions");
-        let as_ours = token.get(&options, ORIGIN, |_| {});
-        assert_eq!(verify(&ceremony, &keys[0], &as_ours), Err(KeyResponseError::UnknownKey));
+        let rp_id_assertion = token.get(&options, ORIGIN, |_| {});
+        assert_eq!(verify(&ceremony, &keys[0], &rp_id_assertion), Err(KeyResponseError::UnknownKey));
     }
 }
 
 #[test]
-fn u2f_key_passes_only_if_the_browser_says_that_it_used_the_app_id() {
+fn u2f_key_is_rejected_unless_appid_extension_result_is_true() {
     let extension_results = |results: Value| verify_changed(|draft| draft.envelope["clientExtensionResults"] = results);
     assert_eq!(extension_results(json!({ "appid": false })), Err(KeyResponseError::AppIdUnused));
     assert_eq!(extension_results(json!({ "appid": null })), Err(KeyResponseError::AppIdUnused));
@@ -115,16 +116,16 @@ fn u2f_key_passes_only_if_the_browser_says_that_it_used_the_app_id() {
     assert_eq!(extension_results(json!([])), Err(KeyResponseError::AppIdUnused), "PHP writes an empty object so");
     assert_eq!(extension_results(json!(null)), Err(KeyResponseError::AppIdUnused));
     assert_eq!(extension_results(json!({ "appid": "true" })), Err(KeyResponseError::Malformed));
-    let nothing = verify_changed(|draft| {
-        drop(draft.envelope.as_object_mut().expect("an answer").remove("clientExtensionResults"))
+    let without_extensions = verify_changed(|draft| {
+        drop(draft.envelope.as_object_mut().expect("a valid response").remove("clientExtensionResults"))
     });
-    assert_eq!(nothing, Err(KeyResponseError::AppIdUnused));
+    assert_eq!(without_extensions, Err(KeyResponseError::AppIdUnused));
     assert!(extension_results(json!({ "appid": true, "credProps": {} })).is_ok());
 }
 
 #[test]
-fn u2f_key_passes_only_if_it_signed_for_its_app() {
-    for signed_for in ["door.example.org", OTHER_APP, "https://door.example.org", ""] {
+fn u2f_assertion_signed_for_wrong_app_id_is_rejected() {
+    for signed_for in ["door.example.org", OTHER_APP_ID, "https://door.example.org", ""] {
         assert_eq!(
             verify_changed(|draft| draft.rp_id = signed_for.to_owned()),
             Err(KeyResponseError::RpIdMismatch),
@@ -164,47 +165,47 @@ fn appid_assertion_gets_all_standard_checks() {
     );
     let mut other = U2fToken::new(2);
     other.key.id = U2fToken::new(1).key.id;
-    let keys = [u2f_key(&U2fToken::new(1), APP)];
+    let keys = [u2f_key(&U2fToken::new(1), APP_ID)];
     let (ceremony, options) = begin(&keys);
-    let answer = other.get(&options, ORIGIN, |_| {});
-    assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyResponseError::Signature));
+    let response = other.get(&options, ORIGIN, |_| {});
+    assert_eq!(verify(&ceremony, &keys[0], &response), Err(KeyResponseError::Signature));
 }
 
 #[test]
-fn key_made_by_webauthn_passes_for_its_relying_party_alone() {
+fn webauthn_key_is_accepted_only_for_its_rp_id() {
     let mut key = Authenticator::new(2);
-    let keys = [u2f_key(&U2fToken::new(1), APP), webauthn_key(&mut key)];
+    let keys = [u2f_key(&U2fToken::new(1), APP_ID), webauthn_key(&mut key)];
     let (ceremony, options) = begin(&keys);
-    let mut answers = |change: &dyn Fn(&mut AssertionDraft)| {
-        let answer = key.get(&options, ORIGIN, change);
-        verify(&ceremony, &keys[1], &answer)
+    let mut verify_with = |change: &dyn Fn(&mut AssertionDraft)| {
+        let response = key.get(&options, ORIGIN, change);
+        verify(&ceremony, &keys[1], &response)
     };
-    assert!(answers(&|_| {}).is_ok());
+    assert!(verify_with(&|_| {}).is_ok());
     for extension_results in [json!({ "appid": true }), json!({ "appid": false }), json!({})] {
         let by_app_id = |draft: &mut AssertionDraft| {
-            draft.rp_id = APP.to_owned();
+            draft.rp_id = APP_ID.to_owned();
             draft.envelope["clientExtensionResults"] = extension_results.clone();
         };
-        assert_eq!(answers(&by_app_id), Err(KeyResponseError::RpIdMismatch), "{extension_results}");
+        assert_eq!(verify_with(&by_app_id), Err(KeyResponseError::RpIdMismatch), "{extension_results}");
     }
     // Level 1 browsers report `appid: true` for any key while a U2F key is plugged in (w3c/webauthn issue 1034).
-    assert!(answers(&|draft| draft.envelope["clientExtensionResults"]["appid"] = json!(true)).is_ok());
+    assert!(verify_with(&|draft| draft.envelope["clientExtensionResults"]["appid"] = json!(true)).is_ok());
     let foreign = State { rp_id: "other.example.org".to_owned(), ..keys[1].clone() };
-    let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(verify(&ceremony, &foreign, &answer), Err(KeyResponseError::UnknownKey));
+    let response = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(verify(&ceremony, &foreign, &response), Err(KeyResponseError::UnknownKey));
 }
 
 #[test]
 fn appid_extension_is_sent_only_when_u2f_keys_share_one_app_id() {
-    let (one, same) = (u2f_key(&U2fToken::new(1), APP), u2f_key(&U2fToken::new(2), APP));
-    let (other, ours) = (u2f_key(&U2fToken::new(3), OTHER_APP), webauthn_key(&mut Authenticator::new(4)));
+    let (one, same) = (u2f_key(&U2fToken::new(1), APP_ID), u2f_key(&U2fToken::new(2), APP_ID));
+    let (other, webauthn) = (u2f_key(&U2fToken::new(3), OTHER_APP_ID), webauthn_key(&mut Authenticator::new(4)));
     for (keys, app) in [
         (vec![], None),
-        (vec![ours.clone()], None),
-        (vec![one.clone()], Some(APP)),
-        (vec![ours.clone(), one.clone(), same.clone()], Some(APP)),
+        (vec![webauthn.clone()], None),
+        (vec![one.clone()], Some(APP_ID)),
+        (vec![webauthn.clone(), one.clone(), same.clone()], Some(APP_ID)),
         (vec![one.clone(), other.clone()], None),
-        (vec![one, same, ours, other], None),
+        (vec![one, same, webauthn, other], None),
     ] {
         let (ceremony, options) = begin(&keys);
         assert_eq!(ceremony.app_id.as_ref().map(u2f::AppId::as_str), app);

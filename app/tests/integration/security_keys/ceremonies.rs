@@ -11,30 +11,30 @@ use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, ref
 /// Spawns all futures and returns their results in order.
 async fn concurrently<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
     let tasks: Vec<_> = futures.into_iter().map(tokio::spawn).collect();
-    let mut answers = Vec::new();
+    let mut results = Vec::new();
     for task in tasks {
-        answers.push(task.await.expect("no panic"));
+        results.push(task.await.expect("no panic"));
     }
-    answers
+    results
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn concurrent_copies_of_assertion_succeed_once() {
     // Without a sign count, only the single-use ceremony prevents replay.
-    for counts in [true, false] {
+    for has_sign_count in [true, false] {
         let visitor = Visitor::start().await;
-        let mut key = Authenticator { increments_counter: counts, ..Authenticator::new(1) };
+        let mut key = Authenticator { increments_counter: has_sign_count, ..Authenticator::new(1) };
         visitor.register(&mut key).await;
         let options = visitor.start_sign_in().await;
-        let answer = key.get(&options, ORIGIN, |_| {});
-        let sent = (0..50).map(|_| {
-            let (visitor, answer) = (visitor.clone(), answer.clone());
-            async move { visitor.submit_assertion(&answer).await }
+        let response = key.get(&options, ORIGIN, |_| {});
+        let requests = (0..50).map(|_| {
+            let (visitor, response) = (visitor.clone(), response.clone());
+            async move { visitor.submit_assertion(&response).await }
         });
-        let answers = concurrently(sent.collect()).await;
-        assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
-        for refused in answers.into_iter().filter(Result::is_err) {
-            let reason = refusal(refused);
+        let results = concurrently(requests.collect()).await;
+        assert_eq!(results.iter().filter(|response| response.is_ok()).count(), 1);
+        for rejected in results.into_iter().filter(Result::is_err) {
+            let reason = refusal(rejected);
             assert!(
                 matches!(reason, Refusal::BadAssertion(KeyResponseError::NoCeremony) | Refusal::Throttled { .. }),
                 "{reason:?}"
@@ -47,86 +47,86 @@ async fn concurrent_copies_of_assertion_succeed_once() {
 async fn concurrent_copies_of_registration_succeed_once() {
     let visitor = Visitor::start().await;
     let options = visitor.start_registration().await;
-    let answer = Authenticator::new(1).create(&options, ORIGIN, |_| {});
-    let sent = (0..50).map(|_| {
-        let (visitor, answer) = (visitor.clone(), answer.clone());
-        async move { visitor.submit_registration(&answer).await }
+    let response = Authenticator::new(1).create(&options, ORIGIN, |_| {});
+    let requests = (0..50).map(|_| {
+        let (visitor, response) = (visitor.clone(), response.clone());
+        async move { visitor.submit_registration(&response).await }
     });
-    let answers = concurrently(sent.collect()).await;
-    assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
+    let results = concurrently(requests.collect()).await;
+    assert_eq!(results.iter().filter(|response| response.is_ok()).count(), 1);
     assert_eq!(visitor.keys().await.len(), 1);
 }
 
 #[tokio::test]
 async fn overlapping_ceremonies_in_two_tabs_both_succeed() {
-    let one = Visitor::start().await;
-    let other = one.clone();
+    let first_tab = Visitor::start().await;
+    let other = first_tab.clone();
     let (mut first, mut second) = (Authenticator::new(1), Authenticator::new(2));
-    let (here, there) = (one.start_registration().await, other.start_registration().await);
-    done(other.submit_registration(&second.create(&there, ORIGIN, |_| {})).await);
-    done(one.submit_registration(&first.create(&here, ORIGIN, |_| {})).await);
-    let (here, there) = (one.start_sign_in().await, other.start_sign_in().await);
-    done(other.submit_assertion(&second.get(&there, ORIGIN, |_| {})).await);
-    done(one.submit_assertion(&first.get(&here, ORIGIN, |_| {})).await);
-    let handles: Vec<_> = one.keys().await.into_iter().map(|key| key.state.user_handle).collect();
+    let (first_options, second_options) = (first_tab.start_registration().await, other.start_registration().await);
+    done(other.submit_registration(&second.create(&second_options, ORIGIN, |_| {})).await);
+    done(first_tab.submit_registration(&first.create(&first_options, ORIGIN, |_| {})).await);
+    let (first_options, second_options) = (first_tab.start_sign_in().await, other.start_sign_in().await);
+    done(other.submit_assertion(&second.get(&second_options, ORIGIN, |_| {})).await);
+    done(first_tab.submit_assertion(&first.get(&first_options, ORIGIN, |_| {})).await);
+    let handles: Vec<_> = first_tab.keys().await.into_iter().map(|key| key.state.user_handle).collect();
     assert_eq!(handles[0], handles[1]);
 }
 
 #[tokio::test]
-async fn refused_response_consumes_ceremony() {
+async fn rejected_response_consumes_ceremony() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     let options = visitor.start_sign_in().await;
     let broken = key.get(&options, ORIGIN, |draft| draft.flags = 0);
     assert_eq!(key_error(visitor.submit_assertion(&broken).await), KeyResponseError::UserNotPresent);
-    let right = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(key_error(visitor.submit_assertion(&right).await), KeyResponseError::NoCeremony);
+    let valid = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_assertion(&valid).await), KeyResponseError::NoCeremony);
 
     let options = visitor.start_registration().await;
     let mut new = Authenticator::new(2);
     let broken = new.create(&options, ORIGIN, |draft| draft.flags &= !1);
     assert_eq!(key_error(visitor.submit_registration(&broken).await), KeyResponseError::UserNotPresent);
-    let right = new.create(&options, ORIGIN, |_| {});
-    assert_eq!(key_error(visitor.submit_registration(&right).await), KeyResponseError::NoCeremony);
+    let valid = new.create(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_registration(&valid).await), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
-async fn challenge_lives_five_minutes() {
-    for (millis, passes) in [(299_999, true), (300_000, false)] {
+async fn challenge_expires_after_five_minutes() {
+    for (millis, is_accepted) in [(299_999, true), (300_000, false)] {
         let delay = Duration::from_millis(millis);
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
         let options = visitor.start_registration().await;
         visitor.app.clock.advance(delay);
-        let answer = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
-        if !passes {
-            assert_eq!(key_error(answer), KeyResponseError::NoCeremony);
+        let response = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
+        if !is_accepted {
+            assert_eq!(key_error(response), KeyResponseError::NoCeremony);
             visitor.register(&mut key).await;
         }
         let options = visitor.start_sign_in().await;
         visitor.app.clock.advance(delay);
-        let answer = visitor.submit_assertion(&key.get(&options, ORIGIN, |_| {})).await;
-        assert_eq!(answer.is_ok(), passes);
+        let response = visitor.submit_assertion(&key.get(&options, ORIGIN, |_| {})).await;
+        assert_eq!(response.is_ok(), is_accepted);
     }
 }
 
 #[tokio::test]
-async fn ceremony_belongs_to_the_session_that_began_it() {
+async fn ceremony_is_bound_to_its_session() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let mut key = Authenticator::new(1);
     let options = ada.start_registration().await;
-    let answer = key.create(&options, ORIGIN, |_| {});
-    assert_eq!(key_error(eve.submit_registration(&answer).await), KeyResponseError::NoCeremony);
+    let response = key.create(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(eve.submit_registration(&response).await), KeyResponseError::NoCeremony);
     assert!(eve.keys().await.is_empty());
-    done(ada.submit_registration(&answer).await);
+    done(ada.submit_registration(&response).await);
 
     eve.register(&mut Authenticator::new(2)).await;
     let options = ada.start_sign_in().await;
-    let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(key_error(eve.submit_assertion(&answer).await), KeyResponseError::NoCeremony);
-    done(ada.submit_assertion(&answer).await);
+    let response = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(eve.submit_assertion(&response).await), KeyResponseError::NoCeremony);
+    done(ada.submit_assertion(&response).await);
 }
 
 #[tokio::test]
@@ -136,8 +136,8 @@ async fn registration_challenge_is_rejected_for_authentication() {
     visitor.register(&mut key).await;
     let mut options = visitor.start_registration().await;
     options["publicKey"]["rpId"] = options["publicKey"]["rp"]["id"].clone();
-    let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(key_error(visitor.submit_assertion(&answer).await), KeyResponseError::NoCeremony);
+    let response = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_assertion(&response).await), KeyResponseError::NoCeremony);
 }
 
 #[tokio::test]
@@ -161,7 +161,7 @@ async fn challenges_are_rate_limited_but_not_counted_as_failures() {
 }
 
 #[tokio::test]
-async fn five_invalid_assertions_trigger_back_off() {
+async fn five_invalid_assertions_trigger_backoff() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;

@@ -16,15 +16,16 @@ fn rp() -> RelyingParty {
 }
 
 fn begin_registration() -> (RegistrationCeremony, Value) {
-    let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
-    let (ceremony, options) = RegistrationCeremony::begin(rp(), person, &[]).expect("options");
+    let user = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
+    let (ceremony, options) = RegistrationCeremony::begin(rp(), user, &[]).expect("options");
     (ceremony, serde_json::to_value(options).expect("JSON"))
 }
 
 fn registered(key: &mut Authenticator) -> State {
     let (ceremony, options) = begin_registration();
-    let answer = key.create(&options, ORIGIN, |_| {}).to_string();
-    verify_registration(&ceremony, &RegistrationResponse::parse(&answer).expect("an answer")).expect("registered")
+    let response = key.create(&options, ORIGIN, |_| {}).to_string();
+    verify_registration(&ceremony, &RegistrationResponse::parse(&response).expect("a valid response"))
+        .expect("registered")
 }
 
 fn assert_internal_error<T: std::fmt::Debug>(outcome: Result<T, KeyVerificationError>) {
@@ -37,31 +38,31 @@ fn assert_internal_error<T: std::fmt::Debug>(outcome: Result<T, KeyVerificationE
 fn unreadable_stored_key_is_internal_error() {
     let mut key = Authenticator::new(1);
     let stored = registered(&mut key);
-    let cut = stored.public_key[..stored.public_key.len() - 1].to_vec();
-    for public_key in [Vec::new(), vec![1, 2, 3], cut] {
+    let truncated = stored.public_key[..stored.public_key.len() - 1].to_vec();
+    for public_key in [Vec::new(), vec![1, 2, 3], truncated] {
         let damaged = State { public_key, ..stored.clone() };
         let (ceremony, options) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(&damaged)).expect("options");
         let options = serde_json::to_value(options).expect("JSON");
-        let answer = key.get(&options, ORIGIN, |_| {}).to_string();
+        let response = key.get(&options, ORIGIN, |_| {}).to_string();
         assert_internal_error(verify_assertion(
             &ceremony,
             &damaged,
-            &AuthenticationResponse::parse(&answer).expect("an answer"),
+            &AuthenticationResponse::parse(&response).expect("a valid response"),
         ));
     }
 }
 
-/// Simulates a library upgrade that interprets its stored state differently.
+/// Simulates a `webauthn-rs` upgrade that changes how stored ceremony state is interpreted.
 #[test]
 fn inconsistent_ceremony_state_is_internal_error() {
     let (ceremony, options) = begin_registration();
     let mut changed = serde_json::to_value(&ceremony).expect("JSON");
     changed["state"]["rs"]["challenge"] = json!("AAAAAAAAAAAAAAAAAAAAAA");
     let changed: RegistrationCeremony = serde_json::from_value(changed).expect("a ceremony");
-    let answer = Authenticator::new(1).create(&options, ORIGIN, |_| {}).to_string();
-    let answer = RegistrationResponse::parse(&answer).expect("an answer");
-    verify_registration(&ceremony, &answer).expect("registered");
-    assert_internal_error(verify_registration(&changed, &answer));
+    let response = Authenticator::new(1).create(&options, ORIGIN, |_| {}).to_string();
+    let response = RegistrationResponse::parse(&response).expect("a valid response");
+    verify_registration(&ceremony, &response).expect("registered");
+    assert_internal_error(verify_registration(&changed, &response));
 }
 
 #[test]

@@ -9,8 +9,8 @@ use serde_json::json;
 
 use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 
-/// Asserts that the changed response fails with `expected` and enrols nothing, and that an unchanged one succeeds.
-async fn assert_refused(expected: KeyResponseError, change: impl FnOnce(&mut RegistrationDraft)) {
+/// Asserts that registration fails with `expected` and stores nothing if `change` is applied, and succeeds otherwise.
+async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut RegistrationDraft)) {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     assert_eq!(key_error(visitor.try_register(&mut key, change).await), expected);
@@ -35,8 +35,8 @@ async fn registration_stores_credential_without_raising_level() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let look = done(visitor.app.portal.holders.load_visit_state(&visitor.visit).await);
-    assert_eq!(look.level.number(), 0);
+    let session_state = done(visitor.app.portal.holders.load_visit_state(&visitor.visit).await);
+    assert_eq!(session_state.level.number(), 0);
 }
 
 #[tokio::test]
@@ -69,7 +69,7 @@ async fn creation_options_allow_any_authenticator_and_hold_no_personal_data() {
 }
 
 #[tokio::test]
-async fn keys_without_user_verification_and_synced_ones_register() {
+async fn registration_accepts_synced_keys_and_keys_without_user_verification() {
     let visitor = Visitor::start().await;
     visitor.register(&mut Authenticator { verifies_user: false, ..Authenticator::new(1) }).await;
     visitor
@@ -84,9 +84,9 @@ async fn keys_without_user_verification_and_synced_ones_register() {
 }
 
 #[tokio::test]
-async fn wrong_type_origin_or_rp_id_is_refused() {
-    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.get")).await;
-    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
+async fn wrong_type_origin_or_rp_id_is_rejected() {
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.get")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
     for origin in [
         "https://door.example.org.evil.example",
         "https://evil.example",
@@ -99,28 +99,28 @@ async fn wrong_type_origin_or_rp_id_is_refused() {
         "null",
         "",
     ] {
-        assert_refused(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
+        assert_rejected(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
     }
-    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
-    assert_refused(KeyResponseError::CrossOrigin, |draft| {
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| {
         draft.client_data["topOrigin"] = json!("https://evil.example")
     })
     .await;
-    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["topOrigin"] = json!(ORIGIN)).await;
-    assert_refused(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "evil.example".to_owned()).await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["topOrigin"] = json!(ORIGIN)).await;
+    assert_rejected(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "evil.example".to_owned()).await;
 }
 
 #[tokio::test]
-async fn missing_user_presence_is_refused() {
-    assert_refused(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
+async fn missing_user_presence_is_rejected() {
+    assert_rejected(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
 }
 
 #[tokio::test]
-async fn mismatched_credential_ids_are_refused() {
-    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
-    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
-    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.id = vec![9; 32]).await;
-    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| {
+async fn mismatched_credential_ids_are_rejected() {
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.id = vec![9; 32]).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| {
         draft.id = vec![];
         (draft.envelope["id"], draft.envelope["rawId"]) = (json!(""), json!(""));
     })
@@ -132,45 +132,45 @@ async fn credential_id_is_limited_to_1023_bytes() {
     for (length, fits) in [(1023, true), (1024, false)] {
         let visitor = Visitor::start().await;
         let mut key = Authenticator { id: vec![7; length], ..Authenticator::new(1) };
-        let answer = visitor.try_register(&mut key, |_| {}).await;
+        let response = visitor.try_register(&mut key, |_| {}).await;
         if fits {
-            done(answer);
+            done(response);
             visitor.sign_in(&mut key).await;
         } else {
-            assert_eq!(key_error(answer), KeyResponseError::CredentialIdTooLong);
+            assert_eq!(key_error(response), KeyResponseError::CredentialIdTooLong);
         }
     }
 }
 
 #[tokio::test]
-async fn invalid_attestation_statement_is_refused() {
+async fn invalid_attestation_statement_is_rejected() {
     let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
-    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
-    assert_refused(KeyResponseError::InvalidAttestation, |draft| {
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| {
         (draft.format, draft.statement) = ("packed", statement())
     })
     .await;
-    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
-    assert_refused(KeyResponseError::InvalidAttestation, |draft| draft.format = "made-up").await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "made-up").await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
 }
 
 #[tokio::test]
-async fn trailing_bytes_are_refused() {
-    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
-    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.object_trailing = vec![0]).await;
-    assert_refused(KeyResponseError::TrailingBytes, |draft| {
+async fn trailing_bytes_are_rejected() {
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.object_trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| {
         draft.flags |= EXTENSIONS;
         draft.trailing = vec![0xa0, 0];
     })
     .await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
-    assert_refused(KeyResponseError::Malformed, |draft| {
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| {
         draft.flags |= EXTENSIONS;
         draft.trailing = vec![0x80];
     })
     .await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.flags &= !ATTESTED).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags &= !ATTESTED).await;
 }
 
 #[tokio::test]
@@ -184,28 +184,28 @@ async fn well_formed_unrequested_extensions_are_ignored() {
 }
 
 #[tokio::test]
-async fn reserved_or_inconsistent_flags_are_refused() {
-    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
-    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
-    assert_refused(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
+async fn reserved_or_inconsistent_flags_are_rejected() {
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_rejected(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
 }
 
 #[tokio::test]
-async fn unsupported_algorithm_or_curve_is_refused() {
+async fn unsupported_algorithm_or_curve_is_rejected() {
     let int = Cbor::Integer;
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256, but a point
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
-    assert_refused(KeyResponseError::Algorithm, |draft| draft.public_key = int(7)).await;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256 with an EC key
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.public_key = int(7)).await;
 }
 
-/// The members of a key on P-256 as the CTAP2 canonical form has them: type, algorithm, curve, x, y.
-fn members(key: &Authenticator) -> [Vec<u8>; 5] {
+/// Returns the CBOR map entries of a P-256 COSE key in CTAP2 canonical order: type, algorithm, curve, x, y.
+fn cose_entries(key: &Authenticator) -> [Vec<u8>; 5] {
     let mut draft = None;
     let options = json!({ "publicKey": { "challenge": "AAAA", "rp": { "id": "x" }, "user": { "id": "AA" } } });
     key.clone().create(&options, ORIGIN, |registering| draft = Some(registering.public_key.clone()));
@@ -215,57 +215,58 @@ fn members(key: &Authenticator) -> [Vec<u8>; 5] {
 }
 
 #[tokio::test]
-async fn public_key_is_stored_canonically_and_extra_members_are_refused() {
-    let [kind, algorithm, curve, x, y] = members(&Authenticator::new(1));
-    let plain = [&[0xa5][..], &kind, &algorithm, &curve, &x, &y].concat();
-    let with = |member: i128, value: Cbor| move |draft: &mut RegistrationDraft| draft.set_in_key(member, value);
-    // Private-use and optional COSE members.
-    assert_refused(KeyResponseError::PublicKeyForm, with(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
-    assert_refused(KeyResponseError::PublicKeyForm, with(2, Cbor::Bytes(vec![7; 8]))).await;
-    assert_refused(KeyResponseError::PublicKeyForm, with(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
+async fn public_key_is_stored_canonically_and_extra_cose_parameters_are_rejected() {
+    let [kind, algorithm, curve, x, y] = cose_entries(&Authenticator::new(1));
+    let canonical = [&[0xa5][..], &kind, &algorithm, &curve, &x, &y].concat();
+    let with_parameter =
+        |member: i128, value: Cbor| move |draft: &mut RegistrationDraft| draft.set_in_key(member, value);
+    // Private-use and optional COSE key parameters are rejected.
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(2, Cbor::Bytes(vec![7; 8]))).await;
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
     for (bytes, label) in [
-        ([&[0xa6][..], &kind, &plain[1..]].concat(), "a member twice"),
-        ([&[0xbf][..], &plain[1..], &[0xff]].concat(), "a map of indefinite length"),
+        ([&[0xa6][..], &kind, &canonical[1..]].concat(), "a member twice"),
+        ([&[0xbf][..], &canonical[1..], &[0xff]].concat(), "a map of indefinite length"),
         (
             [&[0xa5][..], &kind, &algorithm, &curve, &[0x21, 0x5f], &x[1..], &[0xff], &y].concat(),
             "bytes of indefinite length",
         ),
-        ([&[0xc0][..], &plain].concat(), "a tag"),
-        ([&[0xa5, 0x01, 0x18, 0x02][..], &plain[3..]].concat(), "a number longer than it has to be"),
+        ([&[0xc0][..], &canonical].concat(), "a tag"),
+        ([&[0xa5, 0x01, 0x18, 0x02][..], &canonical[3..]].concat(), "a number longer than it has to be"),
     ] {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
-        let tried = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
+        let result = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
         assert!(
             matches!(
-                key_error(tried),
+                key_error(result),
                 KeyResponseError::PublicKeyForm | KeyResponseError::Malformed | KeyResponseError::Algorithm
             ),
             "{label}"
         );
         assert!(visitor.keys().await.is_empty(), "{label}");
     }
-    // Member order does not matter.
+    // The order of COSE key parameters does not matter.
     let visitor = Visitor::start().await;
     let reordered = [&[0xa5][..], &y, &x, &curve, &algorithm, &kind].concat();
     done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key_bytes = Some(reordered)).await);
-    assert_eq!(visitor.keys().await[0].state.public_key, plain);
+    assert_eq!(visitor.keys().await[0].state.public_key, canonical);
     visitor.sign_in(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
 }
 
 /// Uses the maximum number of keys and the maximum size of each field.
 #[tokio::test]
-async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
+async fn largest_visitor_record_is_under_32_kib() {
     let visitor = Visitor::start().await;
     for seed in 1..=10 {
         let mut key = Authenticator { id: vec![seed; 1023], ..Authenticator::new(seed) };
         key.transports = vec!["aaaaaaaaaaaaaaaa", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
         let options = visitor.start_registration().await;
-        let answer = key.create(&options, ORIGIN, |_| {});
-        let read =
-            postern_core::factor::security_key::RegistrationResponse::parse(&answer.to_string()).expect("an answer");
+        let response = key.create(&options, ORIGIN, |_| {});
+        let parsed = postern_core::factor::security_key::RegistrationResponse::parse(&response.to_string())
+            .expect("a valid response");
         let name = "\u{1f511}".repeat(40);
-        done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &read, Some(&name)).await);
+        done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &parsed, Some(&name)).await);
     }
     let record_key = postern_core::port::Key::new(visitor.visit.session.holder, "holder");
     let now = visitor.app.portal.backend.now();
@@ -276,18 +277,18 @@ async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
 }
 
 #[tokio::test]
-async fn invalid_base64url_or_padded_challenge_is_refused() {
+async fn invalid_base64url_or_padded_challenge_is_rejected() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
-    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["rawId"] = json!("AAA*")).await;
-    assert_refused(KeyResponseError::NoCeremony, |draft| {
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["rawId"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::NoCeremony, |draft| {
         draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
     })
     .await;
     for member in ["clientDataJSON", "attestationObject"] {
-        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
-        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(null)).await;
-        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAAA")).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(null)).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAAA")).await;
     }
 }
 

@@ -25,7 +25,7 @@ pub struct TestApp {
     pub store: Arc<MemoryStore>,
 }
 
-/// One browser's session. Clones are further tabs.
+/// A browser session. Clones act as additional tabs.
 #[derive(Clone)]
 pub struct Visitor {
     pub app: TestApp,
@@ -74,17 +74,17 @@ impl Visitor {
         serde_json::to_value(options).expect("JSON")
     }
 
-    pub async fn submit_registration(&self, answer: &Value) -> Result<KeyAdded> {
-        let answer = RegistrationResponse::parse(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.portal().security_keys.finish_registration(&self.visit, &answer, None).await
+    pub async fn submit_registration(&self, response: &Value) -> Result<KeyAdded> {
+        let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
+        self.portal().security_keys.finish_registration(&self.visit, &response, None).await
     }
 
-    pub async fn submit_assertion(&self, answer: &Value) -> Result<Passed> {
-        let answer = AuthenticationResponse::parse(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.portal().security_keys.finish_authentication(&self.visit, &answer).await
+    pub async fn submit_assertion(&self, response: &Value) -> Result<Passed> {
+        let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
+        self.portal().security_keys.finish_authentication(&self.visit, &response).await
     }
 
-    /// Registers with one part of the answer changed.
+    /// Attempts a registration, applying `change` to the authenticator's response.
     pub async fn try_register(
         &self,
         key: &mut Authenticator,
@@ -98,7 +98,7 @@ impl Visitor {
         done(self.try_register(key, |_| {}).await).id
     }
 
-    /// Signs in with one part of the answer changed.
+    /// Attempts a sign-in, applying `change` to the assertion.
     pub async fn try_sign_in(
         &self,
         key: &mut Authenticator,
@@ -128,24 +128,24 @@ impl Visitor {
     }
 }
 
-pub fn done<T>(answer: Result<T>) -> T {
-    match answer {
+pub fn done<T>(result: Result<T>) -> T {
+    match result {
         Ok(done) => done,
         Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
         Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
     }
 }
 
-pub fn refusal<T: std::fmt::Debug>(answer: Result<T>) -> Refusal {
-    match answer {
+pub fn refusal<T: std::fmt::Debug>(result: Result<T>) -> Refusal {
+    match result {
         Err(UseCaseError::Refused(refusal)) => refusal,
         Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
         Ok(done) => panic!("not refused: {done:?}"),
     }
 }
 
-pub fn key_error<T: std::fmt::Debug>(answer: Result<T>) -> KeyResponseError {
-    match refusal(answer) {
+pub fn key_error<T: std::fmt::Debug>(result: Result<T>) -> KeyResponseError {
+    match refusal(result) {
         Refusal::BadRegistration(key_error) | Refusal::BadAssertion(key_error) => key_error,
         other => panic!("refused for something else: {other:?}"),
     }

@@ -6,7 +6,7 @@ use postern_core::testing::Authenticator;
 use crate::security_keys::setup::{Visitor, done, refusal};
 
 #[tokio::test]
-async fn cloned_key_is_refused_without_changing_stored_key() {
+async fn cloned_key_is_rejected_without_changing_stored_key() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
@@ -17,7 +17,7 @@ async fn cloned_key_is_refused_without_changing_stored_key() {
     assert_eq!(before.state.count, 3);
     let events = visitor.events().await;
     for _ in 0..2 {
-        // 2, then 3: lower, then the same.
+        // The clone sends sign counts 2 and 3; neither exceeds the stored count of 3.
         assert_eq!(refusal(visitor.try_sign_in(&mut copy, |_| {}).await), Refusal::Cloned { factor: id });
     }
     assert_eq!(visitor.events().await, events + 2, "its owner can see it");
@@ -27,7 +27,7 @@ async fn cloned_key_is_refused_without_changing_stored_key() {
 }
 
 #[tokio::test]
-async fn sign_count_reset_to_zero_is_refused() {
+async fn sign_count_reset_to_zero_is_rejected() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;

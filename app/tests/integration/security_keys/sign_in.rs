@@ -6,9 +6,9 @@ use serde_json::json;
 
 use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 
-/// Asserts that the changed assertion fails with `expected` and leaves the key as it was, and that an unchanged one
-/// succeeds.
-async fn assert_refused(expected: KeyResponseError, change: impl FnOnce(&mut AssertionDraft)) {
+/// Asserts that sign-in fails with `expected` and leaves the stored credential unchanged if `change` is applied, and
+/// succeeds otherwise.
+async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut AssertionDraft)) {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
@@ -24,15 +24,15 @@ async fn valid_assertion_updates_stored_key() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
-    let passed = visitor.sign_in(&mut key).await;
-    assert_eq!((passed.factor, passed.confirmed_now), (id, false));
+    let accepted = visitor.sign_in(&mut key).await;
+    assert_eq!((accepted.factor, accepted.confirmed_now), (id, false));
     let stored = visitor.keys().await.remove(0);
     assert_eq!((stored.state.count, stored.state.verified), (2, true));
     assert!(stored.record.last_used_at.is_some());
 }
 
 #[tokio::test]
-async fn options_name_the_holders_own_keys() {
+async fn allow_credentials_lists_only_current_users_keys() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let mut keys = [Authenticator::new(1), Authenticator { transports: vec!["internal"], ..Authenticator::new(2) }];
@@ -50,17 +50,17 @@ async fn options_name_the_holders_own_keys() {
 }
 
 #[tokio::test]
-async fn authentication_without_key_is_refused() {
+async fn authentication_without_key_is_rejected() {
     let visitor = Visitor::start().await;
     let result = visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await.map(|_| ());
     assert_eq!(refusal(result), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
-async fn wrong_type_origin_or_rp_id_is_refused() {
-    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.create")).await;
-    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("payment.get")).await;
-    assert_refused(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
+async fn wrong_type_origin_or_rp_id_is_rejected() {
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.create")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("payment.get")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
     for origin in [
         "https://evil.example",
         "http://door.example.org",
@@ -70,26 +70,26 @@ async fn wrong_type_origin_or_rp_id_is_refused() {
         "https://sub.door.example.org",
         "https://DOOR.example.org",
     ] {
-        assert_refused(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
+        assert_rejected(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
     }
-    assert_refused(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
-    assert_refused(KeyResponseError::CrossOrigin, |draft| {
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| {
         draft.client_data["topOrigin"] = json!("https://evil.example")
     })
     .await;
-    assert_refused(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "example.org".to_owned()).await;
+    assert_rejected(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "example.org".to_owned()).await;
 }
 
 #[tokio::test]
-async fn missing_user_presence_is_refused() {
-    assert_refused(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
+async fn missing_user_presence_is_rejected() {
+    assert_rejected(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
 }
 
 #[tokio::test]
-async fn mismatched_credential_ids_are_refused() {
-    assert_refused(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
-    assert_refused(KeyResponseError::UnknownKey, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
-    assert_refused(KeyResponseError::UnknownKey, |draft| {
+async fn mismatched_credential_ids_are_rejected() {
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::UnknownKey, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::UnknownKey, |draft| {
         (draft.envelope["id"], draft.envelope["rawId"]) = (json!("AAAA"), json!("AAAA"));
     })
     .await;
@@ -97,7 +97,7 @@ async fn mismatched_credential_ids_are_refused() {
 
 #[tokio::test]
 async fn user_handle_must_match_or_be_absent() {
-    assert_refused(KeyResponseError::UserHandleMismatch, |draft| {
+    assert_rejected(KeyResponseError::UserHandleMismatch, |draft| {
         draft.envelope["response"]["userHandle"] = json!("AAAA")
     })
     .await;
@@ -105,7 +105,7 @@ async fn user_handle_must_match_or_be_absent() {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
         visitor.register(&mut key).await;
-        let without = |draft: &mut AssertionDraft| {
+        let omit_user_handle = |draft: &mut AssertionDraft| {
             let response = draft.envelope["response"].as_object_mut().expect("a response");
             if missing {
                 response.remove("userHandle");
@@ -113,20 +113,20 @@ async fn user_handle_must_match_or_be_absent() {
                 response.insert("userHandle".to_owned(), json!(null));
             }
         };
-        done(visitor.try_sign_in(&mut key, without).await);
+        done(visitor.try_sign_in(&mut key, omit_user_handle).await);
     }
 }
 
 #[tokio::test]
-async fn trailing_bytes_are_refused() {
-    assert_refused(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
-    assert_refused(KeyResponseError::TrailingBytes, |draft| {
+async fn trailing_bytes_are_rejected() {
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| {
         draft.flags |= EXTENSIONS;
         draft.trailing = vec![0xa0, 0xa0];
     })
     .await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
-    assert_refused(KeyResponseError::Malformed, |draft| draft.flags |= ATTESTED).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= ATTESTED).await;
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
@@ -138,14 +138,14 @@ async fn trailing_bytes_are_refused() {
 }
 
 #[tokio::test]
-async fn reserved_or_inconsistent_flags_are_refused() {
-    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
-    assert_refused(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
-    assert_refused(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
+async fn reserved_or_inconsistent_flags_are_rejected() {
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_rejected(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
 }
 
 #[tokio::test]
-async fn key_may_become_synced_and_not_the_reverse() {
+async fn backup_eligibility_can_be_gained_but_not_lost() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
@@ -159,7 +159,7 @@ async fn key_may_become_synced_and_not_the_reverse() {
     let stored = visitor.keys().await.remove(0).state;
     assert!(stored.backup_eligible && stored.backed_up);
     assert_eq!(visitor.events().await, events + 2, "it passed, and it became synced");
-    // The backup state may change in both directions.
+    // Unlike backup eligibility, the backup state flag may be cleared again.
     key.backup = BACKUP_ELIGIBLE;
     visitor.sign_in(&mut key).await;
     assert!(!visitor.keys().await.remove(0).state.backed_up);
@@ -171,7 +171,7 @@ async fn key_may_become_synced_and_not_the_reverse() {
 
 #[tokio::test]
 async fn newly_synced_key_is_accepted_when_logging_event_fails() {
-    let mut passed_with_a_fault = 0;
+    let mut successes_with_failure = 0;
     for calls in 0..50 {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
@@ -180,21 +180,21 @@ async fn newly_synced_key_is_accepted_when_logging_event_fails() {
         let answer = key.get(&visitor.start_sign_in().await, ORIGIN, |_| {});
         let before = visitor.app.store.calls();
         visitor.app.store.fail_after(calls);
-        let passed = visitor.submit_assertion(&answer).await.is_ok();
-        let ran_to_end = visitor.app.store.calls() - before <= calls;
+        let accepted = visitor.submit_assertion(&answer).await.is_ok();
+        let ran_without_failure = visitor.app.store.calls() - before <= calls;
         visitor.app.store.set_down(false);
-        assert_eq!(passed, visitor.keys().await[0].state.backed_up, "with a fault after {calls} calls of the store");
-        if ran_to_end {
-            assert!(passed_with_a_fault > 0, "no store call follows the commit");
+        assert_eq!(accepted, visitor.keys().await[0].state.backed_up, "failure after {calls} store calls");
+        if ran_without_failure {
+            assert!(successes_with_failure > 0, "no store call follows the commit");
             return;
         }
-        passed_with_a_fault += u32::from(passed);
+        successes_with_failure += u32::from(accepted);
     }
     panic!("more than 50 store calls");
 }
 
 #[tokio::test]
-async fn synced_key_with_lower_count_is_accepted_and_logged() {
+async fn synced_key_with_lower_sign_count_is_accepted_and_logged() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator { backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(1) };
     visitor.register(&mut key).await;
@@ -227,7 +227,7 @@ async fn wrong_key_or_altered_data_fails_signature_check() {
         let broken = |draft: &mut AssertionDraft| draft.envelope["response"][member] = json!(text);
         assert_eq!(key_error(visitor.try_sign_in(&mut key, broken).await), KeyResponseError::Signature);
     }
-    // The count is raised after signing.
+    // Tampers with the sign count after signing.
     let options = visitor.start_sign_in().await;
     let mut answer = key.get(&options, ORIGIN, |_| {});
     let data = answer["response"]["authenticatorData"].as_str().expect("text").as_bytes();
@@ -239,18 +239,18 @@ async fn wrong_key_or_altered_data_fails_signature_check() {
 }
 
 #[tokio::test]
-async fn invalid_base64url_or_padded_challenge_is_refused() {
+async fn invalid_base64url_or_padded_challenge_is_rejected() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
-    assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
-    assert_refused(KeyResponseError::NoCeremony, |draft| {
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::NoCeremony, |draft| {
         draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
     })
     .await;
     for member in ["clientDataJSON", "authenticatorData", "signature", "userHandle"] {
-        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
-        assert_refused(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(7)).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(7)).await;
     }
-    assert_refused(KeyResponseError::Malformed, |draft| {
+    assert_rejected(KeyResponseError::Malformed, |draft| {
         draft.envelope["response"]["authenticatorData"] = json!("AAAA")
     })
     .await;
@@ -273,7 +273,7 @@ async fn user_verification_is_optional_and_stored_per_assertion() {
 }
 
 #[tokio::test]
-async fn another_holders_key_and_a_removed_one_do_not_pass() {
+async fn removed_key_and_other_users_key_are_rejected() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let (mut ada_key, mut eve_key, mut second) = (Authenticator::new(1), Authenticator::new(2), Authenticator::new(3));

@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 
 use crate::security_keys::setup::response_error;
 
-const APP: &str = "https://app.example.org/app-id.json";
+const APP_ID: &str = "https://app.example.org/app-id.json";
 const APP_ORIGIN: &str = "https://app.example.org";
 
-/// A certificate whose key is on P-384.
+/// A hex-encoded certificate with a P-384 public key.
 const P384_CERTIFICATE: &str = "308201573081de021439f3f9ff360334c3c75b2a35577311dd18562b41300a06082a8648ce3d0403023010310e300c06035504030c05502d3338\
     34301e170d3236313132323035323531345a170d3336313131393035323531345a3010310e300c06035504030c05502d3338343076301006072a\
     8648ce3d020106052b81040022036200045b44cef161f3ad1bc680d54ae7875ebceb64a4c7eb86edd6db9be946b2b8aa1c0112dccd76253be122\
@@ -23,17 +23,17 @@ const P384_CERTIFICATE: &str = "308201573081de021439f3f9ff360334c3c75b2a35577311
     65c9af27137f16023056f962605122103f91b3b053ca595408d089e9eb3ed692f9bdf8441b611a2dc6703cc148edd59bd064950558d519b8fe";
 
 fn ceremony() -> Ceremony {
-    Ceremony { challenge: (0..32).collect(), app_id: APP.parse().expect("an app id") }
+    Ceremony { challenge: (0..32).collect(), app_id: APP_ID.parse().expect("an app id") }
 }
 
-/// Returns the request as the client receives it.
+/// Returns the U2F request JSON that is sent to the client.
 fn request(ceremony: &Ceremony) -> Value {
     json!({ "version": "U2F_V2", "appId": ceremony.app_id, "challenge": ceremony.challenge_text() })
 }
 
 fn register(token: &U2fToken, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Result<State, KeyResponseError> {
-    let answer = token.register(&request(&ceremony()), APP_ORIGIN, change);
-    verify_registration(&ceremony(), b"handle", &RawRegisterResponse::parse(&answer.to_string())?)
+    let response = token.register(&request(&ceremony()), APP_ORIGIN, change);
+    verify_registration(&ceremony(), b"handle", &RawRegisterResponse::parse(&response.to_string())?)
 }
 
 fn registered(token: &U2fToken) -> State {
@@ -45,15 +45,15 @@ fn sign(
     key: &State,
     change: impl FnOnce(&mut U2fAuthenticationDraft),
 ) -> Result<Assertion, KeyResponseError> {
-    let answer = token.sign(&request(&ceremony()), APP_ORIGIN, change);
-    verify_sign(&ceremony(), key, &RawSignResponse::parse(&answer.to_string())?).map_err(response_error)
+    let response = token.sign(&request(&ceremony()), APP_ORIGIN, change);
+    verify_sign(&ceremony(), key, &RawSignResponse::parse(&response.to_string())?).map_err(response_error)
 }
 
 fn assert_register_fails(expected: KeyResponseError, change: impl FnOnce(&mut U2fRegistrationDraft)) {
     assert_eq!(register(&U2fToken::new(1), change), Err(expected));
 }
 
-/// Asserts that the changed response fails with `expected` and that an unchanged one succeeds.
+/// Asserts that verification fails with `expected` if `change` is applied, and succeeds otherwise.
 fn assert_sign_fails(expected: KeyResponseError, change: impl FnOnce(&mut U2fAuthenticationDraft)) {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
@@ -81,27 +81,27 @@ fn valid_signature_returns_sign_count() {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
     for count in 1..4 {
-        let passed = sign(&mut token, &key, |_| {}).expect("passed");
+        let verified_assertion = sign(&mut token, &key, |_| {}).expect("passed");
         let credential_id = key.credential_id.clone();
         let expected = Assertion { credential_id, count, verified: false, backup_eligible: false, backed_up: false };
-        assert_eq!(passed, expected);
+        assert_eq!(verified_assertion, expected);
     }
 }
 
 #[test]
-fn response_has_challenge_hash_of_its_ceremony() {
+fn response_challenge_hash_matches_ceremony() {
     let (ceremony, mut token) = (ceremony(), U2fToken::new(1));
     let registered = token.register(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
     let signed = token.sign(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
-    let named = RawRegisterResponse::parse(&registered).expect("an answer").challenge_hash();
-    assert_eq!(named, Ok(ceremony.challenge_hash()));
-    assert_eq!(RawSignResponse::parse(&signed).expect("an answer").challenge_hash(), named);
+    let challenge_hash = RawRegisterResponse::parse(&registered).expect("a valid response").challenge_hash();
+    assert_eq!(challenge_hash, Ok(ceremony.challenge_hash()));
+    assert_eq!(RawSignResponse::parse(&signed).expect("a valid response").challenge_hash(), challenge_hash);
     let other = Ceremony { challenge: vec![7; 32], ..ceremony };
-    assert_ne!(Ok(other.challenge_hash()), named);
+    assert_ne!(Ok(other.challenge_hash()), challenge_hash);
 }
 
 #[test]
-fn wrong_type_challenge_or_origin_is_refused() {
+fn wrong_type_challenge_or_origin_is_rejected() {
     assert_register_fails(KeyResponseError::TypeMismatch, |draft| {
         draft.client_data["typ"] = json!("navigator.id.getAssertion")
     });
@@ -128,7 +128,7 @@ fn wrong_type_challenge_or_origin_is_refused() {
         "https://app.example.org/",
         "https://sub.app.example.org",
         "https://example.org",
-        APP,
+        APP_ID,
     ] {
         assert_register_fails(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin));
         assert_sign_fails(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin));
@@ -136,7 +136,7 @@ fn wrong_type_challenge_or_origin_is_refused() {
 }
 
 #[test]
-fn signature_for_other_app_id_is_refused() {
+fn signature_for_other_app_id_is_rejected() {
     assert_register_fails(KeyResponseError::InvalidAttestation, |draft| draft.app_id = APP_ORIGIN.to_owned());
     assert_sign_fails(KeyResponseError::Signature, |draft| draft.app_id = APP_ORIGIN.to_owned());
 }
@@ -152,14 +152,14 @@ fn key_with_other_or_no_app_id_is_unknown() {
 }
 
 #[test]
-fn registration_begins_with_its_reserved_byte() {
+fn registration_with_wrong_reserved_byte_is_rejected() {
     for byte in [0, 4, 6, 0x85] {
         assert_register_fails(KeyResponseError::Malformed, |draft| draft.reserved = byte);
     }
 }
 
 #[test]
-fn public_key_is_an_uncompressed_point_of_the_curve() {
+fn public_key_must_be_uncompressed_p256_point() {
     assert_register_fails(KeyResponseError::InvalidCurvePoint, |draft| draft.public_key[64] ^= 1);
     assert_register_fails(KeyResponseError::InvalidCurvePoint, |draft| draft.public_key[1..].fill(0));
     for form in [0, 2, 3, 5, 6, 7] {
@@ -183,31 +183,34 @@ fn attestation_needs_p256_certificate_and_matching_signature() {
     assert_register_fails(KeyResponseError::Certificate, |draft| {
         draft.certificate = HEXLOWER.decode(P384_CERTIFICATE.as_bytes()).expect("hex");
     });
-    // Changes the OID of the curve, then that of the key type.
+    // Corrupts the curve OID, then the key type OID.
     for (well_formed, changed) in
         [("06082a8648ce3d030107", "06082a8648ce3d030106"), ("06072a8648ce3d0201", "06072a8648ce3d0202")]
     {
         assert_register_fails(KeyResponseError::Certificate, |draft| {
-            let odd = HEXLOWER.encode(&draft.certificate).replacen(well_formed, changed, 1);
-            assert_ne!(odd, HEXLOWER.encode(&draft.certificate));
-            draft.certificate = HEXLOWER.decode(odd.as_bytes()).expect("hex");
+            let corrupted = HEXLOWER.encode(&draft.certificate).replacen(well_formed, changed, 1);
+            assert_ne!(corrupted, HEXLOWER.encode(&draft.certificate));
+            draft.certificate = HEXLOWER.decode(corrupted.as_bytes()).expect("hex");
         });
     }
     assert_register_fails(KeyResponseError::InvalidAttestation, |draft| draft.attestation_key = vec![9; 32]);
 }
 
 #[test]
-fn registration_is_signed_by_the_attester_and_not_by_the_key_itself() {
+fn registration_signed_with_credential_key_instead_of_attestation_key_is_rejected() {
     let token = U2fToken::new(1);
-    let own = token.key.secret.to_vec();
-    assert_eq!(register(&token, |draft| draft.attestation_key = own), Err(KeyResponseError::InvalidAttestation));
+    let credential_key = token.key.secret.to_vec();
+    assert_eq!(
+        register(&token, |draft| draft.attestation_key = credential_key),
+        Err(KeyResponseError::InvalidAttestation)
+    );
 }
 
 #[test]
-fn bytes_after_signature_are_refused() {
-    for behind in [vec![0], vec![0x30, 0], vec![1; 400]] {
-        assert_register_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&behind));
-        assert_sign_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&behind));
+fn bytes_after_signature_are_rejected() {
+    for suffix in [vec![0], vec![0x30, 0], vec![1; 400]] {
+        assert_register_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&suffix));
+        assert_sign_fails(KeyResponseError::TrailingBytes, |draft| draft.trailing.clone_from(&suffix));
     }
 }
 
@@ -226,13 +229,13 @@ fn wrong_key_or_altered_data_fails_signature_check() {
     let key = registered(&token);
     other.key.id.clone_from(&token.key.id);
     assert_eq!(sign(&mut other, &key, |_| {}), Err(KeyResponseError::Signature));
-    // The count is raised after signing.
-    let mut answer = token.sign(&request(&ceremony()), APP_ORIGIN, |_| {});
-    let mut data = BASE64URL_NOPAD.decode(answer["signatureData"].as_str().expect("text").as_bytes()).expect("bytes");
+    // Tampers with the sign count after signing.
+    let mut response = token.sign(&request(&ceremony()), APP_ORIGIN, |_| {});
+    let mut data = BASE64URL_NOPAD.decode(response["signatureData"].as_str().expect("text").as_bytes()).expect("bytes");
     data[4] += 1;
-    answer["signatureData"] = json!(BASE64URL_NOPAD.encode(&data));
-    let answer = RawSignResponse::parse(&answer.to_string()).expect("an answer");
-    assert_eq!(verify_sign(&ceremony(), &key, &answer).map_err(response_error), Err(KeyResponseError::Signature));
+    response["signatureData"] = json!(BASE64URL_NOPAD.encode(&data));
+    let response = RawSignResponse::parse(&response.to_string()).expect("a valid response");
+    assert_eq!(verify_sign(&ceremony(), &key, &response).map_err(response_error), Err(KeyResponseError::Signature));
     assert_sign_fails(KeyResponseError::Signature, |draft| draft.envelope["signatureData"] = json!("AQAAAAE"));
     assert_sign_fails(KeyResponseError::Malformed, |draft| draft.envelope["signatureData"] = json!("AQAAAA"));
     assert_sign_fails(KeyResponseError::Malformed, |draft| draft.envelope["signatureData"] = json!(""));
@@ -248,19 +251,19 @@ fn key_handle_must_match_or_be_absent() {
 }
 
 #[test]
-fn padded_answers_pass_as_unpadded_ones_do() {
+fn padded_base64url_responses_are_accepted() {
     let (mut token, ceremony) = (U2fToken::new(1), ceremony());
-    let padded = |answer: Value| {
-        let members = answer.as_object().expect("an answer").iter().filter(|(name, _)| *name != "version");
+    let padded = |response: Value| {
+        let members = response.as_object().expect("a valid response").iter().filter(|(name, _)| *name != "version");
         let pad = |text: &Value| {
             BASE64URL.encode(&BASE64URL_NOPAD.decode(text.as_str().expect("text").as_bytes()).expect("bytes"))
         };
         members.map(|(name, text)| (name.clone(), pad(text))).collect::<Value>().to_string()
     };
-    let answer = RawRegisterResponse::parse(&padded(token.register(&request(&ceremony), APP_ORIGIN, |_| {})))
-        .expect("an answer");
-    let key = verify_registration(&ceremony, b"handle", &answer).expect("registered");
-    let answer = padded(token.sign(&request(&ceremony), APP_ORIGIN, |_| {}));
-    assert!(answer.contains('='));
-    assert!(verify_sign(&ceremony, &key, &RawSignResponse::parse(&answer).expect("an answer")).is_ok());
+    let response = RawRegisterResponse::parse(&padded(token.register(&request(&ceremony), APP_ORIGIN, |_| {})))
+        .expect("a valid response");
+    let key = verify_registration(&ceremony, b"handle", &response).expect("registered");
+    let response = padded(token.sign(&request(&ceremony), APP_ORIGIN, |_| {}));
+    assert!(response.contains('='));
+    assert!(verify_sign(&ceremony, &key, &RawSignResponse::parse(&response).expect("a valid response")).is_ok());
 }

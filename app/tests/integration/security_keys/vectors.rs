@@ -1,6 +1,6 @@
-//! The test vectors of WebAuthn Level 3 (section 16, "Test Vectors"), byte for byte. `vectors.json` has them as the
-//! specification does: everything in them is derived by HKDF-SHA-256 from "WebAuthn test vectors". The one whose name begins
-//! with `own-` is made in the same way with a 2,048-bit RSA key, the size that authenticators make and the library takes.
+//! Test vectors from WebAuthn Level 3 §16, copied verbatim into `vectors.json`. All values are derived with
+//! HKDF-SHA-256 from "WebAuthn test vectors". The additional `own-` vector is derived in the same way, with the
+//! 2048-bit RSA key size that authenticators generate and `webauthn-rs` accepts.
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use postern_core::factor::security_key::{
@@ -33,7 +33,7 @@ fn base64url(hex: &Value) -> String {
     BASE64URL_NOPAD.encode(&bytes(hex))
 }
 
-/// Replaces the random challenge, in the ceremony and in the library's state, with that of a vector.
+/// Replaces the ceremony's random challenge with the test vector's challenge.
 fn with_challenge<T: Serialize + DeserializeOwned>(ceremony: &T, hex: &Value) -> T {
     let json = json!(ceremony);
     let random = json["challenge"].as_str().expect("a challenge");
@@ -42,25 +42,25 @@ fn with_challenge<T: Serialize + DeserializeOwned>(ceremony: &T, hex: &Value) ->
 
 fn register(vector: &Value) -> Result<State, KeyResponseError> {
     let data = &vector["registration"];
-    let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
-    let (ceremony, _) = RegistrationCeremony::begin(rp(), person, &[]).expect("options");
+    let user = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
+    let (ceremony, _) = RegistrationCeremony::begin(rp(), user, &[]).expect("options");
     let id = base64url(&data["credentialId"]);
-    let answer = json!({
+    let response = json!({
         "id": id, "rawId": id, "type": "public-key",
         "response": {
             "clientDataJSON": base64url(&data["clientDataJSON"]),
             "attestationObject": base64url(&data["attestationObject"]),
         },
     });
-    let answer = RegistrationResponse::parse(&answer.to_string())?;
-    verify_registration(&with_challenge(&ceremony, &data["challenge"]), &answer).map_err(response_error)
+    let response = RegistrationResponse::parse(&response.to_string())?;
+    verify_registration(&with_challenge(&ceremony, &data["challenge"]), &response).map_err(response_error)
 }
 
 fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyResponseError> {
     let data = &vector["authentication"];
     let (ceremony, _) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(key)).expect("options");
     let id = BASE64URL_NOPAD.encode(&key.credential_id);
-    let answer = json!({
+    let response = json!({
         "id": id, "rawId": id, "type": "public-key",
         "response": {
             "clientDataJSON": base64url(&data["clientDataJSON"]),
@@ -68,20 +68,20 @@ fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyResponseErr
             "signature": base64url(&data["signature"]),
         },
     });
-    let answer = AuthenticationResponse::parse(&answer.to_string())?;
-    verify_assertion(&with_challenge(&ceremony, &data["challenge"]), key, &answer).map_err(response_error)
+    let response = AuthenticationResponse::parse(&response.to_string())?;
+    verify_assertion(&with_challenge(&ceremony, &data["challenge"]), key, &response).map_err(response_error)
 }
 
 #[test]
-fn vectors_of_supported_algorithms_register_and_authenticate() {
+fn vectors_with_supported_algorithms_are_accepted() {
     for name in
         ["none-es256", "packed-self-es256", "packed-es256", "none-es256-long-credential-id", "own-none-rs256-2048"]
     {
         let vector = vector(name);
         let key = register(&vector).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
         assert_eq!(key.credential_id, bytes(&vector["registration"]["credentialId"]), "{name}");
-        let passed = authenticate(&vector, &key).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
-        assert_eq!((passed.count, passed.backup_eligible), (0, key.backup_eligible), "{name}");
+        let verified_assertion = authenticate(&vector, &key).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
+        assert_eq!((verified_assertion.count, verified_assertion.backup_eligible), (0, key.backup_eligible), "{name}");
 
         let mut forged = vector.clone();
         let signature = bytes(&vector["authentication"]["signature"]);
@@ -94,19 +94,19 @@ fn vectors_of_supported_algorithms_register_and_authenticate() {
 }
 
 #[test]
-fn vectors_made_in_a_frame_are_refused_as_framed() {
-    let own = register(&vector("none-es256")).expect("registered");
+fn cross_origin_vectors_are_rejected() {
+    let same_origin_key = register(&vector("none-es256")).expect("registered");
     for name in ["none-es256-crossOrigin", "none-es256-topOrigin"] {
         let vector = vector(name);
         assert_eq!(register(&vector), Err(KeyResponseError::CrossOrigin), "{name}");
-        assert_eq!(authenticate(&vector, &own), Err(KeyResponseError::CrossOrigin), "{name}");
+        assert_eq!(authenticate(&vector, &same_origin_key), Err(KeyResponseError::CrossOrigin), "{name}");
     }
 }
 
-/// ES384 on P-256, which no vector has, is in `registration.rs`. The RSA key of the vector has 3,482 bits; the library
-/// takes 2,048 only.
+/// The RS256 vector has a 3482-bit key, but `webauthn-rs` accepts only 2048 bits. No vector covers ES384 on P-256,
+/// which is tested in `registration.rs`.
 #[test]
-fn vectors_of_other_algorithms_and_sizes_are_refused_as_not_offered() {
+fn vectors_with_unsupported_algorithm_or_key_size_are_rejected() {
     for name in ["packed-es384", "packed-eddsa", "packed-rs256"] {
         assert_eq!(register(&vector(name)), Err(KeyResponseError::Algorithm), "{name}");
     }

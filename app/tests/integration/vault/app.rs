@@ -14,7 +14,7 @@ use postern_core::port::Clock as _;
 use postern_core::seal::MasterBytes;
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
-/// Quota in bytes that a short entry uses.
+/// Bytes of quota charged for a short entry.
 pub const ENTRY_BYTES: u64 = 512;
 
 pub struct TestApp {
@@ -56,9 +56,9 @@ pub fn describe(entries: &[Entry]) -> Vec<String> {
     entries.iter().map(one).collect()
 }
 
-/// Narrows the error to a refusal; panics on an internal error.
-pub fn or_refusal<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
-    answer.map_err(|error| match error {
+/// Unwraps the error to a `VaultRefusal`; panics on an internal error.
+pub fn or_refusal<T>(result: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
+    result.map_err(|error| match error {
         UseCaseError::Refused(refusal) => refusal,
         UseCaseError::InternalError(fault) => panic!("{fault}"),
     })
@@ -80,8 +80,8 @@ impl TestApp {
         Self { vaults: Vaults::new(portal.backend.clone()), store, clock }
     }
 
-    /// Starts with a total quota in bytes for all vaults.
-    pub async fn within(max_bytes: u64) -> Self {
+    /// Starts an instance whose vaults share a quota of `max_bytes`.
+    pub async fn with_quota(max_bytes: u64) -> Self {
         let app = Self::open().await;
         Self { vaults: app.vaults.clone().with_max_bytes(max_bytes), ..app }
     }
@@ -100,7 +100,7 @@ impl TestApp {
 
     /// Adds unnamed entries and returns whether the vault was created.
     pub async fn add(&self, hash: &str, texts: &[&str]) -> bool {
-        self.try_add(hash, 1, entries(texts)).await.expect("it is added").user_created
+        self.try_add(hash, 1, entries(texts)).await.expect("entries added").user_created
     }
 
     pub async fn list(&self, hash: &str) -> Result<Vec<String>, VaultRefusal> {
@@ -115,6 +115,6 @@ impl TestApp {
 
     pub async fn remove(&self, hash: &str, texts: &[&str]) -> usize {
         let secrets: Vec<_> = texts.iter().map(|text| blob(text)).collect();
-        or_refusal(self.vaults.remove(&user(hash), &secrets).await).expect("an answer")
+        or_refusal(self.vaults.remove(&user(hash), &secrets).await).expect("a valid response")
     }
 }

@@ -1,4 +1,4 @@
-//! A store dump reveals nothing without the master key, and no user hash even with it.
+//! A store dump reveals no vault entries without the master key, and never reveals user hashes.
 
 use postern_core::seal::Sealer;
 
@@ -7,40 +7,40 @@ use crate::vault::app::{TestApp, entry, master};
 const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";
 
-/// Returns the raw keys and values, and the plaintexts under the master key.
+/// Returns the raw store keys and values, and the values decrypted with the master key.
 fn dump(app: &TestApp) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
     let sealer = Sealer::new(&[master()]).expect("a key");
     let records = app.store.records();
-    let opened = records.iter().filter_map(|(key, value)| Some(sealer.open(key, value).ok()?.to_vec())).collect();
+    let decrypted = records.iter().filter_map(|(key, value)| Some(sealer.open(key, value).ok()?.to_vec())).collect();
     let names = |(key, value): (postern_core::port::Key, Vec<u8>)| {
         [value, key.slot().as_bytes().to_vec(), key.name().as_bytes().to_vec()]
     };
-    (records.into_iter().flat_map(names).collect(), opened)
+    (records.into_iter().flat_map(names).collect(), decrypted)
 }
 
-fn holds(dump: &[Vec<u8>], text: &str) -> bool {
+fn contains(dump: &[Vec<u8>], text: &str) -> bool {
     dump.iter().any(|bytes| bytes.windows(text.len()).any(|window| window == text.as_bytes()))
 }
 
 #[tokio::test]
 async fn dump_reveals_no_user_hash_or_entry() {
     let app = TestApp::open().await;
-    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
+    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
     app.replace(HASH, BLOB, "5fXrK1w4kD2mYdB3aPzQ7c", None).await.expect("it is replaced");
-    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
-    let (raw, opened) = dump(&app);
+    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
+    let (raw, decrypted) = dump(&app);
     for text in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "192.0.2"] {
-        assert!(!holds(&raw, text) && !app.store.contains_bytes(text.as_bytes()), "{text}");
+        assert!(!contains(&raw, text) && !app.store.contains_bytes(text.as_bytes()), "{text}");
     }
-    assert!(holds(&opened, BLOB) && holds(&opened, "Shop of Ada"), "the master key should decrypt entries");
-    assert!(!holds(&opened, HASH), "the hash is nowhere, even with the key");
+    assert!(contains(&decrypted, BLOB) && contains(&decrypted, "Shop of Ada"), "the master key should decrypt entries");
+    assert!(!contains(&decrypted, HASH), "the hash is nowhere, even with the key");
 }
 
 #[tokio::test]
 async fn equal_entries_of_two_users_have_different_ciphertexts() {
     let app = TestApp::open().await;
     for hash in ["ada", "bob"] {
-        app.try_add(hash, 1, vec![entry(BLOB, None)]).await.expect("it is added");
+        app.try_add(hash, 1, vec![entry(BLOB, None)]).await.expect("entries added");
     }
     let mut vaults = app.store.records();
     vaults.retain(|(key, _)| key.name() == "vault");
@@ -53,13 +53,13 @@ async fn equal_entries_of_two_users_have_different_ciphertexts() {
 async fn removed_and_replaced_entries_are_erased() {
     let app = TestApp::open().await;
     let large = |text: &str| text.repeat(4_000);
-    // More than fits into one record.
+    // Adds enough entries to span several store records.
     let texts: Vec<String> = (10..60).map(|number| large(&number.to_string()[..1]) + &number.to_string()).collect();
     app.add(HASH, &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let record_count = app.store.records().len();
     app.replace(HASH, &texts[0], &large("z"), None).await.expect("it is replaced");
     assert_eq!(app.store.records().len(), record_count);
     app.remove(HASH, &[&texts[49]]).await;
-    let (_, opened) = dump(&app);
-    assert!(holds(&opened, &texts[1]) && !holds(&opened, &texts[0]) && !holds(&opened, &texts[49]));
+    let (_, decrypted) = dump(&app);
+    assert!(contains(&decrypted, &texts[1]) && !contains(&decrypted, &texts[0]) && !contains(&decrypted, &texts[49]));
 }

@@ -19,7 +19,7 @@ fn blobs(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("{number:04}{}", "x".repeat(4_092))).collect()
 }
 
-/// Adds vaults of 4.15 MiB until one is refused, which must be the fourth or fifth.
+/// Adds vaults of 4.15 MiB until one is rejected, which must be the fourth or fifth.
 async fn exhaust_limit(app: &TestApp) -> VaultRefusal {
     for hash in ["a", "b", "c"] {
         add(app, hash, 1, 1_000).await.expect("within the budget");
@@ -49,7 +49,7 @@ async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
 }
 
 #[tokio::test]
-async fn only_larger_replacement_counts_as_growth() {
+async fn replacement_counts_towards_growth_limit_only_if_larger() {
     let app = TestApp::open().await;
     app.add("small", &["0", "1"]).await;
     let refusal = exhaust_limit(&app).await;

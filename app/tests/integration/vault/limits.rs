@@ -1,4 +1,4 @@
-//! Vaults are bounded: by user, by network, and all together.
+//! Per-user, per-network and global vault limits.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ async fn vault_is_limited_to_1000_entries() {
 
 #[tokio::test]
 async fn total_quota_is_enforced_and_freed_by_removal() {
-    let app = TestApp::within(3 * ENTRY_BYTES).await;
+    let app = TestApp::with_quota(3 * ENTRY_BYTES).await;
     app.add("ada", &["a", "b"]).await;
     let two = app.try_add("bob", 2, entries(&["a", "b"])).await;
     assert_eq!(two.expect_err("no room"), VaultRefusal::VaultsFull);
@@ -46,8 +46,8 @@ async fn total_quota_is_enforced_and_freed_by_removal() {
 }
 
 #[tokio::test]
-async fn replacement_is_charged_by_rounded_size() {
-    let app = TestApp::within(2 * ENTRY_BYTES).await;
+async fn replaced_entry_uses_quota_by_rounded_up_size() {
+    let app = TestApp::with_quota(2 * ENTRY_BYTES).await;
     app.add("ada", &["a", "b"]).await;
     let (same_size, larger) = ("x".repeat(256), "x".repeat(257));
     assert_eq!(app.replace("ada", "a", &same_size, None).await, Ok(same_size.clone()), "a counter with a digit more");
@@ -64,8 +64,8 @@ async fn replacement_is_charged_by_rounded_size() {
 }
 
 #[tokio::test]
-async fn lowered_quota_keeps_entries_and_refuses_new_ones() {
-    let app = TestApp::within(2 * ENTRY_BYTES).await;
+async fn lowered_quota_keeps_entries_and_rejects_new_ones() {
+    let app = TestApp::with_quota(2 * ENTRY_BYTES).await;
     app.add("ada", &["a", "b"]).await;
     let app = TestApp { vaults: app.vaults.clone().with_max_bytes(ENTRY_BYTES), ..app };
     assert_eq!(app.replace("ada", "a", "c", None).await, Ok("c".to_owned()));
@@ -87,8 +87,8 @@ async fn network_is_limited_to_ten_new_vaults_per_hour() {
     assert!(app.try_add("another", 2, entries(&["a"])).await.expect("another network").user_created);
     // A recreated vault counts as new.
     app.remove("user-1", &["a"]).await;
-    let back = app.try_add("user-1", 1, entries(&["a"])).await;
-    assert!(matches!(back, Err(VaultRefusal::TooManyNewVaults { .. })));
+    let recreated = app.try_add("user-1", 1, entries(&["a"])).await;
+    assert!(matches!(recreated, Err(VaultRefusal::TooManyNewVaults { .. })));
     app.advance(HOUR);
     assert!(app.try_add("user-1", 1, entries(&["a"])).await.expect("an hour later").user_created);
 }
@@ -100,11 +100,11 @@ async fn lookups_of_unknown_vaults_are_limited_per_network() {
     for number in 0..599 {
         assert_eq!(app.list(&format!("user-{number}")).await, Err(VaultRefusal::NoVault));
     }
-    // An empty add counts as a lookup.
-    app.try_add("nobody", 1, Vec::new()).await.expect("an answer");
+    // Adding an empty list counts as a lookup.
+    app.try_add("nobody", 1, Vec::new()).await.expect("a valid response");
     assert!(matches!(app.list("nobody").await, Err(VaultRefusal::TooManyUnknown { .. })));
-    let nothing = app.try_add("nobody", 1, Vec::new()).await;
-    assert!(matches!(nothing, Err(VaultRefusal::TooManyUnknown { .. })));
+    let empty_add = app.try_add("nobody", 1, Vec::new()).await;
+    assert!(matches!(empty_add, Err(VaultRefusal::TooManyUnknown { .. })));
     assert_eq!(app.list("ada").await.expect("an existing vault"), ["a"]);
     assert_eq!(or_refusal(app.vaults.list(&user("nobody"), network(2)).await), Err(VaultRefusal::NoVault));
     app.advance(HOUR);

@@ -18,9 +18,9 @@ async fn entries_keep_insertion_order() {
 async fn adding_existing_entry_only_updates_its_name() {
     let app = TestApp::open().await;
     let first = vec![entry("a", Some("Shop")), entry("b", None)];
-    app.try_add("ada", 1, first).await.expect("it is added");
+    app.try_add("ada", 1, first).await.expect("entries added");
     let again = vec![entry("c", None), entry("b", Some("Bank")), entry("a", None)];
-    let added = app.try_add("ada", 1, again).await.expect("it is added");
+    let added = app.try_add("ada", 1, again).await.expect("entries added");
     assert_eq!((describe(&added.entries), added.user_created), (vec!["a".into(), "b=Bank".into(), "c".into()], false));
     assert_eq!(app.list("ada").await.expect("a list"), ["a", "b=Bank", "c"]);
 }
@@ -29,7 +29,7 @@ async fn adding_existing_entry_only_updates_its_name() {
 async fn last_name_wins_for_duplicate_entry_in_request() {
     let app = TestApp::open().await;
     let twice = vec![entry("a", Some("one")), entry("b", None), entry("a", Some("two"))];
-    let added = app.try_add("ada", 1, twice).await.expect("it is added");
+    let added = app.try_add("ada", 1, twice).await.expect("entries added");
     assert_eq!(describe(&added.entries), ["a=two", "b"]);
 }
 
@@ -48,7 +48,7 @@ async fn equal_entries_of_two_users_are_independent() {
 async fn replacement_keeps_position_and_name_unless_renamed() {
     let app = TestApp::open().await;
     let named = vec![entry("a", Some("Token")), entry("b", None), entry("c", None)];
-    app.try_add("ada", 1, named).await.expect("it is added");
+    app.try_add("ada", 1, named).await.expect("entries added");
     assert_eq!(app.replace("ada", "a", "a1", None).await, Ok("a1=Token".to_owned()));
     assert_eq!(app.replace("ada", "a1", "a2", Some("Key")).await, Ok("a2=Key".to_owned()));
     assert_eq!(app.replace("ada", "b", "b", Some("Same")).await, Ok("b=Same".to_owned()));
@@ -58,7 +58,7 @@ async fn replacement_keeps_position_and_name_unless_renamed() {
 }
 
 #[tokio::test]
-async fn replacing_missing_entry_is_refused() {
+async fn replacing_missing_entry_is_rejected() {
     let app = TestApp::open().await;
     app.add("ada", &["a"]).await;
     assert_eq!(app.replace("ada", "a", "b", None).await, Ok("b".to_owned()));
@@ -100,7 +100,7 @@ async fn emptied_vault_stays_deleted_under_clock_skew() {
     let app = TestApp::open().await;
     app.add("ada", &["a"]).await;
     app.remove("ada", &["a"]).await;
-    // Another instance, a second behind.
+    // Simulates an instance whose clock is one second behind.
     app.clock.set(app.now() - Duration::from_secs(1));
     assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
     assert_eq!(app.replace("ada", "a", "b", None).await, Err(VaultRefusal::EntryGone));
@@ -112,13 +112,13 @@ async fn emptied_vault_stays_deleted_under_clock_skew() {
 }
 
 #[tokio::test]
-async fn adding_nothing_makes_no_vault() {
+async fn adding_empty_list_does_not_create_vault() {
     let app = TestApp::open().await;
-    let added = app.try_add("ada", 1, Vec::new()).await.expect("an answer");
+    let added = app.try_add("ada", 1, Vec::new()).await.expect("a valid response");
     assert!(!added.user_created && added.entries.is_empty());
     assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
     app.add("ada", &["a"]).await;
-    let added = app.try_add("ada", 1, Vec::new()).await.expect("an answer");
+    let added = app.try_add("ada", 1, Vec::new()).await.expect("a valid response");
     assert_eq!((describe(&added.entries), added.user_created), (vec!["a".to_owned()], false));
 }
 
@@ -127,7 +127,7 @@ async fn thousand_entries_round_trip() {
     let app = TestApp::open().await;
     let texts: Vec<String> = (0..1_000).map(|number| format!("blob-{number}")).collect();
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let added = app.try_add("ada", 1, entries(&texts)).await.expect("it is added");
+    let added = app.try_add("ada", 1, entries(&texts)).await.expect("entries added");
     assert_eq!(describe(&added.entries), texts);
     assert_eq!(app.list("ada").await.expect("a list"), texts);
 }

@@ -7,12 +7,12 @@ use postern_app::vault::VaultRefusal;
 use crate::vault::app::{ENTRY_BYTES, TestApp, entries};
 
 /// Spawns `racers` tasks and returns their results in order.
-async fn concurrently<T, F>(app: &Arc<TestApp>, racers: usize, race: impl Fn(Arc<TestApp>, usize) -> F) -> Vec<T>
+async fn concurrently<T, F>(app: &Arc<TestApp>, task_count: usize, race: impl Fn(Arc<TestApp>, usize) -> F) -> Vec<T>
 where
     T: Send + 'static,
     F: Future<Output = T> + Send + 'static,
 {
-    let racing: Vec<_> = (0..racers).map(|racer| tokio::spawn(race(Arc::clone(app), racer))).collect();
+    let racing: Vec<_> = (0..task_count).map(|task_index| tokio::spawn(race(Arc::clone(app), task_index))).collect();
     futures::future::try_join_all(racing).await.expect("no racer panics")
 }
 
@@ -22,14 +22,14 @@ async fn concurrent_replacements_of_one_entry_succeed_once() {
     app.add("ada", &["before", "counter", "behind"]).await;
     for round in 0..5 {
         let old = if round == 0 { "counter".to_owned() } else { app.list("ada").await.expect("a list")[1].clone() };
-        let answers = concurrently(&app, 50, |app, racer| {
-            let (old, new) = (old.clone(), format!("{round}-{racer}"));
+        let results = concurrently(&app, 50, |app, task_index| {
+            let (old, new) = (old.clone(), format!("{round}-{task_index}"));
             async move { app.replace("ada", &old, &new, None).await }
         })
         .await;
-        let done: Vec<_> = answers.iter().filter_map(|answer| answer.as_ref().ok()).collect();
-        assert_eq!(done.len(), 1, "{answers:?}");
-        assert!(answers.iter().all(|answer| answer.is_ok() || *answer == Err(VaultRefusal::EntryGone)));
+        let done: Vec<_> = results.iter().filter_map(|result| result.as_ref().ok()).collect();
+        assert_eq!(done.len(), 1, "{results:?}");
+        assert!(results.iter().all(|result| result.is_ok() || *result == Err(VaultRefusal::EntryGone)));
         assert_eq!(app.list("ada").await.expect("a list"), ["before", done[0], "behind"]);
     }
 }
@@ -39,8 +39,8 @@ async fn concurrent_removals_count_each_entry_once() {
     let app = Arc::new(TestApp::open().await);
     let texts: Vec<String> = (0..20).map(|number| number.to_string()).collect();
     app.add("ada", &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    let counts = concurrently(&app, 20, |app, racer| async move {
-        let (one, other) = (racer.to_string(), ((racer + 1) % 20).to_string());
+    let counts = concurrently(&app, 20, |app, task_index| async move {
+        let (one, other) = (task_index.to_string(), ((task_index + 1) % 20).to_string());
         app.remove("ada", &[&one, &other]).await
     });
     assert_eq!(counts.await.iter().sum::<usize>(), 20);
@@ -50,9 +50,9 @@ async fn concurrent_removals_count_each_entry_once() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn concurrent_first_adds_create_one_vault_with_all_entries() {
     let app = Arc::new(TestApp::open().await);
-    let created = concurrently(&app, 20, |app, racer| async move {
-        let host = u8::try_from(racer).expect("few");
-        app.try_add("ada", host, entries(&[&racer.to_string()])).await.expect("it is added").user_created
+    let created = concurrently(&app, 20, |app, task_index| async move {
+        let host = u8::try_from(task_index).expect("few");
+        app.try_add("ada", host, entries(&[&task_index.to_string()])).await.expect("entries added").user_created
     });
     assert_eq!(created.await.iter().filter(|created| **created).count(), 1);
     let mut list = app.list("ada").await.expect("a list");
@@ -62,11 +62,12 @@ async fn concurrent_first_adds_create_one_vault_with_all_entries() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn concurrent_changes_neither_exceed_nor_leak_quota() {
-    let app = Arc::new(TestApp::within(10 * ENTRY_BYTES).await);
+    let app = Arc::new(TestApp::with_quota(10 * ENTRY_BYTES).await);
     for round in 0..3 {
-        let added = concurrently(&app, 40, move |app, racer| async move {
-            let hash = format!("user-{}", racer % 8);
-            app.try_add(&hash, u8::try_from(racer).expect("few"), entries(&[&format!("{round}-{racer}")])).await
+        let added = concurrently(&app, 40, move |app, task_index| async move {
+            let hash = format!("user-{}", task_index % 8);
+            app.try_add(&hash, u8::try_from(task_index).expect("few"), entries(&[&format!("{round}-{task_index}")]))
+                .await
         });
         let added = added.await.into_iter().flatten().count();
         assert!(added <= 10, "{added}");
@@ -76,8 +77,8 @@ async fn concurrent_changes_neither_exceed_nor_leak_quota() {
             more += 1;
         }
         assert_eq!(added + more, 10, "exactly what there is room for");
-        let removed = concurrently(&app, 8, |app, racer| async move {
-            let hash = format!("user-{racer}");
+        let removed = concurrently(&app, 8, |app, task_index| async move {
+            let hash = format!("user-{task_index}");
             let list = app.list(&hash).await.unwrap_or_default();
             app.remove(&hash, &list.iter().map(String::as_str).collect::<Vec<_>>()).await
         });

@@ -4,13 +4,13 @@ use postern_app::vault::{Replacement, UseCaseError};
 
 use crate::vault::app::{ENTRY_BYTES, TestApp, blob, entries, network, user};
 
-/// More calls than any use case makes here.
-const CALLS: u64 = 12;
+/// Upper bound on the store calls made by any operation under test.
+const MAX_STORE_CALLS: u64 = 12;
 
 #[tokio::test]
 async fn add_is_atomic_under_store_failure() {
-    for call in 0..CALLS {
-        let app = TestApp::within(3 * ENTRY_BYTES).await;
+    for call in 0..MAX_STORE_CALLS {
+        let app = TestApp::with_quota(3 * ENTRY_BYTES).await;
         app.add("ada", &["a", "b"]).await;
         app.store.fail_after(call);
         let added = app.vaults.add(&user("ada"), network(1), entries(&["c"])).await;
@@ -21,27 +21,27 @@ async fn add_is_atomic_under_store_failure() {
             Err(UseCaseError::InternalError(_)) => assert!(list == ["a", "b"] || list == ["a", "b", "c"], "{list:?}"),
             Err(error) => panic!("{error:?}"),
         }
-        // A sweep frees what the interrupted change had reserved.
+        // The cleanup sweep releases the quota reserved by the interrupted write.
         app.vaults.sweep().await.expect("a sweep");
         let left = 3 - list.len();
         let more = if left == 0 { vec![] } else { vec!["d"] };
         app.add("ada", &more).await;
-        let over = app.try_add("ada", 1, entries(&["e"])).await;
-        assert!(over.is_err(), "the total is what is there, after a fault at call {call}");
+        let over_quota = app.try_add("ada", 1, entries(&["e"])).await;
+        assert!(over_quota.is_err(), "the total is what is there, after a fault at call {call}");
     }
 }
 
 #[tokio::test]
 async fn replace_is_atomic_under_store_failure() {
-    for call in 0..CALLS {
+    for call in 0..MAX_STORE_CALLS {
         let app = TestApp::open().await;
         app.add("ada", &["0"]).await;
         app.store.fail_after(call);
         let replacement = Replacement { replaces: blob("0"), enc_secret: blob("1"), name: None };
-        let moved = app.vaults.replace(&user("ada"), network(1), &replacement).await;
+        let replaced = app.vaults.replace(&user("ada"), network(1), &replacement).await;
         app.store.set_down(false);
         let list = app.list("ada").await.expect("a list");
-        assert!(list == ["0"] && moved.is_err() || list == ["1"], "{list:?}");
+        assert!(list == ["0"] && replaced.is_err() || list == ["1"], "{list:?}");
         let again = app.replace("ada", "0", "1", None).await;
         assert_eq!(again.is_ok(), list == ["0"], "call {call}");
     }

@@ -41,7 +41,7 @@ async fn unused_vault_is_deleted_and_frees_its_quota() {
 }
 
 #[tokio::test]
-async fn vault_that_is_listed_added_to_or_changed_stays() {
+async fn reading_or_writing_vault_prevents_expiry() {
     let app = app().await;
     for hash in ["listed", "added to", "changed", "left alone"] {
         app.add(&hash.replace(' ', "-"), &["0"]).await;
@@ -85,12 +85,12 @@ async fn expiry_period_starts_when_expiry_is_enabled() {
     assert_eq!(sweep(&app).await, 0);
     app.advance(Duration::from_millis(1));
     // Disabling and re-enabling expiry restarts the period.
-    let endless = TestApp {
+    let without_expiry = TestApp {
         vaults: app.vaults.clone().with_unused_ttl(None),
         store: app.store.clone(),
         clock: app.clock.clone(),
     };
-    assert_eq!(sweep(&endless).await, 0);
+    assert_eq!(sweep(&without_expiry).await, 0);
     assert_eq!(sweep(&app).await, 0);
     app.advance(MONTH);
     assert_eq!(sweep(&app).await, 1);

@@ -14,7 +14,7 @@ use crate::config::Config;
 use crate::platform::SystemClock;
 use crate::{app, process, store};
 
-/// Saves a backup to a new file. After a move, no portal opens the store again.
+/// Writes a backup to a new file. With `is_move`, also marks the store as moved, which prevents further use.
 ///
 /// # Errors
 ///
@@ -30,16 +30,16 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
         };
         serde_json::from_value(client::send(config, Request::Backup, append).await?.json)?
     };
-    // Otherwise the portal could not copy it from its own folder to its bucket.
+    // The server could not upload a root-owned file to the bucket.
     if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
-        file.chown_if_in(&backup.folder)?;
+        file.chown_if_in(&backup.dir)?;
     }
     println!("{}: {values} values", file.finish()?.display());
     Ok(())
 }
 
-/// Returns the number of values. The file gets its final name only afterwards, so it never exists beside a store that
-/// can still change.
+/// Writes the backup, marks the store as moved and returns the value count. The caller finalises the file afterwards,
+/// so a `--move` backup never coexists with a writable source store.
 async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<usize> {
     check_stopped(config).await?;
     let services = app::open_for_command(config).await?;

@@ -15,12 +15,12 @@ use tokio::time::timeout;
 
 use super::execute::execute;
 use super::protocol::{Failure, Output, Reply, Request};
-use super::socket::{check_folder, socket_path};
+use super::socket::{check_dir_permissions, socket_path};
 use super::text::json_line;
 use crate::config::Config;
 use crate::{app, process, store};
 
-/// The timeout of each reply. Some need a scan of the whole store.
+/// Timeout per reply. Generous, because some requests scan the entire store.
 const REPLY_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Runs a request. `on_reply` gets all replies but the last.
@@ -44,7 +44,7 @@ pub(super) async fn send(
     tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1
 }
 
-/// Opening a missing store would create an empty one.
+/// Fails if the store does not exist, because opening it would create an empty store.
 pub(super) fn check_store_exists(config: &Config) -> Result<()> {
     ensure!(store::exists(config), "there is no store in {}; is data_dir right?", config.data_dir.display());
     Ok(())
@@ -66,19 +66,19 @@ async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Re
 pub(crate) struct Connection(UnixStream);
 
 impl Connection {
-    /// Connects to the portal that uses this data folder. Returns `None` if none is running.
-    pub async fn open(folder: &Path) -> Result<Option<Self>> {
-        let stream = match UnixStream::connect(socket_path(folder)).await {
+    /// Connects to the portal that uses this data directory. Returns `None` if none is running.
+    pub async fn open(dir: &Path) -> Result<Option<Self>> {
+        let stream = match UnixStream::connect(socket_path(dir)).await {
             Ok(stream) => stream,
             Err(error) if matches!(error.kind(), NotFound | NotADirectory | ConnectionRefused) => return Ok(None),
-            Err(error) => bail!("data_dir {}: {error}; run the command as the portal's user or root", folder.display()),
+            Err(error) => bail!("data_dir {}: {error}; run the command as the portal's user or root", dir.display()),
         };
-        check_folder(folder)?;
+        check_dir_permissions(dir)?;
         Ok(Some(Self(stream)))
     }
 
     pub async fn send(mut self, request: &Request, on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
-        // An import contains secrets.
+        // Zeroise the buffer afterwards, because import requests contain secrets.
         self.0.write_all(Secret::new(json_line(request)).expose().as_bytes()).await?;
         let replies = stream::unfold(BufReader::new(self.0).lines(), |mut lines| async move {
             let reply = match timeout(REPLY_TIMEOUT, lines.next_line()).await {

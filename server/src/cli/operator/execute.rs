@@ -1,4 +1,4 @@
-//! Runs the requests of operators, in the serving process or in a command that has opened the store itself.
+//! Executes operator requests, either in the server or directly in the CLI process.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
@@ -17,7 +17,7 @@ use super::protocol::{AccountsCommand, ClientsCommand, Failure, GroupCommand, Ou
 use super::text;
 use crate::backup::Export;
 
-/// Runs and logs a request. `user` is the caller according to the operating system.
+/// Executes and logs a request. `user` is the caller's Unix user name.
 pub(super) async fn execute(services: &Services, request: Request, user: &str, replies: Sender<Reply>) {
     let command = request.name();
     let (result, problem, reply) = match dispatch(services, request, &replies).await {

@@ -69,7 +69,7 @@ pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
 ///
 /// # Errors
 ///
-/// Fails if the operator does not confirm it, the store is unavailable, or the portal refuses it.
+/// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
 pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
     let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List)), Vec::new());
@@ -97,7 +97,7 @@ fn account_list(mut accounts: Vec<AccountSummary>) -> Output {
     Output::new(accounts.as_slice(), text::accounts)
 }
 
-/// Has the operator type the target of an irreversible command again, unless `--yes` was given.
+/// Confirms an irreversible command by prompting for its target, unless `--yes` was given.
 fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
     let prompt = |effect: &str, noun: &str, matches: &dyn Fn(&str) -> bool| {
         let Some(mut terminal) = terminal else { bail!("this would {effect}: add --yes, or run it on a terminal") };
@@ -116,8 +116,8 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         }
         _ => return Ok(()),
     };
-    let expected = account.target.address.lookup_form();
-    prompt(effect, "address", &|input| input.parse::<EmailAddress>().is_ok_and(|input| input.lookup_form() == expected))
+    let expected = account.target.address.normalized();
+    prompt(effect, "address", &|input| input.parse::<EmailAddress>().is_ok_and(|input| input.normalized() == expected))
 }
 
 #[cfg(test)]
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn json_flag_is_global_and_only_irreversible_commands_take_yes() {
+    fn json_flag_is_global_and_yes_flag_is_limited_to_irreversible_commands() {
         for family in ["accounts", "clients"] {
             for (args, as_json) in [("--json list", true), ("list --json", true), ("list", false)] {
                 assert_eq!(parse(&format!("{family} {args}")).expect("a command").1, as_json);
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn confirmation_needs_the_complete_address_or_key() {
+    fn delete_confirmation_requires_full_email_address_or_api_key() {
         let (account, client) = ("accounts delete Ada@example.org", &format!("clients delete {KEY}"));
         assert!(is_confirmed(account, Some("ada@EXAMPLE.org\n")));
         assert!(is_confirmed(client, Some(&format!("{}\n", KEY.to_uppercase()))));
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn malformed_request_is_refused() {
+    fn malformed_request_is_rejected() {
         for (command, args) in [
             ("drop", json!(null)),
             ("accounts", json!({})),
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn account_list_is_sorted_and_deduplicated_and_has_ascii_addresses() {
+    fn account_list_is_sorted_deduplicated_and_includes_punycode() {
         let line = |address: &str| AccountSummary {
             address: (&address.parse::<EmailAddress>().expect("an address")).into(),
             created_at: String::new(),
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_commands_are_refused() {
+    fn invalid_commands_fail_with_usage_error() {
         for line in [
             "accounts",
             "accounts drop",

@@ -1,4 +1,4 @@
-//! The commands of operators. One declaration serves the command line and the socket, which carries lines of JSON.
+//! Operator commands. The same types define the CLI arguments and the socket's JSON Lines protocol.
 
 use std::net::IpAddr;
 
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 pub enum Request {
     Accounts(AccountsCommand),
     Clients(ClientsCommand),
-    /// Adds users to a client, and creates the client if it does not exist.
+    /// Imports users for an API client, creating the client if necessary.
     Import {
         key: ApiKey,
         secret: Secret<String>,
@@ -22,16 +22,16 @@ pub enum Request {
         users: Vec<PortableUser>,
         dry_run: bool,
     },
-    /// Sends a client and its users, as chunks of JSON lines.
+    /// Streams an API client and its users as JSON Lines.
     Export {
         key: ApiKey,
         secret: Secret<String>,
     },
-    /// Checks that the portal reaches its store and has the master key that sealed the canary.
+    /// Checks that the server can reach its store and decrypt `canary` with its master key.
     CheckConfig {
         canary: Option<Vec<u8>>,
     },
-    /// Sends a backup, as chunks of base64.
+    /// Streams a backup in base64 chunks.
     Backup,
     /// `drop_old` retires the older master keys without a grace period.
     RotateKeys {
@@ -136,7 +136,7 @@ pub enum ClientsCommand {
 #[derive(Debug, Args, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Account {
-    // The id `address` belongs to a setting.
+    // The clap ID `address` is already taken by the listen address setting.
     /// The account's email address
     #[arg(id = "account", value_name = "ADDRESS")]
     pub address: EmailAddress,
@@ -188,13 +188,13 @@ pub enum Reply {
     /// A page of the account list. The command sorts and formats it, so that the portal needs little memory.
     Accounts(Vec<AccountSummary>),
     Chunk(String),
-    /// Keeps a long command from timing out.
+    /// A keep-alive message for long-running commands.
     Progress,
     Done(Output),
     Failed(Failure),
 }
 
-/// The result of a command, in both formats.
+/// A command's result, as both text and JSON.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Output {
     pub text: String,
@@ -215,7 +215,7 @@ impl Output {
     }
 }
 
-/// The reason why the portal did not complete a request.
+/// The error message for a failed request.
 #[derive(Debug, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
 pub struct Failure(pub String);

@@ -1,6 +1,6 @@
-//! Records of `serverless-mfa-api` (Node) and `serverless-mfa-api-go`, as items of their DynamoDB tables. Both encrypt
-//! fields with AES in counter mode under the API secret, without a check of integrity, and keep a bcrypt hash of the
-//! secret. The Go service stores WebAuthn credentials as its library writes them.
+//! Decodes DynamoDB items from `serverless-mfa-api` (Node) and `serverless-mfa-api-go`. Both encrypt fields with
+//! unauthenticated AES-CTR under the API secret, and store a bcrypt hash of that secret. The Go service stores WebAuthn
+//! credentials in its library's format.
 
 use aes::{Aes192, Aes256};
 use anyhow::{Context as _, Result, ensure};
@@ -30,7 +30,7 @@ pub enum Record {
     WithoutFactor,
 }
 
-/// Reads the records of one API key.
+/// Decodes the records that belong to a single API key.
 pub struct ServerlessMfa<'a> {
     key: &'a ApiKey,
     secret: &'a Secret<String>,
@@ -42,8 +42,8 @@ impl<'a> ServerlessMfa<'a> {
         Self { key, secret, rp_id }
     }
 
-    /// Reads an item of any table. Adds a reason to `errors` for everything in it that cannot be read. Fails if the
-    /// secret is not that of the API key, or if an option is missing.
+    /// Decodes a DynamoDB item, appending non-fatal problems to `errors`. Fails if the API secret is wrong or a
+    /// required `--rp-id` is missing.
     pub fn read(&self, item: &Value, errors: &mut Vec<String>) -> Result<Record> {
         let is_key = |key: &str| key.parse::<ApiKey>().as_ref() == Ok(self.key);
         match (text(item, "apiKey"), text(item, "value")) {
@@ -57,7 +57,7 @@ impl<'a> ServerlessMfa<'a> {
         }
     }
 
-    /// Reads an API key, and checks the secret.
+    /// Decodes an API key record and verifies the secret against its hash.
     fn client(&self, item: &Value) -> Result<PortableClient> {
         let hash = text(item, "hashedApiSecret").context("the API key was never activated")?;
         let is_valid = bcrypt::verify(self.secret.expose(), hash).unwrap_or(false);
@@ -103,8 +103,8 @@ impl<'a> ServerlessMfa<'a> {
         })
     }
 
-    /// Returns the U2F key of a user, if there is one. Its key handle and its public key, an uncompressed point, are
-    /// unpadded base64url inside the encryption.
+    /// Returns the user's U2F key, if any. The key handle and public key (an uncompressed point) decrypt to unpadded
+    /// base64url.
     fn u2f_key(&self, item: &Value, id: &str) -> Result<Option<PortableKey>, String> {
         let encrypted = ["encryptedKeyHandle", "encryptedPublicKey", "encryptedAppId"].map(|name| text(item, name));
         let [Some(handle), Some(public_key), Some(app_id)] = encrypted else { return Ok(None) };
@@ -133,7 +133,7 @@ impl<'a> ServerlessMfa<'a> {
         let plaintext = BASE64.decode(encrypted.as_bytes()).ok().and_then(|encrypted| {
             let (iv, data) = encrypted.split_at_checked(IV_BYTES)?;
             let json = self.decrypt(iv, data)?;
-            // Reads one value, because early versions appended zero bytes.
+            // Ignore trailing data, because early versions padded the JSON with zero bytes.
             serde_json::Deserializer::from_slice(json.expose()).into_iter().next()?.ok()
         });
         plaintext.unwrap_or_else(|| {
@@ -142,15 +142,15 @@ impl<'a> ServerlessMfa<'a> {
         })
     }
 
-    /// Decrypts a text: initialisation vector and ciphertext, each in base64, with a colon between them.
+    /// Decrypts a string in the format `base64(iv):base64(ciphertext)`.
     fn decrypt_text(&self, encrypted: &str) -> Option<Secret<String>> {
         let (iv, data) = encrypted.split_once(':')?;
         let plaintext = self.decrypt(&BASE64.decode(iv.as_bytes()).ok()?, &BASE64.decode(data.as_bytes()).ok()?)?;
         std::str::from_utf8(plaintext.expose()).ok().map(|text| Secret::new(text.to_owned()))
     }
 
-    /// Decrypts bytes. The key is the base64-decoded secret. A secret that is not base64 is itself the key; one
-    /// of 32 characters that happens to be base64 has 24 bytes, and the Go service uses AES-192 then.
+    /// Decrypts with AES-CTR. The key is the base64-decoded secret, or the raw secret if it is not valid base64. A
+    /// 32-character base64 secret yields 24 bytes, which selects AES-192 as in the Go service.
     fn decrypt(&self, iv: &[u8], data: &[u8]) -> Option<Secret<Vec<u8>>> {
         let secret = self.secret.expose().as_bytes();
         let key = Secret::new(BASE64.decode(secret).unwrap_or_else(|_| secret.to_vec()));
@@ -164,7 +164,7 @@ impl<'a> ServerlessMfa<'a> {
     }
 }
 
-/// Returns an attribute of type String, unless it is empty.
+/// Returns a non-empty DynamoDB string attribute.
 pub fn text<'i>(item: &'i Value, name: &str) -> Option<&'i str> {
     item.get(name)?.get("S")?.as_str().filter(|text| !text.is_empty())
 }
@@ -216,7 +216,7 @@ struct ClientData {
 }
 
 impl Credential {
-    /// Returns the key of the user with this id, whose bytes are the WebAuthn `user.id`.
+    /// Converts the credential to the import format. `id` becomes the WebAuthn user handle.
     fn into_portable(self, rp_id: &str, id: &str) -> Result<PortableKey, String> {
         let bytes = |text: &str| BASE64.decode(text.as_bytes()).map(Bytes).map_err(|_| "it is not base64".to_owned());
         if let Some(origin) = self.origin()
@@ -237,8 +237,7 @@ impl Credential {
         })
     }
 
-    /// Returns the origin of the page where the key was registered. Older versions of the library do not store it, and
-    /// apps have other origins.
+    /// Returns the web origin at registration. Returns `None` for native apps and old records without client data.
     fn origin(&self) -> Option<String> {
         let client_data = BASE64.decode(self.attestation.client_data.as_deref()?.as_bytes()).ok()?;
         let ClientData { origin } = serde_json::from_slice(&client_data).ok()?;
@@ -275,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_are_decrypted_with_every_kind_of_secret() {
+    fn decryption_supports_base64_and_raw_api_secrets() {
         for (secret, encrypted) in [
             (SECRET, CIPHERTEXT),
             (

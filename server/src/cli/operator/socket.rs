@@ -1,4 +1,4 @@
-//! The operator socket of a running portal: a file in the data folder that only the portal's own user can open.
+//! The operator socket of a running portal: a file in the data directory that only the portal's own user can open.
 //! Commands need it because only one process can open the embedded store.
 
 use std::fs::{self, DirBuilder, Permissions};
@@ -23,35 +23,35 @@ use super::text::json_line;
 use crate::config::Config;
 use crate::{process, store};
 
-/// The maximum length of a request, in bytes. The longest ones are batches of an import.
+/// Maximum request size, chosen to fit an import batch.
 const MAX_REQUEST_BYTES: u64 = 1 << 20;
 
 /// The timeout for reading a request and for writing each reply.
 const IO_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// How long commands in progress may delay the end of the process.
+/// How long shutdown waits for running commands.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
 
 const MAX_CONCURRENT_COMMANDS: usize = 8;
 
-/// The pause after `accept` failed, for example because no file descriptors are left.
+/// Backoff after an `accept` error, such as file descriptor exhaustion.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
-pub fn socket_path(folder: &Path) -> PathBuf {
-    folder.join("operator.sock")
+pub fn socket_path(dir: &Path) -> PathBuf {
+    dir.join("operator.sock")
 }
 
-/// Fails if all users can write to the folder, since they could replace the socket.
-pub fn check_folder(folder: &Path) -> io::Result<()> {
-    let metadata = fs::metadata(folder)?;
+/// Fails if the directory is world-writable, which would let anyone replace the socket.
+pub fn check_dir_permissions(dir: &Path) -> io::Result<()> {
+    let metadata = fs::metadata(dir)?;
     if metadata.permissions().mode() & 0o002 != 0 {
-        let message = format!("{} can be written by everybody", folder.display());
+        let message = format!("{} can be written by everybody", dir.display());
         return Err(io::Error::new(io::ErrorKind::PermissionDenied, message));
     }
     Ok(())
 }
 
-/// Creates the socket at once if the store is embedded, and returns a future that serves it until `stop`.
+/// Binds the operator socket (embedded store only) and returns a future that serves it until `stop` resolves.
 pub(crate) fn listen<F: Future<Output = ()>>(
     config: &Config,
     services: Arc<Services>,
@@ -77,18 +77,18 @@ struct OperatorSocket {
 
 impl OperatorSocket {
     /// Creates the socket, and replaces one that an earlier process left behind. The caller must have exclusive use of
-    /// the data folder, which the embedded store ensures.
-    fn open(folder: &Path) -> io::Result<Self> {
-        check_folder(folder)?;
-        let path = socket_path(folder);
-        // Created in a private folder first, since other users could connect before the permissions are set.
-        let private_folder = folder.join("operator.new");
-        if private_folder.exists() {
-            fs::remove_dir_all(&private_folder)?;
+    /// the data directory, which the embedded store ensures.
+    fn open(dir: &Path) -> io::Result<Self> {
+        check_dir_permissions(dir)?;
+        let path = socket_path(dir);
+        // Created in a private directory first, since other users could connect before the permissions are set.
+        let private_dir = dir.join("operator.new");
+        if private_dir.exists() {
+            fs::remove_dir_all(&private_dir)?;
         }
-        DirBuilder::new().mode(0o700).create(&private_folder)?;
-        let bind_result = bind_and_move(&private_folder.join("sock"), &path);
-        let cleanup_result = fs::remove_dir_all(&private_folder);
+        DirBuilder::new().mode(0o700).create(&private_dir)?;
+        let bind_result = bind_and_move(&private_dir.join("sock"), &path);
+        let cleanup_result = fs::remove_dir_all(&private_dir);
         let listener = bind_result?;
         cleanup_result?;
         Ok(Self { listener, path })
@@ -113,7 +113,7 @@ impl OperatorSocket {
         }
         // Removes the socket first, so that new commands do not connect to a portal that is stopping.
         drop(self);
-        // Ends commands that take longer, such as a rotation of the master keys. They can be repeated.
+        // Slow commands, such as master key rotation, are aborted. They are safe to rerun.
         let drain = async { while commands.join_next().await.is_some() {} };
         if timeout(SHUTDOWN_GRACE, drain).await.is_err() {
             tracing::warn!("stopping while an operator's command runs");
@@ -164,24 +164,24 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn stale_socket_of_earlier_process_is_replaced() {
-        let folder = tempfile::tempdir().expect("a folder");
-        fs::create_dir(folder.path().join("operator.new")).expect("a folder");
-        fs::write(folder.path().join("operator.new/sock"), "").expect("a file");
-        drop(std::os::unix::net::UnixListener::bind(socket_path(folder.path())).expect("stale socket is created"));
-        let socket = OperatorSocket::open(folder.path()).expect("a socket");
-        UnixStream::connect(socket_path(folder.path())).await.expect("socket accepts connections");
-        assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 1);
+    async fn stale_socket_file_is_replaced() {
+        let dir = tempfile::tempdir().expect("a directory");
+        fs::create_dir(dir.path().join("operator.new")).expect("a directory");
+        fs::write(dir.path().join("operator.new/sock"), "").expect("a file");
+        drop(std::os::unix::net::UnixListener::bind(socket_path(dir.path())).expect("stale socket is created"));
+        let socket = OperatorSocket::open(dir.path()).expect("a socket");
+        UnixStream::connect(socket_path(dir.path())).await.expect("socket accepts connections");
+        assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 1);
         drop(socket);
-        assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 0);
+        assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 0);
     }
 
     #[tokio::test]
     async fn overlong_socket_path_fails_and_leaves_no_files() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let long_path = folder.path().join("d".repeat(120));
-        fs::create_dir(&long_path).expect("a folder");
+        let dir = tempfile::tempdir().expect("a directory");
+        let long_path = dir.path().join("d".repeat(120));
+        fs::create_dir(&long_path).expect("a directory");
         OperatorSocket::open(&long_path).expect_err("sockets have paths of about 100 bytes");
-        assert_eq!(fs::read_dir(&long_path).expect("a folder").count(), 0);
+        assert_eq!(fs::read_dir(&long_path).expect("a directory").count(), 0);
     }
 }

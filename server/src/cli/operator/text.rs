@@ -50,7 +50,7 @@ pub fn sanitize(text: &str) -> String {
     text.chars().map(|c| if c.is_control() || is_invisible(c) { '\u{fffd}' } else { c }).collect()
 }
 
-/// Returns an address. If it is not ASCII, adds the domain in A-labels, which reveals look-alike domains.
+/// Formats an email address. For non-ASCII addresses, appends the Punycode domain to expose homographs.
 fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
     match ascii_address.rsplit_once('@') {
         Some((_, domain)) if !address.is_ascii() => sanitize(&format!("{address} ({domain})")),
@@ -113,13 +113,13 @@ pub fn account(account: &AccountView) -> String {
         format!("  last used  {}", account.last_used_at),
     ];
     lines.push("Factors".to_owned());
-    lines.extend(or_none(account.factors.iter().map(factor).collect()));
+    lines.extend(or_placeholder(account.factors.iter().map(factor).collect()));
     lines.push("Sessions".to_owned());
     let sessions = account.sessions.iter().map(|session| {
         let (browser, network) = (sanitize(&session.browser), sanitize(&session.network));
         format!("  {browser}, {network}, begun {}, last seen {}", session.begun_at, session.last_seen_at)
     });
-    lines.extend(or_none(sessions.collect()));
+    lines.extend(or_placeholder(sessions.collect()));
     lines.push(format!("App passwords: {}", account.app_passwords));
     lines.push("Activity".to_owned());
     let activity = account.activity.iter().map(|event| {
@@ -131,11 +131,11 @@ pub fn account(account: &AccountView) -> String {
             sanitize(&event.network)
         )
     });
-    lines.extend(or_none(activity.collect()));
+    lines.extend(or_placeholder(activity.collect()));
     lines.join("\n") + "\n"
 }
 
-fn or_none(lines: Vec<String>) -> Vec<String> {
+fn or_placeholder(lines: Vec<String>) -> Vec<String> {
     if lines.is_empty() { vec!["  none".to_owned()] } else { lines }
 }
 
@@ -232,13 +232,13 @@ mod tests {
 
     use super::*;
 
-    fn shown_address(address: &str) -> DisplayAddress {
+    fn display_address(address: &str) -> DisplayAddress {
         (&address.parse::<EmailAddress>().expect("an address")).into()
     }
 
     fn summary(address: &str, factors: &[&str]) -> AccountSummary {
         AccountSummary {
-            address: shown_address(address),
+            address: display_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: "2027-01-16T08:00:00Z".to_owned(),
             factors: factors.iter().map(ToString::to_string).collect(),
@@ -263,7 +263,7 @@ mod tests {
     fn clients_are_formatted_as_table() {
         let client = ClientSummary {
             key: "ab".repeat(20),
-            address: shown_address("ada@example.org"),
+            address: display_address("ada@example.org"),
             state: "waiting".to_owned(),
             asked_at: "2027-01-15T08:00:00Z".to_owned(),
             activated_at: None,
@@ -280,9 +280,9 @@ mod tests {
     }
 
     #[test]
-    fn look_alike_domain_is_shown_with_its_a_labels() {
-        assert_eq!(address(&shown_address("ada@ex\u{430}mple.org")), "ada@ex\u{430}mple.org (xn--exmple-4nf.org)");
-        assert_eq!(address(&shown_address("Ada@Example.org")), "Ada@Example.org");
+    fn homograph_domain_is_shown_with_punycode() {
+        assert_eq!(address(&display_address("ada@ex\u{430}mple.org")), "ada@ex\u{430}mple.org (xn--exmple-4nf.org)");
+        assert_eq!(address(&display_address("Ada@Example.org")), "Ada@Example.org");
     }
 
     #[test]
@@ -299,7 +299,7 @@ mod tests {
             suspended: false,
         };
         let account = AccountView {
-            address: shown_address("ada@example.org"),
+            address: display_address("ada@example.org"),
             created_at: String::new(),
             last_used_at: String::new(),
             factors: vec![factor],
@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn diagnosis_explains_each_reason() {
+    fn diagnosis_output_explains_each_sign_in_problem() {
         let until = || "2027-01-15T08:00:00Z".to_owned();
         let factor = || "totp".to_owned();
         for (reason, part) in [
@@ -328,11 +328,11 @@ mod tests {
             (Reason::SecondFactorNeeded, "add one"),
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
-            let report = Diagnosis { address: shown_address("ada@example.org"), reasons: vec![reason] };
+            let report = Diagnosis { address: display_address("ada@example.org"), reasons: vec![reason] };
             let output = diagnosis(&report);
             assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
         }
-        let no_reasons = Diagnosis { address: shown_address("ada@example.org"), reasons: Vec::new() };
+        let no_reasons = Diagnosis { address: display_address("ada@example.org"), reasons: Vec::new() };
         assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }
 

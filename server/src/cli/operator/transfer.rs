@@ -21,8 +21,8 @@ use super::text::{json_line, sanitize};
 use crate::config::Config;
 
 const MAX_BATCH_USERS: usize = 500;
-/// A batch of this size takes no more users. One user has at most about 100 KiB.
-const FULL_BATCH_BYTES: usize = 256 << 10;
+/// Soft size limit per import batch. The last user may exceed it by about 100 KiB.
+const TARGET_BATCH_BYTES: usize = 256 << 10;
 
 /// An API key and the file with its secret.
 #[derive(Debug, Args)]
@@ -60,7 +60,7 @@ pub struct ImportArgs {
     files: Vec<PathBuf>,
 }
 
-/// Prints a client and its users as JSON lines. They are complete only if the command succeeds.
+/// Prints an API client and its users as JSON Lines. The output is incomplete if the command fails.
 pub(super) async fn export(config: &Config, credentials: ClientCredentials) -> Result<()> {
     let print = |reply| match reply {
         Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
@@ -76,13 +76,13 @@ pub(super) async fn import(
     ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
 ) -> Result<Output> {
     let (secret, key) = (credentials.read_secret()?, credentials.api_key);
-    let Source { client, users, mut report } = Source::read(&files, &key, &secret, rp_id.as_deref())?;
+    let ImportData { client, users, mut report } = ImportData::read(&files, &key, &secret, rp_id.as_deref())?;
     let add_hint = |error: anyhow::Error| match client {
         None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
         _ => error,
     };
     let (total, mut remaining) = (users.len(), users.into_iter());
-    // Even without users there is one batch, which creates the client.
+    // Always send at least one batch, so that the API client is created.
     loop {
         let (users, client) = (next_batch(&mut remaining), client.clone());
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
@@ -98,7 +98,7 @@ pub(super) async fn import(
 fn next_batch(users: &mut impl Iterator<Item = PortableUser>) -> Vec<PortableUser> {
     let (mut batch, mut bytes) = (Vec::new(), 0);
     while batch.len() < MAX_BATCH_USERS
-        && bytes < FULL_BATCH_BYTES
+        && bytes < TARGET_BATCH_BYTES
         && let Some(user) = users.next()
     {
         bytes += json_line(&user).len();
@@ -107,15 +107,15 @@ fn next_batch(users: &mut impl Iterator<Item = PortableUser>) -> Vec<PortableUse
     batch
 }
 
-/// What the files contain about one API key.
+/// The data parsed from the import files for one API key.
 #[derive(Default)]
-struct Source {
+struct ImportData {
     client: Option<PortableClient>,
     users: Vec<PortableUser>,
     report: Report,
 }
 
-impl Source {
+impl ImportData {
     fn read(files: &[PathBuf], key: &ApiKey, secret: &Secret<String>, rp_id: Option<&str>) -> Result<Self> {
         let (mut source, format) = (Self::default(), ServerlessMfa::new(key, secret, rp_id));
         for file in files {
@@ -143,7 +143,7 @@ impl Source {
         Ok(source)
     }
 
-    /// Adds an item of a DynamoDB table.
+    /// Parses and adds a DynamoDB item.
     fn add_item(&mut self, format: &ServerlessMfa<'_>, item: &Value, record: &str) -> Result<()> {
         let (uuid, mut left_out) = (text(item, "uuid"), Vec::new());
         match format.read(item, &mut left_out)? {
@@ -159,7 +159,7 @@ impl Source {
         Ok(())
     }
 
-    /// Adds a line of `postern clients export`.
+    /// Parses and adds a line of `postern clients export` output.
     fn add_line(&mut self, mut line: Value, key: &ApiKey, record: &str) -> Result<()> {
         if let Some(client) = line.get_mut("client").map(Value::take) {
             let client: PortableClient = serde_json::from_value(client)
@@ -189,7 +189,7 @@ struct Report {
     dry_run: bool,
     #[serde(flatten)]
     imported: ImportSummary,
-    /// Records of other API keys.
+    /// The number of records skipped because they belong to other API keys.
     of_other_keys: u64,
     /// The number of users without an enrolled factor.
     without_factor: u64,
@@ -199,7 +199,7 @@ struct Report {
 /// A record, or a security key in a record, that could not be read.
 #[derive(Debug, Serialize)]
 struct UnreadableRecord {
-    /// The file and the number of the record in it, from 1.
+    /// The file name and 1-based record number.
     record: String,
     uuid: Option<String>,
     why: String,

@@ -28,8 +28,8 @@ use crate::platform::SystemEntropy;
 const SHARE_PROMPT: &str = "Your share";
 const PRIVATE_KEY_PROMPT: &str = "Private key of the session";
 
-/// What a command prints.
-struct Report {
+/// A command's output, as both JSON and text.
+struct CommandOutput {
     json: Value,
     text: String,
 }
@@ -38,12 +38,12 @@ struct Report {
 ///
 /// # Errors
 ///
-/// Fails if the input is invalid, a file cannot be accessed, or the portal is unreachable or refuses the request.
+/// Fails if the input is invalid, a file cannot be accessed, or the portal is unreachable or rejects the request.
 pub fn run(args: &QuorumArgs, sources: &ConfigSources) -> Result<()> {
     let result = dispatch(&args.command, || PortalClient::new(origin(args.portal.as_deref(), sources)?));
     match &result {
-        Ok(Report { json, .. }) if args.json => println!("{json}"),
-        Ok(Report { text, .. }) => println!("{text}"),
+        Ok(CommandOutput { json, .. }) if args.json => println!("{json}"),
+        Ok(CommandOutput { text, .. }) => println!("{text}"),
         Err(error) if args.json => match error.downcast_ref() {
             Some(Problem { kind, detail }) => println!("{}", json!({ "error": detail, "type": kind })),
             None => println!("{}", json!({ "error": format!("{error:#}") })),
@@ -53,10 +53,10 @@ pub fn run(args: &QuorumArgs, sources: &ConfigSources) -> Result<()> {
     result.map(drop)
 }
 
-fn dispatch(command: &QuorumCommand, portal: impl Fn() -> Result<PortalClient>) -> Result<Report> {
+fn dispatch(command: &QuorumCommand, portal: impl Fn() -> Result<PortalClient>) -> Result<CommandOutput> {
     match command {
         QuorumCommand::Deal(args) => deal(args, (!args.offline || args.drill).then(portal).transpose()?.as_ref()),
-        QuorumCommand::Ask(args) => ask(args, &portal()?),
+        QuorumCommand::Ask(args) => start_session(args, &portal()?),
         QuorumCommand::Join(args) => join(args, &portal()?),
         QuorumCommand::Code(args) => code(args, &portal()?),
         QuorumCommand::Status { session } => status(session, &portal()?),
@@ -74,7 +74,7 @@ fn origin(portal_url: Option<&str>, sources: &ConfigSources) -> Result<PublicOri
     }
 }
 
-fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Report> {
+fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput> {
     let ShareSet { prefix, shares, public_keys } = create_shares(args, portal.filter(|_| !args.offline))?;
     let (size, threshold) = (shares.len(), args.threshold);
     let mut lines = vec![format!("Group {prefix}: any {threshold} of these {size} shares create codes together.")];
@@ -87,11 +87,11 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Report> {
         json["drill"] = link.into();
     }
     let numbered = (1..).zip(&shares);
-    if let Some(folder) = &args.out {
-        fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
+    if let Some(dir) = &args.out {
+        fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
         let mut files = Vec::new();
         for (index, share) in numbered {
-            let path = folder.join(share_file_name(&prefix, index, args.recipients.is_some()));
+            let path = dir.join(share_file_name(&prefix, index, args.recipients.is_some()));
             write_secret(&path, share)?;
             files.push(path.display().to_string());
         }
@@ -101,13 +101,13 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Report> {
         lines.extend(numbered.map(|(index, share)| format!("\nShare {index}:\n{}", share.expose().trim_end())));
         json["shares"] = json!(shares);
     }
-    Ok(Report { json, text: lines.join("\n") })
+    Ok(CommandOutput { json, text: lines.join("\n") })
 }
 
-/// Reads the secret and splits it: at the portal if there is one, otherwise on this machine.
+/// Reads the secret and splits it into shares, remotely if `portal` is given and locally otherwise.
 fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<ShareSet> {
     let recipients = args.recipients.as_deref().map(read).transpose()?.unwrap_or_default();
-    // As in the files of `age -R`.
+    // Skip blank lines and comments, like `age -R`.
     let is_key = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
     let recipients: Vec<String> = recipients.lines().filter(is_key).map(str::to_owned).collect();
     ensure!(args.recipients.is_none() || !recipients.is_empty(), "the file of the recipients has no key");
@@ -117,22 +117,22 @@ fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Share
         let body = json!({ "secret_key": secret, "shares": size, "threshold": threshold, "recipients": recipients });
         return portal.fetch(Method::POST, "/shares", Some(&body));
     }
-    let dealt = Deal { secret, size, threshold, recipients }.split(&SystemEntropy)?;
+    let share_set = Deal { secret, size, threshold, recipients }.split(&SystemEntropy)?;
     if size > u64::from(MAX_SHARES) {
         eprintln!(
             "postern: a portal accepts groups of up to {MAX_SHARES} shares. For this one, its operator must raise \
              quorum.max_shares."
         );
     }
-    Ok(dealt)
+    Ok(share_set)
 }
 
-fn ask(args: &AskArgs, portal: &PortalClient) -> Result<Report> {
+fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let share = read_secret(args.share_file.as_deref(), SHARE_PROMPT)?;
     let body = json!({ "first_share": share, "ttl": args.ttl });
     let session: QuorumSession = portal.fetch(Method::POST, "/sessions", Some(&body))?;
     let mut json = json!(session);
-    let codes = if let Some(file) = &args.private_file {
+    let next_step = if let Some(file) = &args.private_file {
         write_secret(file, &session.private)?;
         json.as_object_mut().and_then(|members| members.remove("private"));
         format!("Then create codes: postern quorum code {} --private-file {}", session.id, file.display())
@@ -144,12 +144,12 @@ fn ask(args: &AskArgs, portal: &PortalClient) -> Result<Report> {
     let (others, link) = (threshold.saturating_sub(1), portal.page_url(&format!("/{id}")));
     let text = format!(
         "Send this link to the other custodians of group {prefix}. {others} of them must join before {expires_at}.\n  \
-         {link}\n{codes}"
+         {link}\n{next_step}"
     );
-    Ok(Report { json, text })
+    Ok(CommandOutput { json, text })
 }
 
-fn join(args: &JoinArgs, portal: &PortalClient) -> Result<Report> {
+fn join(args: &JoinArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(&args.session)?;
     let share = read_secret(args.share_file.as_deref(), SHARE_PROMPT)?;
     let is_encrypted = is_armored(share.expose());
@@ -160,19 +160,19 @@ fn join(args: &JoinArgs, portal: &PortalClient) -> Result<Report> {
     } else {
         ("joined", "Your share was accepted.")
     };
-    Ok(Report { json: json!({ "status": status }), text: text.to_owned() })
+    Ok(CommandOutput { json: json!({ "status": status }), text: text.to_owned() })
 }
 
-fn code(args: &RequesterArgs, portal: &PortalClient) -> Result<Report> {
+fn code(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(&args.session)?;
     let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
     let body = json!({ "private": private.expose().trim() });
     let code: QuorumCode = portal.fetch(Method::POST, &format!("/sessions/{id}/totp"), Some(&body))?;
     let text = format!("{} (expires in {} s)", code.totp.expose(), code.expires_in);
-    Ok(Report { json: json!(code), text })
+    Ok(CommandOutput { json: json!(code), text })
 }
 
-fn status(session: &str, portal: &PortalClient) -> Result<Report> {
+fn status(session: &str, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(session)?;
     let progress: QuorumProgress = portal.fetch(Method::GET, &format!("/sessions/{id}"), None)?;
     let QuorumProgress { prefix, provided, waiting, threshold, expires_at, .. } = &progress;
@@ -180,19 +180,19 @@ fn status(session: &str, portal: &PortalClient) -> Result<Report> {
         "Group {prefix}: {provided} of {threshold} custodians have joined. Encrypted shares that wait: {waiting}. \
          The session ends at {expires_at}."
     );
-    Ok(Report { json: json!(progress), text })
+    Ok(CommandOutput { json: json!(progress), text })
 }
 
-fn end(args: &RequesterArgs, portal: &PortalClient) -> Result<Report> {
+fn end(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(&args.session)?;
     let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
     let body = json!({ "private": private.expose().trim() });
     portal.send(Method::DELETE, &format!("/sessions/{id}"), Some(&body))?;
     let text = "The session has ended, and its shares are deleted.".to_owned();
-    Ok(Report { json: json!({ "status": "ended" }), text })
+    Ok(CommandOutput { json: json!({ "status": "ended" }), text })
 }
 
-fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<Report> {
+fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput> {
     match command {
         DrillCommand::Answer { drill, share_file } => {
             let id = portal.drill_id(drill)?;
@@ -205,21 +205,21 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<Report> {
             ensure!(is_member, "this share belongs to another group");
             let body = json!({ "public_key": public_key, "signature": key.sign(&id, &challenge) });
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/answers"), Some(&body))?;
-            Ok(drill_report("Your answer was recorded. ", &drill))
+            Ok(drill_output("Your answer was recorded. ", &drill))
         }
         DrillCommand::Start { drill } => {
             let id = portal.drill_id(drill)?;
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/restart"), None)?;
-            Ok(drill_report("A new drill has started. ", &drill))
+            Ok(drill_output("A new drill has started. ", &drill))
         }
         DrillCommand::Status { drill } => {
             let id = portal.drill_id(drill)?;
-            Ok(drill_report("", &portal.fetch(Method::GET, &format!("/drills/{id}"), None)?))
+            Ok(drill_output("", &portal.fetch(Method::GET, &format!("/drills/{id}"), None)?))
         }
     }
 }
 
-fn drill_report(intro: &str, drill: &QuorumDrill) -> Report {
+fn drill_output(intro: &str, drill: &QuorumDrill) -> CommandOutput {
     let QuorumDrill { prefix, started_at, custodians, .. } = drill;
     let answered = custodians.iter().filter(|custodian| custodian.answered).count();
     let mut lines = vec![format!(
@@ -234,7 +234,7 @@ fn drill_report(intro: &str, drill: &QuorumDrill) -> Report {
             if *answered { last.to_owned() } else { format!("not yet (last: {last})") }
         ));
     }
-    Report { json: json!(drill), text: lines.join("\n") }
+    CommandOutput { json: json!(drill), text: lines.join("\n") }
 }
 
 /// Reads a secret from a file or from standard input. On a terminal, prompts without echo.
@@ -250,7 +250,7 @@ fn read(path: &Path) -> Result<String> {
     fs::read_to_string(path).with_context(|| path.display().to_string())
 }
 
-/// Writes a text and a line break to a new file. Fails if the file exists.
+/// Writes a newline-terminated secret to a new file with mode 0600.
 fn write_secret(path: &Path, text: &Secret<String>) -> Result<()> {
     let write = || {
         let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;

@@ -1,5 +1,5 @@
-//! The file of the embedded store. It is reopened after a disk error, since redb refuses all operations after a failed
-//! write, even if the disk has free space again.
+//! The embedded store's database file. It is reopened after an I/O error, because redb rejects all operations after a
+//! failed write, even once disk space is available again.
 
 use std::fs::File;
 use std::io::{self, ErrorKind};
@@ -16,11 +16,11 @@ use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBacke
 use super::tables::{Error, LAST_COMMIT, Result, Tables, read_number};
 use crate::store::error::store_error;
 
-/// The version of the tables and their encoding. Files of other versions are refused.
+/// On-disk schema version. Files with a different version are rejected.
 const LAYOUT_VERSION: u64 = 2;
 /// The size of redb's cache; the operating system caches the rest.
 const CACHE_BYTES: usize = 8 << 20;
-/// The file is compacted only if this much, and at least half of it, is unused.
+/// Compaction runs only if it would reclaim at least this many bytes and half of the file.
 const MIN_RECLAIMABLE_BYTES: u64 = 16 << 20;
 
 pub(super) const IN_USE: &str = "another process has it open. Stop that one first";
@@ -30,7 +30,7 @@ type OpenDatabase = dyn Fn(&Path) -> Result<Database> + Send + Sync;
 /// An open database. Reads and writes share it; reopening and compaction need it exclusively.
 pub(super) struct DataFile {
     pub path: PathBuf,
-    /// Device and inode of the file that was opened first.
+    /// The original file's device and inode numbers, used to detect replacement.
     file_id: (u64, u64),
     open_database: Box<OpenDatabase>,
     /// `None` if reopening has failed.
@@ -78,7 +78,7 @@ impl DataFile {
             }
             None => file.write(|tables| {
                 let random = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
-                // The shift leaves room for more commits than there can ever be.
+                // Clear the top two bits, so that the commit counter cannot overflow.
                 tables.set_number(LAST_COMMIT, random >> 2)?;
                 tables.set_number("layout", LAYOUT_VERSION)
             })?,
@@ -86,7 +86,7 @@ impl DataFile {
         Ok(file)
     }
 
-    /// Fails if the path no longer leads to the opened file.
+    /// Fails if the database file has been deleted or replaced.
     pub fn check_path(&self) -> io::Result<()> {
         let change = match std::fs::metadata(&self.path) {
             Ok(metadata) if (metadata.dev(), metadata.ino()) != self.file_id => "replaced",
@@ -126,7 +126,7 @@ impl DataFile {
         let result = self.with_database(|database| {
             let mut transaction = database.begin_write()?;
             transaction.set_durability(Durability::Immediate)?;
-            // Each commit then stores the free space, so that recovery from a crash does not read the whole file.
+            // Persist the allocator state with each commit, so that crash recovery avoids a full scan.
             transaction.set_quick_repair(true);
             let mut tables = Tables::open(&transaction)?;
             let (output, writes) = (write(&mut tables)?, tables.writes);
@@ -244,13 +244,13 @@ mod tests {
 
     #[test]
     fn opening_after_a_crash_does_not_read_the_whole_file() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let (path, crashed) = (folder.path().join("postern.redb"), folder.path().join("crashed.redb"));
+        let dir = tempfile::tempdir().expect("a directory");
+        let (path, crashed) = (dir.path().join("postern.redb"), dir.path().join("crashed.redb"));
         let (file, value) = (DataFile::open(&path).expect("a file"), ByteBuf::from(vec![7; 1 << 20]));
         for number in 0..32 {
             file.write(|tables| tables.put(&Key::new("slot", number), &value, None)).expect("a write");
         }
-        // A copy of the open file has the same content as the file after a crash.
+        // Copying the open file simulates a crash.
         let size = std::fs::copy(&path, &crashed).expect("a copy");
         let (disk, file) = open(&crashed);
         let read = disk.bytes_read.load(Ordering::SeqCst);
@@ -261,8 +261,8 @@ mod tests {
 
     #[test]
     fn writes_resume_after_full_disk_is_freed() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let (disk, file) = open(&folder.path().join("postern.redb"));
+        let dir = tempfile::tempdir().expect("a directory");
+        let (disk, file) = open(&dir.path().join("postern.redb"));
         let set = |number| file.write(|tables| tables.set_number("test", number));
         set(1).expect("a write");
         disk.is_full.store(true, Ordering::SeqCst);

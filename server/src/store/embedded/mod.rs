@@ -31,7 +31,7 @@ use super::error::{OpenError, Result, report_quarantined_job, store_error};
 
 const FILE_NAME: &str = "postern.redb";
 
-/// The maximum number of rows that are removed in one write, so that other writes do not wait long for a sweep.
+/// Maximum number of expired rows deleted per transaction, to bound the latency of other writes.
 const SWEEP_BATCH: usize = 250;
 
 /// The minimum number of free bytes on the disk. The file grows in large steps, and if the disk fills up during a
@@ -40,7 +40,7 @@ const MIN_FREE_BYTES: u64 = 16 << 20;
 
 /// A store in the file `postern.redb`, which only one process can open at a time.
 pub struct EmbeddedStore {
-    // Declared first, so that the writing thread ends before the file is closed.
+    // Drop order matters: the writer thread must exit before the file is closed.
     writer: Writer,
     file: Arc<DataFile>,
     /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
@@ -51,19 +51,19 @@ impl EmbeddedStore {
     /// The version of redb.
     pub const VERSION: &str = env!("REDB_VERSION");
 
-    /// Returns the path of the store in a folder.
-    pub fn path_in(folder: &Path) -> PathBuf {
-        folder.join(FILE_NAME)
+    /// Returns the database file path within `dir`.
+    pub fn path_in(dir: &Path) -> PathBuf {
+        dir.join(FILE_NAME)
     }
 
-    /// Whether a folder has a store.
-    pub fn exists_in(folder: &Path) -> bool {
-        Self::path_in(folder).exists()
+    /// Returns whether `dir` contains a database file.
+    pub fn exists_in(dir: &Path) -> bool {
+        Self::path_in(dir).exists()
     }
 
-    /// Keeps other processes from opening the store, even a corrupt one, until the returned file is dropped.
-    pub(crate) fn lock(folder: &Path) -> Result<std::fs::File, OpenError> {
-        let path = Self::path_in(folder);
+    /// Locks the database file exclusively, even if it is corrupt, until the returned handle is dropped.
+    pub(crate) fn lock(dir: &Path) -> Result<std::fs::File, OpenError> {
+        let path = Self::path_in(dir);
         let open_error =
             |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be locked: {cause}", path.display()));
         let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| open_error(&error))?;
@@ -75,19 +75,19 @@ impl EmbeddedStore {
     }
 
     /// Creates a hard link to the file, so that it survives being replaced. Returns the path of the link.
-    pub(crate) fn preserve(folder: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
-        let preserved = folder.join(format!("{FILE_NAME}.replaced-{}", now.as_millis()));
-        std::fs::hard_link(Self::path_in(folder), &preserved)?;
+    pub(crate) fn preserve(dir: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
+        let preserved = dir.join(format!("{FILE_NAME}.replaced-{}", now.as_millis()));
+        std::fs::hard_link(Self::path_in(dir), &preserved)?;
         Ok(preserved)
     }
 
-    /// Opens `postern.redb` in an existing folder, or creates it, accessible to its owner only.
+    /// Opens `postern.redb` in `dir`, creating the file with mode 0600 if necessary.
     ///
     /// # Errors
     ///
     /// Fails if the file is inaccessible, in use, corrupt or of another layout version.
-    pub fn open(folder: &Path) -> Result<Self, OpenError> {
-        let path = folder.join(FILE_NAME);
+    pub fn open(dir: &Path) -> Result<Self, OpenError> {
+        let path = dir.join(FILE_NAME);
         let open_error =
             |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be opened: {cause}", path.display()));
         let file = DataFile::open(&path).map_err(|error| open_error(&error))?;
@@ -96,17 +96,17 @@ impl EmbeddedStore {
         Ok(Self { writer, file, was_written: AtomicBool::new(false) })
     }
 
-    /// Returns the number of the last commit that has changes for the journal; `None` if it cannot be read.
+    /// Returns the latest journaled commit number, or `None` if it cannot be read.
     pub(crate) fn last_commit(&self) -> Option<u64> {
         self.file.read(|transaction| tables::read_number(&transaction, LAST_COMMIT)).ok().flatten()
     }
 
-    /// Passes all further changes to a change log. Only the first call has an effect.
+    /// Registers `log` to receive all future changes. Only the first call has an effect.
     pub(crate) fn record_changes(&self, log: Box<dyn ChangeLog>) {
         self.writer.change_log.get_or_init(|| log);
     }
 
-    /// Removes rows that have expired by `now`, in small writes. Returns the number of removed rows.
+    /// Deletes expired rows in batches and returns the count.
     ///
     /// # Errors
     ///
@@ -122,7 +122,7 @@ impl EmbeddedStore {
         }
     }
 
-    /// Returns why nothing can be written any more, or `None`. Only a restart helps in that case.
+    /// Returns the unrecoverable error, if any, that prevents writes until a restart.
     pub fn fatal_error(&self) -> Option<String> {
         let exited = || self.writer.has_exited().then(|| "the writer thread has exited".to_owned());
         self.file.check_path().err().map(|error| error.to_string()).or_else(exited)
@@ -139,7 +139,7 @@ impl EmbeddedStore {
         blocking(move || file.compact()).await
     }
 
-    /// Whether no caller has written since the last call of this method.
+    /// Returns `true` if there were no writes since the previous call.
     pub(crate) fn was_idle(&self) -> bool {
         !self.was_written.swap(false, Ordering::Relaxed)
     }
@@ -172,7 +172,7 @@ impl EmbeddedStore {
     }
 
     async fn take_if(&self, key: Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        // A read does not have to wait for the writer.
+        // Check with a read first, to avoid queueing a write for a missing record.
         if self.load(&key, now).await?.is_none() {
             return Ok(None);
         }
@@ -181,9 +181,9 @@ impl EmbeddedStore {
     }
 }
 
-/// Returns the number of free bytes on the disk of a folder, or `None` if the system does not provide it.
-fn free_space(folder: &Path) -> Option<u64> {
-    let disk = nix::sys::statvfs::statvfs(folder).ok()?;
+/// Returns the available bytes on the file system containing `dir`, if known.
+fn free_space(dir: &Path) -> Option<u64> {
+    let disk = nix::sys::statvfs::statvfs(dir).ok()?;
     Some(disk.blocks_available().saturating_mul(disk.fragment_size()))
 }
 
@@ -309,8 +309,7 @@ impl Store for EmbeddedStore {
         self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, now))).await
     }
 
-    /// Checks the store. After a failed write, another write is tried, since only that shows whether the error
-    /// persists.
+    /// Checks the store's health. After a failed write, performs a test write to see whether the error persists.
     async fn ping(&self) -> Result<()> {
         if let Some(reason) = self.fatal_error().or_else(|| free_space(&self.file.path).and_then(low_space_message)) {
             return Err(store_error(reason));
@@ -338,9 +337,9 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn readiness_checks_leave_the_store_idle() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let store = EmbeddedStore::open(folder.path()).expect("a store");
+    async fn readiness_probe_write_does_not_reset_idle_flag() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
         let now = Timestamp::from_secs(1);
         let write = async |slot: &str| {
             let key = Key::new(slot, "probe");

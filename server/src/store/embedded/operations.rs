@@ -1,6 +1,6 @@
-//! The writing operations of the store port, within one transaction.
+//! The embedded store's write operations, each running within a transaction.
 //!
-//! Each reads the rows that it needs before it writes any, so that a corrupt row fails only that operation.
+//! Operations read before they write, so that a corrupt row fails one operation rather than the whole batch.
 
 use std::time::Duration;
 
@@ -61,7 +61,7 @@ impl Tables<'_> {
         self.remove(&row_key::<LoadedRecord>(key)).map(drop)
     }
 
-    /// Returns whether backups contain this row. They may contain an earlier version of a corrupt one.
+    /// Returns whether this row is included in backups. Corrupt rows are assumed to be.
     fn is_backed_up<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<bool> {
         match self.rows.row::<T>(key) {
             Err(Error::CorruptRow(_)) => Ok(true),
@@ -69,7 +69,7 @@ impl Tables<'_> {
         }
     }
 
-    /// Deletes a live record that meets the condition, and returns its value.
+    /// Deletes an unexpired record that matches `expect`, and returns its value.
     pub fn take(&mut self, key: &Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let record = self.rows.live::<LoadedRecord>(key, now)?;
         let Some(record) = record.filter(|record| expect.is_met_by(Some(record.revision))) else { return Ok(None) };
@@ -118,7 +118,7 @@ impl Tables<'_> {
             self.put(count, &state, expires_at)?;
             return Ok((attempt, record));
         }
-        // Times from a clock that was ahead are replaced by those that `Policy::attempt` used.
+        // Persist timestamps that were clamped because the clock moved backwards.
         if let Some(row) = row.filter(|row| state != row.value || row.expires_at > expires_at) {
             self.put(count, &state, row.expires_at.min(expires_at))?;
         }
@@ -150,7 +150,7 @@ impl Tables<'_> {
         let was_backed_up = self.is_backed_up::<LogRange>(log, now)?;
         let range = match self.rows.live::<LogRange>(log, now) {
             Ok(Some(range)) => range,
-            // A corrupt log restarts like an expired one, so that it does not block the writes that it records.
+            // Reset a corrupt log, so that it cannot block the writes being logged.
             Ok(None) | Err(Error::CorruptRow(_)) => self.remove_entries(log, 0..=u64::MAX).map(|()| 0..0)?,
             Err(error) => return Err(error),
         };
@@ -164,7 +164,7 @@ impl Tables<'_> {
         if was_backed_up {
             self.changes.push(Change::Appended(entry));
         } else if is_long_lived(entry.expires_at, now) {
-            // For example the log of a visitor who now has an account: its older entries are in no backup.
+            // The log just became long-lived (e.g. after sign-up), so its older entries are not backed up yet.
             self.journal_entire_log(log, entry.expires_at)?;
         }
         Ok(())
@@ -195,7 +195,7 @@ impl Tables<'_> {
         self.put(&job_key(number), &Job { schedule, leases: 0, value: job.value.into() }, Some(job.expires_at))
     }
 
-    /// Returns the leased job, and the numbers of the corrupt jobs that were quarantined on the way.
+    /// Leases the next due job. Also returns the IDs of any corrupt jobs that were quarantined.
     pub fn lease(&mut self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<(Option<LeasedJob>, Vec<u64>)> {
         let mut quarantined = Vec::new();
         while let Some(schedule @ (_, _, number)) = self.next_due(lane, now)? {

@@ -1,4 +1,4 @@
-//! Reads a snapshot of all rows, in pages.
+//! Paginated scan over a database snapshot.
 
 use std::ops::Bound;
 use std::sync::Arc;
@@ -13,11 +13,11 @@ use super::file::blocking;
 use super::tables::{self, ENTRIES, Error, LAST_COMMIT, LogRange, ROWS, Result, Row, RowValue as _};
 use crate::store::error::report_skipped_value;
 
-/// A page ends after this many visited rows, or after this many bytes of values.
+/// Maximum number of rows and value bytes per scan page.
 const PAGE_ROWS: usize = 10_000;
 const PAGE_BYTES: usize = 1 << 20;
 
-/// Its transaction keeps deleted rows in the file until the scan is dropped.
+/// A snapshot scan. Its read transaction prevents space from being reclaimed until it is dropped.
 #[derive(Clone)]
 pub(super) struct EmbeddedScan {
     transaction: Arc<ReadTransaction>,

@@ -14,25 +14,25 @@ type Bytes = &'static [u8];
 
 /// [`row_key`] → expiry time (8 bytes, big-endian Unix milliseconds) and the value as MessagePack.
 pub(super) const ROWS: TableDefinition<Bytes, Bytes> = TableDefinition::new("rows");
-/// (expiry time, row key) of every row that expires, so that a sweep reads only the rows that it removes.
+/// Expiry index, keyed by (expiry time, row key), so that garbage collection avoids a full scan.
 const EXPIRY: TableDefinition<(i64, Bytes), ()> = TableDefinition::new("expiry");
 /// (row key of a log, sequence number) → entry.
 pub(super) const ENTRIES: TableDefinition<(Bytes, u64), Bytes> = TableDefinition::new("entries");
 const SCHEDULE: TableDefinition<ScheduleKey, ()> = TableDefinition::new("schedule");
-/// Named numbers. Its name and type must never change, because it holds the layout version.
+/// Counters and metadata. This table holds the layout version, so its name and type must never change.
 const NUMBERS: TableDefinition<&str, u64> = TableDefinition::new("numbers");
 
-/// Name of the number of the last commit that has [`Change`]s.
+/// Key of the commit counter, which is incremented by every commit with journaled changes.
 pub(super) const LAST_COMMIT: &str = "commits";
-/// The expiry time of rows that do not expire.
-const NEVER: i64 = i64::MAX;
+/// Sentinel expiry time for rows that never expire.
+const NO_EXPIRY: i64 = i64::MAX;
 
-/// Lane, due time and number of a job.
+/// A job's position in the schedule: (queue priority, due time, job ID).
 pub(super) type ScheduleKey = (u8, i64, u64);
 
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Error {
-    /// One row cannot be decoded; the file itself works.
+    /// A single row cannot be decoded; the database remains usable.
     #[error("corrupt {0} in the embedded store")]
     CorruptRow(&'static str),
     #[error(transparent)]
@@ -47,7 +47,7 @@ impl<E: Into<redb::Error>> From<E> for Error {
 
 pub(super) type Result<T, E = Error> = std::result::Result<T, E>;
 
-/// A change that the journal records. Values that backups leave out, attempt counts and sums are not recorded.
+/// A journaled change. Short-lived values, attempt counters and tallies are not journaled.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {
     Written { key: Key, value: ByteBuf, expires_at: Option<Timestamp> },
@@ -55,15 +55,15 @@ pub enum Change {
     Appended(LogEntry),
 }
 
-/// A type of value that rows hold.
+/// A value type that can be stored in a row.
 pub(super) trait RowValue: Serialize + DeserializeOwned + Send + 'static {
-    /// Names the type in errors. No two names begin with the same letter.
+    /// Type name for error messages. Its first letter is the row tag and must be unique.
     const NAME: &'static str;
-    /// The first byte of the row key, so that one [`Key`] can name a row of each type.
+    /// Row key prefix that gives each value type its own namespace.
     const TAG: u8 = Self::NAME.as_bytes()[0];
 }
 
-/// The times of the events in a sliding window, oldest first.
+/// Event timestamps in a sliding rate limit window, oldest first.
 pub(super) type WindowTimes = Vec<Timestamp>;
 /// The sequence numbers of a log's entries.
 pub(super) type LogRange = Range<u64>;
@@ -97,7 +97,7 @@ impl RowValue for ByteBuf {
     const NAME: &'static str = "quarantined job";
 }
 
-/// Encodes a key unambiguously, as tag, length of the slot, slot and name.
+/// Encodes a store key as type tag, length-prefixed partition (slot) and name.
 pub(super) fn row_key<T: RowValue>(key: &Key) -> Vec<u8> {
     let (slot, name) = (key.slot().as_bytes(), key.name().as_bytes());
     [&[T::TAG][..], &(slot.len() as u64).to_be_bytes(), slot, name].concat()
@@ -119,7 +119,7 @@ impl<T: RowValue> Row<T> {
     pub fn decode(bytes: &[u8]) -> Result<Self> {
         let expiry = expiry_of(bytes).ok_or(Error::CorruptRow(T::NAME))?;
         let value = rmp_serde::from_slice(&bytes[size_of::<i64>()..]).map_err(|_| Error::CorruptRow(T::NAME))?;
-        Ok(Self { value, expires_at: (expiry != NEVER).then(|| Timestamp::from_millis(expiry)) })
+        Ok(Self { value, expires_at: (expiry != NO_EXPIRY).then(|| Timestamp::from_millis(expiry)) })
     }
 
     /// Returns the row unless it has expired.
@@ -132,7 +132,7 @@ fn expiry_of(row: &[u8]) -> Option<i64> {
     row.first_chunk().copied().map(i64::from_be_bytes)
 }
 
-/// Reads [`ROWS`] in either kind of transaction.
+/// Row accessors shared by read and write transactions.
 pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
     /// Returns a row, even if it has expired.
     fn row<T: RowValue>(&self, key: &Key) -> Result<Option<Row<T>>> {
@@ -158,7 +158,7 @@ pub(super) fn read_entries(
     newest_first.map(|entry| Ok(entry?.1.value().to_vec())).collect()
 }
 
-/// Returns a named number. A new file has none.
+/// Reads a counter or metadata value. Returns `None` if it is unset.
 pub(super) fn read_number(transaction: &ReadTransaction, name: &str) -> Result<Option<u64>> {
     match transaction.open_table(NUMBERS) {
         Err(TableError::TableDoesNotExist(_)) => Ok(None),
@@ -166,14 +166,14 @@ pub(super) fn read_number(transaction: &ReadTransaction, name: &str) -> Result<O
     }
 }
 
-/// The tables of a write transaction. Only its methods write to them, which keeps the expiry index and `writes` right.
+/// The open tables of a write transaction. Write through its methods, which maintain the expiry index and `writes`.
 pub(super) struct Tables<'txn> {
     pub rows: Table<'txn, Bytes, Bytes>,
     pub entries: Table<'txn, (Bytes, u64), Bytes>,
     expiry: Table<'txn, (i64, Bytes), ()>,
     schedule: Table<'txn, ScheduleKey, ()>,
     numbers: Table<'txn, &'static str, u64>,
-    /// The number of writes so far. A transaction without any is not committed.
+    /// Number of writes so far. Read-only transactions skip the commit.
     pub writes: u64,
     pub changes: Vec<Change>,
 }
@@ -201,7 +201,7 @@ impl<'txn> Tables<'txn> {
         Ok(())
     }
 
-    /// Increments a named number and returns it.
+    /// Increments a counter and returns the new value.
     pub fn increment(&mut self, name: &str) -> Result<u64> {
         let next = self.number(name)?.unwrap_or(0) + 1;
         self.set_number(name, next)?;
@@ -210,13 +210,14 @@ impl<'txn> Tables<'txn> {
 
     pub fn put<T: RowValue>(&mut self, key: &Key, value: &T, expires_at: Option<Timestamp>) -> Result<()> {
         self.writes += 1;
-        let (key, expiry) = (&*row_key::<T>(key), expires_at.map_or(NEVER, Timestamp::as_millis));
+        let (key, expiry) = (&*row_key::<T>(key), expires_at.map_or(NO_EXPIRY, Timestamp::as_millis));
         let mut row = expiry.to_be_bytes().to_vec();
         rmp_serde::encode::write(&mut row, value).map_err(std::io::Error::other)?;
-        let previous = self.rows.insert(key, row.as_slice())?.and_then(|old| expiry_of(old.value())).unwrap_or(NEVER);
+        let previous =
+            self.rows.insert(key, row.as_slice())?.and_then(|old| expiry_of(old.value())).unwrap_or(NO_EXPIRY);
         if previous != expiry {
             self.expiry.remove((previous, key))?;
-            if expiry != NEVER {
+            if expiry != NO_EXPIRY {
                 self.expiry.insert((expiry, key), ())?;
             }
         }
@@ -233,7 +234,7 @@ impl<'txn> Tables<'txn> {
         Ok(row)
     }
 
-    /// Removes the row that expired first from the expiry index, and returns its key.
+    /// Pops the earliest expired entry from the expiry index and returns its row key.
     pub fn pop_expired(&mut self, now: Timestamp) -> Result<Option<Vec<u8>>> {
         if self.expiry.first()?.is_none_or(|(key, _)| key.value().0 > now.as_millis()) {
             return Ok(None);
@@ -266,11 +267,11 @@ impl<'txn> Tables<'txn> {
         Ok(())
     }
 
-    /// Returns the job that has been due longest, or else one that is postponed by more than [`MAX_POSTPONEMENT`].
+    /// Returns the most overdue job. Jobs scheduled beyond [`MAX_POSTPONEMENT`] (clock skew) also count as due.
     pub fn next_due(&self, lane: Lane, now: Timestamp) -> Result<Option<ScheduleKey>> {
         let between = |from, to| self.schedule.range((lane as u8, from, 0)..=(lane as u8, to, u64::MAX));
-        let too_late = between((now + MAX_POSTPONEMENT).as_millis().saturating_add(1), i64::MAX)?;
-        let next = between(i64::MIN, now.as_millis())?.chain(too_late.rev()).next();
+        let far_future_jobs = between((now + MAX_POSTPONEMENT).as_millis().saturating_add(1), i64::MAX)?;
+        let next = between(i64::MIN, now.as_millis())?.chain(far_future_jobs.rev()).next();
         Ok(next.transpose()?.map(|(key, _)| key.value()))
     }
 }

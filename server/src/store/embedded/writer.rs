@@ -10,7 +10,7 @@ use super::file::DataFile;
 use super::tables::{self, Change, Error, LAST_COMMIT, Tables};
 use crate::store::error::{Result, store_error};
 
-/// The maximum number of operations in one commit. It limits how long the first one waits for the others.
+/// Maximum number of operations per group commit, to bound latency.
 const MAX_BATCH: usize = 256;
 
 /// Receives the changes of each durable commit.
@@ -25,9 +25,9 @@ type Operation = Box<dyn FnOnce(&mut Tables<'_>) -> tables::Result<()> + Send>;
 /// An operation, and the channel for the outcome of its commit.
 type Request = (Operation, oneshot::Sender<Result<()>>);
 
-/// Dropping the writer waits for the queued operations.
+/// Handle to the writer thread. Dropping it waits for queued operations to finish.
 pub(super) struct Writer {
-    // Declared before the thread, which exits when this is dropped.
+    // Drop order matters: closing this channel stops the thread before it is joined.
     queue: mpsc::Sender<Request>,
     _thread: JoinOnDrop,
     pub change_log: Arc<OnceLock<Box<dyn ChangeLog>>>,
@@ -77,7 +77,7 @@ impl Writer {
     }
 }
 
-/// Commits all operations or none, because one that fails must not leave some of its writes.
+/// Commits a batch atomically. If any operation fails, the entire batch is rolled back.
 fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Request>) {
     let (operations, callers): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let committed = file.write(|tables| {
@@ -110,7 +110,7 @@ impl JoinOnDrop {
 
 impl Drop for JoinOnDrop {
     fn drop(&mut self) {
-        // The result only says whether the thread panicked.
+        // A panic in the thread is ignored.
         let _ = self.0.take().map(JoinHandle::join);
     }
 }
@@ -121,8 +121,8 @@ mod tests {
 
     #[tokio::test]
     async fn panicking_operation_fails_only_its_batch() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let file = DataFile::open(&folder.path().join("postern.redb")).expect("a file");
+        let dir = tempfile::tempdir().expect("a directory");
+        let file = DataFile::open(&dir.path().join("postern.redb")).expect("a file");
         let writer = Writer::start(Arc::new(file)).expect("a thread");
         let result = writer.run::<()>(|_| panic!("a bug in an operation")).await;
         assert!(result.is_err(), "caller receives an error");

@@ -1,4 +1,4 @@
-//! Timeouts and options of all Redis clients.
+//! Timeouts and options shared by all Redis clients.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use fred::prelude::{Builder, Client, ClientLike, Config, FredResult, TcpConfig};
 use fred::socket2::TcpKeepalive;
 use fred::types::config::{Options, Server};
 
-/// Short enough to respond with 503 within two seconds.
+/// Redis command timeout, chosen so that requests fail with 503 within two seconds.
 const COMMAND_TIMEOUT: Duration = Duration::from_millis(1_500);
 const CONNECT_POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// TCP keep-alive: the idle time before the first probe, and the time between probes.
@@ -28,19 +28,19 @@ pub(super) fn builder(config: Config) -> Builder {
     builder
 }
 
-/// Returns the options of all commands. No command is sent twice, since one whose response was lost may have run.
-/// `fail_fast` ends commands on a broken connection. `max_attempts` only allows for redirections within a cluster.
+/// Returns the default command options. Commands are never retried, because a lost reply does not mean that they did
+/// not run. `max_attempts` only allows for cluster redirects.
 pub(super) fn options() -> Options {
     Options { max_attempts: Some(3), timeout: Some(COMMAND_TIMEOUT), fail_fast: true, ..Options::default() }
 }
 
-/// Returns the options of a status request to one node of a cluster, or to the only server.
+/// Returns the options for a health probe, optionally pinned to a cluster node.
 pub(super) fn probe_options(cluster_node: Option<Server>) -> Options {
     Options { cluster_node, max_attempts: None, ..options() }
 }
 
-/// Waits until a client has connected. The library reads the client's state before it subscribes to changes. It could
-/// miss a change in between and wait for ever, so it is called again after a pause.
+/// Waits until the client is connected. Polls, because fred's `wait_for_connect` has a race condition that can miss the
+/// notification.
 pub(super) async fn await_connected(client: &Client) -> FredResult<()> {
     loop {
         if let Ok(connected) = tokio::time::timeout(CONNECT_POLL_INTERVAL, client.wait_for_connect()).await {

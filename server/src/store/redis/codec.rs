@@ -9,12 +9,12 @@ use postern_core::rules::throttle::ThrottleState;
 use super::keys::Kind;
 use crate::store::error::Result;
 
-/// How long Redis keeps a value after its expiry, since the clocks of the portal's instances may differ.
+/// Extra TTL added to Redis keys to tolerate clock skew between instances.
 const GRACE_MILLIS: i64 = 60_000;
-/// A hundred years.
+/// Upper bound for TTLs: 100 years.
 const MAX_TTL_MILLIS: i64 = 100 * 365 * 24 * 3_600_000;
-/// The expiry time of values that do not expire.
-const NEVER: i64 = i64::MAX;
+/// Sentinel expiry time for values that never expire.
+const NO_EXPIRY: i64 = i64::MAX;
 
 /// Returns the time to live in milliseconds. It is relative, since the clock of Redis may differ.
 pub(super) fn ttl(expires_at: Timestamp, now: Timestamp) -> i64 {
@@ -41,10 +41,10 @@ pub(super) fn bytes(parts: &[&[u8]]) -> Value {
 }
 
 fn time(time: Option<Timestamp>) -> [u8; 8] {
-    time.map_or(NEVER, Timestamp::as_millis).to_be_bytes()
+    time.map_or(NO_EXPIRY, Timestamp::as_millis).to_be_bytes()
 }
 
-pub(super) fn condition(expect: Expect) -> Value {
+pub(super) fn encode_condition(expect: Expect) -> Value {
     match expect {
         Expect::Absent => "".into(),
         Expect::Anything => "*".into(),
@@ -52,17 +52,17 @@ pub(super) fn condition(expect: Expect) -> Value {
     }
 }
 
-pub(super) fn record(revision: Revision, expires_at: Option<Timestamp>, value: &[u8]) -> Value {
+pub(super) fn encode_record(revision: Revision, expires_at: Option<Timestamp>, value: &[u8]) -> Value {
     bytes(&[&revision.0.to_be_bytes(), &time(expires_at), value])
 }
 
 /// Encodes an attempt count as `attempt.lua` does.
-pub(super) fn attempts(state: ThrottleState, expires_at: Timestamp) -> Value {
+pub(super) fn encode_attempts(state: ThrottleState, expires_at: Timestamp) -> Value {
     bytes(&[&state.failures.to_be_bytes(), &time(Some(state.not_before)), &time(Some(expires_at))])
 }
 
-/// Encodes a log entry or, without the lease count that the script adds, a job.
-pub(super) fn entry(expires_at: Option<Timestamp>, value: &[u8]) -> Value {
+/// Encodes a log entry or job payload. For jobs, the Lua script prepends the lease count.
+pub(super) fn encode_entry(expires_at: Option<Timestamp>, value: &[u8]) -> Value {
     bytes(&[&time(expires_at), value])
 }
 
@@ -70,7 +70,7 @@ pub(super) fn job_name(number: u64) -> String {
     format!("{number:016}")
 }
 
-/// Removes a fixed-width field from the front of a value of this kind.
+/// Consumes the first `N` bytes. `kind` names the value type in the error.
 fn take<const N: usize>(bytes: &mut Vec<u8>, kind: &str) -> Result<[u8; N]> {
     let field = *bytes.first_chunk().ok_or_else(|| corrupt(kind))?;
     bytes.drain(..N);
@@ -83,7 +83,7 @@ fn take_time(bytes: &mut Vec<u8>, kind: &str) -> Result<Timestamp> {
 
 fn take_expiry(bytes: &mut Vec<u8>, kind: &str) -> Result<Option<Timestamp>> {
     let millis = i64::from_be_bytes(take(bytes, kind)?);
-    Ok((millis != NEVER).then(|| Timestamp::from_millis(millis)))
+    Ok((millis != NO_EXPIRY).then(|| Timestamp::from_millis(millis)))
 }
 
 /// Decodes the reply to `GET`. Returns `None` if the value is missing or has expired.
@@ -110,7 +110,7 @@ pub(super) fn decode_record(reply: Option<Vec<u8>>, now: Timestamp) -> Result<Op
     Ok(Some(record))
 }
 
-/// Decodes a log, newest first, with its expiry time, which the newest entry sets. An expired log is empty.
+/// Decodes log entries (newest first) and the log's expiry time. An expired log yields no entries.
 pub(super) fn decode_log(mut entries: Vec<Vec<u8>>, now: Timestamp) -> Result<(Vec<Vec<u8>>, Option<Timestamp>)> {
     let Some((newest, older)) = entries.split_first_mut() else { return Ok((entries, None)) };
     let expires_at = take_expiry(newest, "log")?;

@@ -1,5 +1,4 @@
-//! Opens connections to Redis: to the primary that Sentinel reports, or to the server of the URL. Connections are only
-//! used if all of them reach a primary.
+//! Connects to the Redis primary, either directly or via Sentinel discovery, and verifies its role.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -15,34 +14,34 @@ use super::{dns, node};
 
 const DNS_POLL_INTERVAL: Duration = Duration::from_secs(2);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The number of connections. Each carries many commands at once.
+/// Number of pooled connections. Each connection is multiplexed.
 const POOL_SIZE: usize = 4;
 
-/// Error returned when no connections can be opened.
+/// Error returned when connecting to Redis fails.
 #[derive(Debug)]
 pub(super) enum ConnectError {
-    /// No node responds as a primary. Another attempt may succeed.
+    /// No primary is reachable. Retryable.
     Unavailable(String),
-    /// The node refuses the credentials or the configuration.
-    Refused(String),
+    /// Redis rejected the credentials or configuration.
+    Rejected(String),
 }
 
 impl From<Error> for ConnectError {
     fn from(error: Error) -> Self {
         let fatal_prefixes = ["WRONGPASS", "NOAUTH", "NOPERM", "ERR AUTH", "ERR invalid password", "ERR DB index"];
-        let is_refused = matches!(error.kind(), ErrorKind::Auth | ErrorKind::Config | ErrorKind::Url)
+        let is_fatal = matches!(error.kind(), ErrorKind::Auth | ErrorKind::Config | ErrorKind::Url)
             || fatal_prefixes.iter().any(|prefix| error.details().starts_with(prefix));
-        if is_refused { Self::Refused(error.to_string()) } else { Self::Unavailable(error_message(&error)) }
+        if is_fatal { Self::Rejected(error.to_string()) } else { Self::Unavailable(error_message(&error)) }
     }
 }
 
-/// Returns the message of an error. fred formats I/O errors with `Debug`.
+/// Extracts a readable message, because fred formats I/O errors with `Debug`.
 fn error_message(error: &Error) -> String {
     let message = error.details().rsplit_once(": \"").and_then(|(_, message)| message.strip_suffix("\" }"));
     message.map_or_else(|| error.to_string(), str::to_owned)
 }
 
-/// Opens connections with one configuration.
+/// A factory for Redis connection pools.
 pub(super) struct Connector {
     config: Config,
     sentinels: Option<Sentinels>,
@@ -84,7 +83,7 @@ impl Connector {
         Ok(connected)
     }
 
-    /// Waits until a connection closes or the primary moves, according to Sentinel or else to DNS. Returns the reason.
+    /// Waits until a connection closes, or Sentinel or DNS reports a new primary. Returns the reason.
     pub(super) async fn wait_for_disconnect(&self, connected: &mut ConnectedPool) -> String {
         let wait_for_move = async {
             match &self.sentinels {
@@ -107,7 +106,7 @@ pub(super) struct ConnectedPool {
     pub pool: Pool,
     /// The server, or any node of a cluster.
     pub server: Server,
-    /// The addresses of the server when the connections were opened.
+    /// The server's resolved IP addresses at connection time.
     addresses: Vec<IpAddr>,
     tasks: Vec<ConnectHandle>,
 }
@@ -116,7 +115,7 @@ impl ConnectedPool {
     async fn start(config: &Config) -> FredResult<Self> {
         let mut builder = builder(config.clone());
         if config.server.is_clustered() {
-            // The client of a cluster handles changes of single nodes itself.
+            // Cluster clients reconnect to individual nodes automatically.
             builder.set_policy(ReconnectPolicy::new_exponential(0, 100, 1_000, 2));
         }
         let pool = builder.build_pool(POOL_SIZE)?;

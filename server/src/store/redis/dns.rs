@@ -1,13 +1,13 @@
-//! Detects when the name of the Redis server resolves to other addresses. A managed service may move the name to
-//! another node while the old one keeps running, which no connection would notice.
+//! Detects DNS-based Redis failover. Managed services may repoint the host name while connections to the old node stay
+//! open.
 
 use std::net::IpAddr;
 use std::time::Duration;
 
 use fred::types::config::Server;
 
-/// The number of consecutive look-ups that must find other addresses, since a resolver may alternate during a change.
-const CONFIRMATIONS: u32 = 3;
+/// Consecutive lookups required to confirm an address change, because DNS may flap during propagation.
+const REQUIRED_CONFIRMATIONS: u32 = 3;
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -18,13 +18,13 @@ pub(super) async fn resolve(server: &Server) -> Vec<IpAddr> {
     addresses.map(|address| address.ip()).collect()
 }
 
-/// Waits until the name resolves to none of the addresses in `original`, and returns the reason.
+/// Polls DNS until none of the `original` addresses remain, and returns a message for the log.
 pub(super) async fn wait_for_move<F>(original: &[IpAddr], interval: Duration, resolve: impl Fn() -> F) -> String
 where
     F: Future<Output = Vec<IpAddr>>,
 {
     let mut lookups = 0;
-    while lookups < CONFIRMATIONS {
+    while lookups < REQUIRED_CONFIRMATIONS {
         tokio::time::sleep(interval).await;
         let current = resolve().await;
         let has_moved =
@@ -42,17 +42,17 @@ mod tests {
 
     use super::*;
 
-    /// Returns the number of look-ups until the change was reported, or `None` if it was not.
-    async fn lookups(original: &[&str], answers: &[&[&str]]) -> Option<usize> {
+    /// Returns the number of lookups until the change was reported, or `None` if it was not.
+    async fn lookups(original: &[&str], responses: &[&[&str]]) -> Option<usize> {
         let parse_all =
             |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
         let (calls, exhausted) = (Cell::new(0), Notify::new());
         let resolve = || async {
-            let Some(answer) = answers.get(calls.replace(calls.get() + 1)) else {
+            let Some(response) = responses.get(calls.replace(calls.get() + 1)) else {
                 exhausted.notify_one();
                 return std::future::pending().await;
             };
-            parse_all(answer)
+            parse_all(response)
         };
         let original = parse_all(original);
         tokio::select! {
@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn names_and_addresses_are_resolved() {
+    async fn resolve_accepts_host_names_and_ip_literals() {
         let server = |host: &str| Server::new(host, 6379);
         let local: IpAddr = "127.0.0.1".parse().expect("an address");
         assert!(resolve(&server("localhost")).await.contains(&local));

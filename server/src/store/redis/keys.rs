@@ -1,4 +1,4 @@
-//! The names of keys in Redis: `postern:{slot}:kind:name`, where `postern:` is the configured prefix.
+//! Redis key format: `postern:{slot}:kind:name`, where `postern:` is the configured prefix.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 use postern_core::port::{Key, Lane};
 
-/// The kind of a value, so that one [`Key`] can name a value of each kind.
+/// The value type, which gives each type its own key namespace.
 #[derive(Clone, Copy, Debug)]
 #[repr(u8)]
 pub(super) enum Kind {
@@ -19,7 +19,7 @@ pub(super) enum Kind {
 
 const KINDS: [Kind; 5] = [Kind::Record, Kind::Count, Kind::Window, Kind::Log, Kind::Tally];
 
-/// Names the keys of a store. Several portals can share a Redis if each has a prefix of its own.
+/// Builds and parses Redis key names. Deployments can share a Redis by using different prefixes.
 #[derive(Clone, Debug)]
 pub(super) struct KeyNames(Arc<str>);
 
@@ -41,22 +41,22 @@ impl KeyNames {
         Some((kind, Key::new(slot(hash_tag)?, name)))
     }
 
-    /// Returns the pattern that matches all keys of the store.
+    /// Returns a `SCAN` pattern that matches all of this store's keys.
     pub(super) fn pattern(&self) -> String {
         format!("{}{{*", escape_glob(&self.0))
     }
 
-    /// Returns the pattern of all records with a name. It also matches longer names with the same ending.
-    pub(super) fn pattern_of_records(&self, name: &str) -> String {
+    /// Returns a `SCAN` pattern for records called `name`. It may yield false positives.
+    pub(super) fn record_pattern(&self, name: &str) -> String {
         format!("{}}}:r:{}", self.pattern(), escape_glob(name))
     }
 
-    /// Returns a key of the job queue.
+    /// Returns a Redis key in the job queue namespace.
     pub(super) fn queue(&self, name: &str) -> String {
         format!("{}{{queue}}:{name}", self.0)
     }
 
-    /// Returns the key of a lane's schedule.
+    /// Returns the Redis key of the sorted set that schedules jobs with this priority.
     pub(super) fn schedule(&self, lane: Lane) -> String {
         match lane {
             Lane::Urgent => self.queue("due"),
@@ -77,14 +77,14 @@ fn escape_glob(text: &str) -> String {
     pattern
 }
 
-/// Escapes a slot as a hash tag. A brace would end the tag early, so that two slots could collide. With an empty tag
-/// Redis would hash the whole key, so that keys of one slot would end up on different nodes.
+/// Encodes a store partition (slot) as a Redis Cluster hash tag. Braces are escaped to prevent collisions, and the tag
+/// is never empty, because Redis would then hash the entire key.
 fn hash_tag(slot: &str) -> Cow<'_, str> {
     const RESERVED: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
     if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED).into() }
 }
 
-/// Returns the slot of a hash tag.
+/// Inverse of [`hash_tag`].
 fn slot(hash_tag: &str) -> Option<String> {
     if hash_tag == "%" {
         return Some(String::new());
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slot_with_special_characters_round_trips_as_one_hash_tag() {
+    fn hash_tag_escaping_round_trips_special_characters() {
         let keys = KeyNames::new("postern:");
         let names = ["", "a", "}", "{", "a}b", "%", "%7D"].map(|slot| keys.name(Kind::Record, &Key::new(slot, "x")));
         assert_eq!(

@@ -36,17 +36,16 @@ use self::scan::RedisScan;
 use super::error::{OpenError, Result, report_quarantined_job, store_error};
 use crate::config::RedisSettings;
 
-/// The maximum number of expired jobs that one script removes while it looks for the next job, since a script blocks
-/// Redis.
+/// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
 const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;
 
 /// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
 const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
-/// `postern doctor` reports a higher latency or clock skew.
+/// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
 const MAX_LATENCY: Duration = Duration::from_millis(20);
 const MAX_CLOCK_SKEW_SECS: u64 = 5;
 
-/// A store in Redis 6.2 or later.
+/// A store backed by Redis 6.2 or later.
 #[derive(Clone, Debug)]
 pub struct RedisStore {
     pool: SupervisedPool,
@@ -98,7 +97,7 @@ impl RedisStore {
         nodes.first().and_then(|node| node.get("redis_version")).map(str::to_owned).ok_or_else(unexpected_reply)
     }
 
-    /// Returns what an operator should change about Redis, one sentence each.
+    /// Returns Redis configuration recommendations for `postern doctor`.
     pub(super) async fn advice(&self, now: Timestamp) -> Result<Vec<String>> {
         let (start, time) = (Instant::now(), CustomCommand::new_static("TIME", ClusterHash::Random, false));
         let (secs, _): (u64, u64) = self.pool.check(self.pool.client()?.custom::<_, Value>(time, Vec::new()).await)?;
@@ -117,7 +116,7 @@ impl RedisStore {
         self.pool.check(scripts::run(&self.pool.client()?, script, keys, args).await)
     }
 
-    /// Runs a conditional write of the first key and waits for the replicas. Returns whether the condition held.
+    /// Runs a compare-and-set script on `keys[0]` and waits for replication. Returns `false` on a conflict.
     async fn run_replicated(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<bool> {
         let (client, key) = (self.pool.client()?, keys.first().cloned().unwrap_or_default());
         let reply: i64 = self.pool.check(scripts::run(&client, script, keys, args).await)?;
@@ -125,14 +124,14 @@ impl RedisStore {
         if let 0 | 1 = reply { Ok(reply == 1) } else { Err(unexpected_reply()) }
     }
 
-    /// Waits until the configured number of replicas has the previous writes of this connection to the slot of `key`.
+    /// Sends `WAIT` to the node that owns `key`, and fails if too few replicas acknowledge.
     async fn await_replicas(&self, client: &WithOptions<Client>, key: &str) -> Result<()> {
         let required @ 1.. = self.wait_replicas else { return Ok(()) };
-        // Not marked as a blocking command, so that a connection that does not respond in time is closed.
+        // Marked as non-blocking, so that fred still closes an unresponsive connection.
         let wait = CustomCommand::new_static("WAIT", ClusterHash::Custom(redis_keyslot(key.as_bytes())), false);
-        let reached: u32 = self.pool.check(client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await)?;
-        if reached < required {
-            return Err(StoreError(format!("the write reached {reached} of {required} replicas in time")));
+        let ack_count: u32 = self.pool.check(client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await)?;
+        if ack_count < required {
+            return Err(StoreError(format!("the write reached {ack_count} of {required} replicas in time")));
         }
         Ok(())
     }
@@ -140,10 +139,12 @@ impl RedisStore {
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
         let (kind, bytes, expires_at) = match content {
             Content::Record(record, expires_at) => {
-                (Kind::Record, codec::record(Revision(random()?), expires_at, &record.value), expires_at)
+                (Kind::Record, codec::encode_record(Revision(random()?), expires_at, &record.value), expires_at)
             }
-            Content::Attempts(state, expires_at) => (Kind::Count, codec::attempts(state, expires_at), Some(expires_at)),
-            Content::Sum(sum) => (Kind::Tally, text(sum), None),
+            Content::Attempts(state, expires_at) => {
+                (Kind::Count, codec::encode_attempts(state, expires_at), Some(expires_at))
+            }
+            Content::Sum(sum) => (Kind::Tally, arg(sum), None),
             Content::Log(entries, expires_at) => {
                 for value in entries.into_iter().rev() {
                     self.append(LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at }, now).await?;
@@ -159,12 +160,12 @@ impl RedisStore {
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "most arguments are numbers")]
-fn text(number: impl ToString) -> Value {
+fn arg(number: impl ToString) -> Value {
     Value::from(number.to_string())
 }
 
-fn millis(now: Timestamp) -> Value {
-    text(now.as_millis())
+fn time_arg(now: Timestamp) -> Value {
+    arg(now.as_millis())
 }
 
 fn span_millis(span: Duration) -> i64 {
@@ -174,13 +175,13 @@ fn span_millis(span: Duration) -> i64 {
 /// Returns the arguments of a script that appends to a log: the entry, the last index to keep, and the time to live.
 fn entry_args(entry: &LogEntry, now: Timestamp) -> [Value; 3] {
     let last = i64::try_from(entry.capacity).unwrap_or(i64::MAX).saturating_sub(1);
-    [codec::entry(entry.expires_at, &entry.value), text(last), codec::ttl_arg(entry.expires_at, now)]
+    [codec::encode_entry(entry.expires_at, &entry.value), arg(last), codec::ttl_arg(entry.expires_at, now)]
 }
 
-/// Returns the back-off delay for each failure count, from `free_attempts` until the delay reaches its maximum.
+/// Returns the backoff delay for each failure count, from `free_attempts` until the delay reaches its maximum.
 fn backoff_args(policy: &Policy) -> Vec<Value> {
     (policy.free_attempts..=policy.max_wait_reached_at())
-        .map(|failures| text(span_millis(policy.wait_after(failures))))
+        .map(|failures| arg(span_millis(policy.wait_after(failures))))
         .collect()
 }
 
@@ -204,7 +205,7 @@ impl Store for RedisStore {
         let revision = write.revision.map_or_else(|| random().map(Revision), Ok)?;
         let SideEffects { reset, event, records } = write.effects;
         let record = self.names.name(Kind::Record, &write.key);
-        // The script ignores unused keys, but they must be in the same slot.
+        // Unused script keys need a placeholder in the same cluster hash slot.
         let or_placeholder = |name: Option<String>| name.unwrap_or_else(|| record.clone());
         let mut keys = vec![
             record.clone(),
@@ -212,23 +213,23 @@ impl Store for RedisStore {
             or_placeholder(event.as_ref().map(|event| self.names.name(Kind::Log, &event.log))),
         ];
         let mut args = vec![
-            millis(now),
-            codec::condition(write.expect),
-            codec::record(revision, write.expires_at, &write.value),
+            time_arg(now),
+            codec::encode_condition(write.expect),
+            codec::encode_record(revision, write.expires_at, &write.value),
             codec::ttl_arg(write.expires_at, now),
-            text(u8::from(reset.is_some())),
+            arg(u8::from(reset.is_some())),
         ];
-        args.extend(event.as_ref().map_or([text(""), text(""), text("")], |event| entry_args(event, now)));
+        args.extend(event.as_ref().map_or([arg(""), arg(""), arg("")], |event| entry_args(event, now)));
         for (key, value) in records {
             keys.push(self.names.name(Kind::Record, &key));
-            args.push(value.map_or_else(|| text(""), |value| codec::record(revision, None, &value)));
+            args.push(value.map_or_else(|| arg(""), |value| codec::encode_record(revision, None, &value)));
         }
         let is_written = self.run_replicated(&scripts::WRITE, keys, args).await?;
         Ok(if is_written { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
-        let args = vec![millis(now), codec::condition(expect)];
+        let args = vec![time_arg(now), codec::encode_condition(expect)];
         self.run_replicated(&scripts::DELETE, vec![self.names.name(Kind::Record, key)], args).await
     }
 
@@ -249,8 +250,8 @@ impl Store for RedisStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let expires_at = now + policy.ttl;
-        let mut args = vec![millis(now), text(policy.blocked_at), text(policy.free_attempts)];
-        args.extend([millis(expires_at), text(codec::ttl(expires_at, now))]);
+        let mut args = vec![time_arg(now), arg(policy.blocked_at), arg(policy.free_attempts)];
+        args.extend([time_arg(expires_at), arg(codec::ttl(expires_at, now))]);
         args.extend(backoff_args(policy));
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
@@ -266,12 +267,12 @@ impl Store for RedisStore {
     }
 
     async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
-        let (keys, args) = (vec![self.names.name(Kind::Count, count)], vec![millis(now), text(attempt)]);
+        let (keys, args) = (vec![self.names.name(Kind::Count, count)], vec![time_arg(now), arg(attempt)]);
         self.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
-        let (keys, args) = (vec![self.names.name(Kind::Tally, &tally.key)], vec![text(tally.delta), text(tally.limit)]);
+        let (keys, args) = (vec![self.names.name(Kind::Tally, &tally.key)], vec![arg(tally.delta), arg(tally.limit)]);
         let sum: i64 = self.run(&scripts::TALLY, keys, args).await?;
         Ok(u64::try_from(sum).ok())
     }
@@ -291,10 +292,10 @@ impl Store for RedisStore {
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
         let member = format!("{:016x}", random()?);
         let ttl = codec::ttl(now + window.span, now);
-        let args = vec![millis(now), text(span_millis(window.span)), text(window.limit), text(member), text(ttl)];
-        let (within, number): (i64, i64) =
+        let args = vec![time_arg(now), arg(span_millis(window.span)), arg(window.limit), arg(member), arg(ttl)];
+        let (is_allowed, number): (i64, i64) =
             self.run(&scripts::COUNT, vec![self.names.name(Kind::Window, key)], args).await?;
-        if within == 1 {
+        if is_allowed == 1 {
             return Ok(Count::Within(u32::try_from(number).map_err(|_| unexpected_reply())?));
         }
         Ok(Count::Over(Timestamp::from_millis(number)))
@@ -312,7 +313,7 @@ impl Store for RedisStore {
     }
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
-        let mut args = vec![millis(now)];
+        let mut args = vec![time_arg(now)];
         args.extend(entry_args(&entry, now));
         self.run::<()>(&scripts::APPEND, vec![self.names.name(Kind::Log, &entry.log)], args).await
     }
@@ -327,24 +328,20 @@ impl Store for RedisStore {
         let Some(last) = limit.checked_sub(1) else { return Ok(vec![Vec::new(); logs.len()]) };
         let names = logs.iter().map(|log| self.names.name(Kind::Log, log)).collect();
         let replies: Vec<Vec<Vec<u8>>> =
-            self.run(&scripts::RECENT, names, vec![text(i64::try_from(last).unwrap_or(i64::MAX))]).await?;
+            self.run(&scripts::RECENT, names, vec![arg(i64::try_from(last).unwrap_or(i64::MAX))]).await?;
         replies.into_iter().map(|entries| Ok(codec::decode_log(entries, now)?.0)).collect()
     }
 
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()> {
         let NewJob { lane, value, due, expires_at } = job;
-        let job = codec::entry(Some(expires_at), &value);
-        let args = vec![millis(due), job, text(codec::ttl(expires_at, now)), text(self.names.queue("job:"))];
+        let job = codec::encode_entry(Some(expires_at), &value);
+        let args = vec![time_arg(due), job, arg(codec::ttl(expires_at, now)), arg(self.names.queue("job:"))];
         self.run::<()>(&scripts::ENQUEUE, vec![self.names.schedule(lane), self.names.queue("last")], args).await
     }
 
     async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
-        let mut args = vec![millis(now), millis(until), millis(now + MAX_POSTPONEMENT)];
-        args.extend([
-            text(self.names.queue("job:")),
-            text(MAX_EXPIRED_JOBS_PER_CALL),
-            text(self.names.queue("corrupt:")),
-        ]);
+        let mut args = vec![time_arg(now), time_arg(until), time_arg(now + MAX_POSTPONEMENT)];
+        args.extend([arg(self.names.queue("job:")), arg(MAX_EXPIRED_JOBS_PER_CALL), arg(self.names.queue("corrupt:"))]);
         loop {
             let reply: Vec<Vec<u8>> = self.run(&scripts::LEASE, vec![self.names.schedule(lane)], args.clone()).await?;
             match reply.as_slice() {
@@ -359,11 +356,11 @@ impl Store for RedisStore {
     async fn finish(&self, job: JobId) -> Result<()> {
         let name = codec::job_name(job.number);
         let keys = vec![self.names.schedule(job.lane), self.names.queue("job:") + &name];
-        self.run::<()>(&scripts::FINISH, keys, vec![text(name)]).await
+        self.run::<()>(&scripts::FINISH, keys, vec![arg(name)]).await
     }
 
     async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()> {
-        let args = vec![millis(due), text(codec::job_name(job.number))];
+        let args = vec![time_arg(due), arg(codec::job_name(job.number))];
         self.run::<()>(&scripts::POSTPONE, vec![self.names.schedule(job.lane)], args).await
     }
 

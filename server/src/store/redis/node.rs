@@ -1,4 +1,4 @@
-//! Reads the status that a Redis node reports, and decides whether the node can be used.
+//! Health and configuration checks for Redis nodes.
 
 use std::sync::LazyLock;
 
@@ -15,14 +15,14 @@ use crate::telemetry::RateLimit;
 const MIN_VERSION: [u64; 2] = [6, 2];
 /// The percentage of `maxmemory` at which a warning is logged.
 const MEMORY_WARNING_PERCENT: u64 = 90;
-/// Redis is checked every few seconds; the warning is logged once a minute.
+/// Limits the memory warning to once per minute.
 static MEMORY_WARNINGS: LazyLock<RateLimit> = LazyLock::new(RateLimit::default);
 
 /// The response to `INFO`.
 #[derive(Default)]
 pub(super) struct NodeInfo(String);
 
-/// Returns the primaries of a cluster, sorted, including unavailable ones. A single server is one `None`.
+/// Returns all cluster primaries in sorted order, or `[None]` if Redis is not clustered.
 pub(super) fn primaries(client: &Client) -> Vec<Option<Server>> {
     let Some(routing) = client.cached_cluster_state().filter(|_| client.is_clustered()) else { return vec![None] };
     let mut nodes = routing.unique_primary_nodes();
@@ -30,7 +30,7 @@ pub(super) fn primaries(client: &Client) -> Vec<Option<Server>> {
     nodes.into_iter().map(Some).collect()
 }
 
-/// Requests the status of each primary.
+/// Sends `INFO` to every primary.
 pub(super) async fn read_all(pool: &Pool) -> Vec<FredResult<NodeInfo>> {
     let client = pool.next_connected();
     let read = |node| async move {
@@ -42,7 +42,7 @@ pub(super) async fn read_all(pool: &Pool) -> Vec<FredResult<NodeInfo>> {
     join_all(primaries(client).into_iter().map(read)).await
 }
 
-/// Checks that every connection reaches a primary. A node that refuses to report its role passes, since it responds.
+/// Checks that every connection reaches a primary. Nodes that reject `ROLE` are assumed to be primaries.
 pub(super) async fn check_roles(pool: &Pool) -> Result<(), String> {
     let mut checks = Vec::new();
     for client in pool.clients() {
@@ -68,7 +68,7 @@ fn is_command_rejected(error: &Error) -> bool {
 }
 
 impl NodeInfo {
-    /// Returns a property. `INFO` has one on each line, as `name:value`.
+    /// Returns the value of an `INFO` field.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.0.lines().find_map(|line| line.trim_end().strip_prefix(name)?.strip_prefix(':'))
     }
@@ -77,7 +77,7 @@ impl NodeInfo {
         self.get(name)?.parse().ok()
     }
 
-    /// Returns an error if the portal must not start with this node. Properties that the node hides are not checked.
+    /// Checks the Redis version and eviction policy. Unreported fields are skipped.
     pub(super) fn check_at_startup(&self) -> Result<(), String> {
         self.check_version()?;
         self.check_policy()
@@ -124,8 +124,7 @@ impl NodeInfo {
         Ok(())
     }
 
-    /// Requires the policy `noeviction`. With any other, Redis may delete accounts, counts and used codes when memory
-    /// is short.
+    /// Requires `noeviction`, because other policies may evict accounts, attempt counters and used-code records.
     fn check_policy(&self) -> Result<(), String> {
         match self.get("maxmemory_policy") {
             Some("noeviction") => Ok(()),
@@ -163,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn redis_before_6_2_is_refused_by_its_version() {
+    fn redis_older_than_6_2_is_rejected() {
         for (version, is_supported) in
             [("6.0.16", false), ("5.0.14", false), ("2.8", false), ("6.2.0", true), ("7.0.15", true), ("10.0.1", true)]
         {
@@ -183,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn durable_redis_with_a_replica_needs_no_advice() {
+    fn only_misconfigured_redis_yields_recommendations() {
         let durable = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:1 maxmemory:9";
         assert_eq!(node(durable).advice(), [""; 0]);
         assert_eq!(node("").advice(), [""; 0], "hidden properties are ignored");

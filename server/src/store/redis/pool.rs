@@ -15,14 +15,14 @@ use super::connector::{ConnectError, ConnectedPool, Connector};
 use super::{codec, node};
 use crate::store::error::{Result, store_error};
 
-/// With the command timeout, a failure is detected within two seconds.
+/// Together with the command timeout, this bounds failure detection to two seconds.
 const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
 const RETRY_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The connections, or the reason why there are none.
+/// The connection pool, or the last connection error.
 type State = Result<Pool, String>;
 
-/// A handle to the connections. Dropping the last one stops the supervisor and closes them.
+/// A handle to the connection pool. Dropping the last handle stops the supervisor and disconnects.
 #[derive(Clone)]
 pub(super) struct SupervisedPool {
     state: watch::Receiver<State>,
@@ -61,14 +61,14 @@ impl SupervisedPool {
         Ok(self.get()?.next_connected().with_options(&options()))
     }
 
-    /// Returns the first open connection. Loads share it, because pipelined commands cost less.
+    /// Returns the first connected client. Reads share it to benefit from pipelining.
     pub fn shared_client(&self) -> Result<WithOptions<Client>> {
         let pool = self.get()?;
         let open = pool.clients().iter().find(|client| client.is_connected());
         Ok(open.unwrap_or_else(|| pool.next()).with_options(&options()))
     }
 
-    /// Converts the error of a reply, and wakes the supervisor if it shows that the node is demoted or not ready.
+    /// Converts a Redis error, and wakes the supervisor if the node was demoted or is not ready.
     pub fn check<T>(&self, reply: FredResult<T>) -> Result<T> {
         reply.map_err(|error| {
             if ["READONLY", "MASTERDOWN", "LOADING"].iter().any(|code| error.details().contains(code)) {
@@ -79,7 +79,7 @@ impl SupervisedPool {
     }
 }
 
-/// Hides the configuration of the clients, which contains the password.
+/// Omits the client configuration, which contains the password.
 impl std::fmt::Debug for SupervisedPool {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("SupervisedPool").finish_non_exhaustive()
@@ -96,23 +96,23 @@ async fn connect_at_startup(connector: &Connector, wait: Duration) -> Result<Con
                     tracing::warn!(%reason, wait_seconds = wait.as_secs(), "Redis is not available; trying again");
                 }
             }
-            Err(ConnectError::Unavailable(reason) | ConnectError::Refused(reason)) => return Err(reason),
+            Err(ConnectError::Unavailable(reason) | ConnectError::Rejected(reason)) => return Err(reason),
         }
         sleep(RETRY_INTERVAL).await;
     }
 }
 
 async fn supervise(connector: &Connector, mut current: ConnectedPool, state: &watch::Sender<State>, wake: &Notify) {
-    // A cluster client reconnects to single nodes itself. The heartbeat lets it notice a failure before a request does.
+    // Cluster clients reconnect automatically; the heartbeat only speeds up failure detection.
     while current.pool.is_clustered() {
-        let reason = failed_heartbeat(&current.pool, &Notify::new()).await;
+        let reason = wait_for_heartbeat_failure(&current.pool, &Notify::new()).await;
         tracing::debug!(%reason, "Redis cluster node unavailable");
     }
     loop {
         let pool = current.pool.clone();
         let reason = tokio::select! {
             reason = connector.wait_for_disconnect(&mut current) => reason,
-            reason = failed_heartbeat(&pool, wake) => reason,
+            reason = wait_for_heartbeat_failure(&pool, wake) => reason,
         };
         tracing::warn!(%reason, "Redis connections dropped");
         let _ = state.send(Err(reason));
@@ -120,7 +120,7 @@ async fn supervise(connector: &Connector, mut current: ConnectedPool, state: &wa
         current = loop {
             match connector.connect().await {
                 Ok(connected) => break connected,
-                Err(ConnectError::Unavailable(reason) | ConnectError::Refused(reason)) => _ = state.send(Err(reason)),
+                Err(ConnectError::Unavailable(reason) | ConnectError::Rejected(reason)) => _ = state.send(Err(reason)),
             }
             sleep(RETRY_INTERVAL).await;
         };
@@ -130,7 +130,7 @@ async fn supervise(connector: &Connector, mut current: ConnectedPool, state: &wa
 }
 
 /// Checks all connections periodically and when woken, until a check fails. Returns the reason.
-async fn failed_heartbeat(pool: &Pool, wake: &Notify) -> String {
+async fn wait_for_heartbeat_failure(pool: &Pool, wake: &Notify) -> String {
     loop {
         let _ = timeout(HEARTBEAT_INTERVAL, wake.notified()).await;
         if let Err(reason) = node::check_roles(pool).await {

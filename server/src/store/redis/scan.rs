@@ -1,4 +1,4 @@
-//! Scans all keys of Redis in pages, so that other commands are not delayed.
+//! Iterates over the store incrementally with `SCAN`, so that Redis is not blocked.
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface, ListInterface};
@@ -13,11 +13,11 @@ use super::pool::SupervisedPool;
 use super::{client, codec, node};
 use crate::store::error::{Result, report_skipped_value, store_error};
 
-/// The number of keys that Redis visits in one step.
+/// The `COUNT` hint for `SCAN`.
 const PAGE_SIZE: u32 = 500;
 const MAX_CONCURRENT_READS: usize = 32;
 
-/// A scan of all primaries, one after the other. It fails rather than miss one.
+/// Scans each primary in turn. Fails if the cluster topology changes during the scan.
 pub(super) struct RedisScan {
     pool: SupervisedPool,
     names: KeyNames,
@@ -71,7 +71,7 @@ impl Scan for RedisScan {
             return Err(store_error("the primaries changed during the scan"));
         }
         let pattern = match &self.scope {
-            Scope::Named(name) => self.names.pattern_of_records(name),
+            Scope::Named(name) => self.names.record_pattern(name),
             Scope::Everything => self.names.pattern(),
         };
         let client = clients.next_connected().with_options(&Options { cluster_node, ..client::options() });

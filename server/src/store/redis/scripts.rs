@@ -27,7 +27,7 @@ pub(super) static LEASE: LazyLock<Script> = script!("lease.lua");
 pub(super) static FINISH: LazyLock<Script> = script!("finish.lua");
 pub(super) static POSTPONE: LazyLock<Script> = script!("postpone.lua");
 
-/// Runs a script by its hash, or by its text if Redis has not cached it.
+/// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached.
 pub(super) async fn run<R: FromValue>(
     client: &WithOptions<Client>,
     script: &Script,

@@ -1,8 +1,8 @@
-//! Redis Sentinel: finds the primary and detects fail-overs at their beginning.
+//! Redis Sentinel support: primary discovery and early failover detection.
 //!
-//! A planned fail-over promotes a replica seconds before the old primary stops accepting writes, and these writes are
-//! lost. The sentinel that leads the fail-over announces it first. Therefore every event of a fail-over closes the
-//! connections, and none are opened while a sentinel reports a fail-over in progress.
+//! In a planned failover, the old primary keeps accepting writes for a few seconds after a replica is promoted, and
+//! those writes are lost. Connections are therefore closed as soon as a sentinel announces a failover, and are not
+//! reopened until it completes.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
@@ -21,25 +21,25 @@ use super::client::{await_connected, builder};
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often sentinels are polled in case an event was missed.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The channels on which a sentinel announces the beginning and the end of a fail-over.
-const EVENTS: [&str; 5] =
+/// Sentinel pub/sub channels for failover events.
+const FAILOVER_CHANNELS: [&str; 5] =
     ["+try-failover", "+elected-leader", "+failover-state-*", "+promoted-slave", "+switch-master"];
-/// The maximum number of sentinels: those in the URL and those that they report.
+/// Maximum number of sentinel connections, both configured and discovered.
 const MAX_SENTINELS: usize = 16;
 
 /// The primary according to the sentinels.
 pub(super) enum Primary {
     At(Server),
-    /// A fail-over is in progress.
+    /// A failover is in progress.
     FailingOver,
-    /// No sentinel reports a primary, for this reason.
+    /// The primary could not be determined; contains the error message.
     Unknown(String),
 }
 
 /// The sentinels of one Redis service.
 pub(super) struct Sentinels {
     service: String,
-    /// The configuration of a connection to a sentinel, without its address.
+    /// Connection settings shared by all sentinels.
     config: Config,
     nodes: Mutex<BTreeMap<(String, u16), Sentinel>>,
     events: broadcast::Sender<String>,
@@ -99,7 +99,7 @@ impl Sentinels {
         let subscribe_task = client.on_reconnect(move |_| {
             let subscriber = subscriber.clone();
             async move {
-                let _: FredResult<()> = subscriber.psubscribe(EVENTS.to_vec()).await;
+                let _: FredResult<()> = subscriber.psubscribe(FAILOVER_CHANNELS.to_vec()).await;
                 Ok(())
             }
         });
@@ -122,7 +122,7 @@ impl Sentinels {
         nodes.values().map(|sentinel| sentinel.client.clone()).collect()
     }
 
-    /// Returns the primary that is reported by the sentinel with the latest fail-over.
+    /// Returns the current primary, according to the sentinel with the highest configuration epoch.
     pub(super) async fn primary(&self) -> Primary {
         let clients = self.clients();
         let connections = clients.iter().map(|client| Box::pin(await_connected(client)));
@@ -148,7 +148,7 @@ impl Sentinels {
         }
     }
 
-    /// Connects to sentinels that are not in the URL, since only the one that leads a fail-over announces it in time.
+    /// Discovers and connects to the remaining sentinels, because only the leader announces a failover early enough.
     pub(super) async fn add_reported_sentinels(&self) {
         for client in self.clients() {
             let Ok(others) = self.query::<Vec<HashMap<String, String>>>(&client, "SENTINELS").await else { continue };
@@ -167,7 +167,7 @@ impl Sentinels {
         client.with_options(&options).custom(sentinel, vec![subcommand.to_owned(), self.service.clone()]).await
     }
 
-    /// Waits until `from` is not the primary any more or a fail-over has begun, and returns the reason. Sentinels that
+    /// Waits until `from` is not the primary any more or a failover has begun, and returns the reason. Sentinels that
     /// do not respond are ignored.
     pub(super) async fn wait_for_move(&self, from: &Server) -> String {
         let mut events = self.events.subscribe();

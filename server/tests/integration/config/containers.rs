@@ -4,7 +4,7 @@ use std::process::Command;
 
 use postern::config::{Config, ConfigSources, SETTINGS, Secrecy};
 
-use crate::config::{Folder, HASH, KEY, load, load_error, load_errors, postern, variables};
+use crate::config::{HASH, KEY, TestDir, load, load_error, load_errors, postern, variables};
 
 #[test]
 fn service_link_variables_are_ignored_and_listed() {
@@ -39,7 +39,7 @@ fn service_link_variables_are_ignored_and_listed() {
 
 #[test]
 fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
-    let folder = Folder::new();
+    let dir = TestDir::new();
     let secrets = [
         ("POSTERN_MASTER_KEY", KEY),
         ("POSTERN_SMTP_URL", "smtps://ada:hunter2@mail.example.org"),
@@ -49,17 +49,17 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
     ];
     let secret_count = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).count();
     assert_eq!(secrets.len(), secret_count, "every secret setting is covered");
-    let rest = [("POSTERN_MAIL_FROM", "mfa@example.org"), ("POSTERN_ADMIN_USER", "root")];
+    let other_settings = [("POSTERN_MAIL_FROM", "mfa@example.org"), ("POSTERN_ADMIN_USER", "root")];
     let files: Vec<(String, String)> = secrets
         .iter()
         .map(|(name, secret)| {
-            let path = folder.file(&name.to_lowercase(), &format!("{secret}\n"));
+            let path = dir.file(&name.to_lowercase(), &format!("{secret}\n"));
             (format!("{name}_FILE"), path.to_string_lossy().into_owned())
         })
         .collect();
     let to_sources = |pairs: &[(String, String)]| {
         let mut merged: Vec<(&str, &str)> = pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        merged.extend(rest);
+        merged.extend(other_settings);
         variables(&merged)
     };
     let config = Config::load(&to_sources(&files)).expect("a valid configuration");
@@ -81,7 +81,7 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
             "{errors:#?}"
         );
         for (path, expected) in
-            [("/nowhere/secret", "cannot read"), (folder.file("empty", " \n").to_str().expect("UTF-8"), "is empty")]
+            [("/nowhere/secret", "cannot read"), (dir.file("empty", " \n").to_str().expect("UTF-8"), "is empty")]
         {
             let mut invalid = files.clone();
             invalid.retain(|other| other != file);
@@ -95,32 +95,32 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
 #[test]
 fn secret_files_readable_by_others_are_reported() {
     use std::os::unix::fs::PermissionsExt as _;
-    let folder = Folder::new();
-    let secret = folder.file("redis", "redis://:hunter2@redis.example.org\n");
-    let settings = folder
+    let dir = TestDir::new();
+    let secret = dir.file("redis", "redis://:hunter2@redis.example.org\n");
+    let settings = dir
         .file("p.toml", "[smtp]\nurl = \"smtps://ada:hunter2@mail.example.org\"\n[mail]\nfrom = \"mfa@example.org\"\n");
-    let key = folder.file("master.key", KEY);
-    let tls_key = folder.file("key.pem", "");
+    let key = dir.file("master.key", KEY);
+    let tls_key = dir.file("key.pem", "");
     let mut sources = variables(&[
         ("POSTERN_REDIS_URL_FILE", &secret.to_string_lossy()),
-        ("POSTERN_DATA_DIR", &folder.0.to_string_lossy()),
+        ("POSTERN_DATA_DIR", &dir.0.to_string_lossy()),
         ("POSTERN_PUBLIC_ORIGIN", "https://localhost:3000"),
         ("POSTERN_TLS_CERTIFICATE_FILE", "certificate.pem"),
         ("POSTERN_TLS_KEY_FILE", &tls_key.to_string_lossy()),
     ]);
     sources.file = Some(settings.clone());
     let config = Config::load(&sources).expect("a valid configuration");
-    for (mode, open) in [(0o644, 4), (0o640, 4), (0o600, 0), (0o400, 0)] {
+    for (mode, exposed_count) in [(0o644, 4), (0o640, 4), (0o600, 0), (0o400, 0)] {
         for path in [&secret, &settings, &key, &tls_key] {
             std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode)).expect("permissions are set");
         }
-        assert_eq!(config.exposed_secret_files().len(), open, "{mode:o}");
+        assert_eq!(config.exposed_secret_files().len(), exposed_count, "{mode:o}");
     }
-    let harmless = ConfigSources { file: Some(folder.file("q.toml", "totp.skew = 0\n")), ..variables(&[]) };
-    let data_dir = ("POSTERN_DATA_DIR".to_owned(), folder.0.join("none").to_string_lossy().into_owned());
-    let harmless = ConfigSources { variables: vec![data_dir], ..harmless };
+    let without_secrets = ConfigSources { file: Some(dir.file("q.toml", "totp.skew = 0\n")), ..variables(&[]) };
+    let data_dir = ("POSTERN_DATA_DIR".to_owned(), dir.0.join("none").to_string_lossy().into_owned());
+    let without_secrets = ConfigSources { variables: vec![data_dir], ..without_secrets };
     assert!(
-        Config::load(&harmless).expect("a valid configuration").exposed_secret_files().is_empty(),
+        Config::load(&without_secrets).expect("a valid configuration").exposed_secret_files().is_empty(),
         "no secret in it"
     );
 }
@@ -188,8 +188,8 @@ fn missing_ca_certificates_are_not_reported_as_an_invalid_url() {
 
 #[test]
 fn secret_file_must_be_a_regular_file() {
-    let folder = Folder::new();
-    let pipe = folder.file("pipe", "").with_file_name("fifo");
+    let dir = TestDir::new();
+    let pipe = dir.file("pipe", "").with_file_name("fifo");
     assert!(Command::new("mkfifo").arg(&pipe).status().expect("mkfifo is installed").success());
     for path in [pipe.to_string_lossy().as_ref(), "/dev/null", "/tmp"] {
         let message = load_error(&[("POSTERN_MASTER_KEY_FILE", path)]);
@@ -197,7 +197,7 @@ fn secret_file_must_be_a_regular_file() {
     }
 }
 
-/// Cargo passes these variables on to the program that `cargo run` starts, which refuses unknown names of its own.
+/// `cargo run` passes `rustc-env` variables to the server, which rejects unknown `POSTERN_*` variables.
 #[test]
 fn build_script_sets_no_postern_variables() {
     assert!(!include_str!("../../../build.rs").contains("rustc-env=POSTERN_"));

@@ -1,9 +1,9 @@
-//! The settings of the gate, and its file of rules.
+//! Forward auth settings and the rules file.
 
 use postern_app::gate::RemoteUser;
 use postern_core::rules::gate::Method;
 
-use super::{Folder, KEY, assert_errors_match, load, load_errors, variables};
+use super::{KEY, TestDir, assert_errors_match, load, load_errors, variables};
 
 const RULES: &str = r#"
 [[rule]]
@@ -19,7 +19,7 @@ fresh = "10m"
 who = ["ada@example.org", "@example.net", "group:staff"]
 "#;
 
-/// Returns the settings of a gate with this rules file.
+/// Returns forward auth settings that load rules from `file`.
 fn settings(file: &str) -> [(&'static str, &str); 6] {
     [
         ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
@@ -32,9 +32,9 @@ fn settings(file: &str) -> [(&'static str, &str); 6] {
 }
 
 #[test]
-fn rules_are_read_in_their_order() {
-    let folder = Folder::new();
-    let file = folder.file("gate.toml", RULES);
+fn rules_are_loaded_in_file_order() {
+    let dir = TestDir::new();
+    let file = dir.file("gate.toml", RULES);
     let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").gate;
     assert_eq!((gate.rules.iter().count(), gate.remote_user), (2, RemoteUser::Id));
     let access =
@@ -50,8 +50,8 @@ fn rules_are_read_in_their_order() {
 
 #[test]
 fn all_rule_errors_are_reported_with_line_numbers() {
-    let folder = Folder::new();
-    let file = folder.file(
+    let dir = TestDir::new();
+    let file = dir.file(
         "gate.toml",
         "[[rule]]\nhosts = [\"https://a.example.org\", \"a.example.org\"]\npaths = [\"admin\", \"/a/../b\"]\nlevel = 4\n\
          [[rule]]\nhosts = []\nmethods = [\"get\"]\nallow = \"all\"\nwho = [\"ada\", \"group:a b\"]\n\
@@ -85,20 +85,20 @@ fn all_rule_errors_are_reported_with_line_numbers() {
 
 #[test]
 fn unreachable_rule_is_rejected() {
-    let folder = Folder::new();
+    let dir = TestDir::new();
     let rules = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n[[rule]]\nhosts = \"a.example.org\"\npaths = \"/admin\"\nlevel = 3\n";
-    let file = folder.file("gate.toml", rules);
+    let file = dir.file("gate.toml", rules);
     let errors = load_errors(&variables(&settings(&file.to_string_lossy())));
     assert!(errors.len() == 1 && errors[0].starts_with("rule 2 (") && errors[0].contains("line 4)"), "{errors:#?}");
     assert!(errors[0].contains("rule 1 before it covers all of it"), "{errors:#?}");
 }
 
 #[test]
-fn invalid_gate_settings_and_uncovered_hosts_are_reported() {
-    let folder = Folder::new();
+fn invalid_gate_settings_and_hosts_outside_cookie_domains_are_rejected() {
+    let dir = TestDir::new();
     let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\n\
                  [[rule]]\nhosts = \"c.example.com\"\nallow = \"public\"\n";
-    let file = folder.file("gate.toml", rules);
+    let file = dir.file("gate.toml", rules);
     let file = file.to_string_lossy();
     let errors_with = |name: &str, value: &str| {
         let mut settings = settings(&file).to_vec();

@@ -41,8 +41,8 @@ fn quorum_max_shares_accepts_2_to_255() {
 
 #[test]
 fn unused_vaults_expire_only_if_configured() {
-    let unused = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.unused_vault_ttl);
+    let load_ttl = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.unused_vault_ttl);
     assert_eq!(load(&[]).expect("a valid configuration").unused_vault_ttl, None);
-    assert_eq!(unused("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
+    assert_eq!(load_ttl("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
     assert!(load_error(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
 }

@@ -18,7 +18,7 @@ use postern_core::rules::sign_up::SignUp;
 const KEY: &str = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY=";
 const HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$AdweBLwcflnNX2HVW8i1Mtu7frrn4Ki7h/rYSGuU7Is";
 
-/// Asserts that each entry of `expected` has an error that contains all its parts, and that there are no others.
+/// Asserts that there is one error per `expected` entry, containing all of the entry's substrings.
 #[track_caller]
 fn assert_errors_match(errors: &[String], expected: &[&[&str]]) {
     for parts in expected {
@@ -28,15 +28,15 @@ fn assert_errors_match(errors: &[String], expected: &[&[&str]]) {
     assert_eq!(errors.len(), expected.len(), "{errors:#?}");
 }
 
-/// A temporary folder, removed on drop.
-struct Folder(PathBuf);
+/// A temporary directory, removed on drop.
+struct TestDir(PathBuf);
 
-impl Folder {
+impl TestDir {
     fn new() -> Self {
         static NEXT: AtomicU32 = AtomicU32::new(0);
         let name = format!("config-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
         let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
-        std::fs::create_dir_all(&path).expect("a folder");
+        std::fs::create_dir_all(&path).expect("a directory");
         Self(path)
     }
 
@@ -47,7 +47,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TestDir {
     fn drop(&mut self) {
         let _ = std::fs::remove_dir_all(&self.0);
     }
@@ -66,7 +66,7 @@ fn load_errors(sources: &ConfigSources) -> Vec<String> {
     Config::load(sources).expect_err("an invalid configuration").0
 }
 
-/// Returns the only error of a configuration.
+/// Asserts that loading fails with exactly one error, and returns it.
 fn load_error(pairs: &[(&str, &str)]) -> String {
     let mut errors = load_errors(&variables(pairs));
     assert_eq!(errors.len(), 1, "{errors:#?}");
@@ -74,7 +74,7 @@ fn load_error(pairs: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn defaults_give_a_demo_on_localhost() {
+fn default_config_is_demo_mode_on_localhost() {
     let config = load(&[]).expect("valid defaults");
     assert!(config.is_demo());
     assert_eq!(config.address.to_string(), "127.0.0.1:3000");
@@ -86,8 +86,8 @@ fn defaults_give_a_demo_on_localhost() {
 
 #[test]
 fn precedence_is_flag_then_environment_then_file_then_default() {
-    let folder = Folder::new();
-    let file = folder.file("p.toml", "[portal]\nname = \"File\"\n[totp]\nskew = 0\n[support]\ncontact = \"Room 7\"\n");
+    let dir = TestDir::new();
+    let file = dir.file("p.toml", "[portal]\nname = \"File\"\n[totp]\nskew = 0\n[support]\ncontact = \"Room 7\"\n");
     let mut sources = variables(&[("POSTERN_PORTAL_NAME", "Variable"), ("POSTERN_SUPPORT_CONTACT", "Room 8")]);
     sources.file = Some(file);
     sources.flags = vec![("portal.name", "Flag".to_owned())];
@@ -102,8 +102,8 @@ fn precedence_is_flag_then_environment_then_file_then_default() {
 }
 
 fn load_file(text: &str, sources: ConfigSources) -> Result<Config, ConfigErrors> {
-    let folder = Folder::new();
-    Config::load(&ConfigSources { file: Some(folder.file("p.toml", text)), ..sources })
+    let dir = TestDir::new();
+    Config::load(&ConfigSources { file: Some(dir.file("p.toml", text)), ..sources })
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn empty_sign_up_list_allows_nobody() {
 }
 
 #[test]
-fn toml_integers_keep_their_value_in_every_notation() {
+fn toml_integers_parse_in_every_radix() {
     for number in ["256", "+2_56", "0x100", "0o400", "0b1_0000_0000"] {
         let config = load_file(&format!("limits.connections = {number}"), variables(&[])).expect(number);
         assert_eq!(config.max_connections, 256, "{number}");
@@ -130,7 +130,7 @@ fn toml_integers_keep_their_value_in_every_notation() {
 }
 
 #[test]
-fn empty_values_wrong_types_and_patterns_in_the_file_are_rejected() {
+fn config_file_rejects_empty_values_wrong_types_and_wildcards() {
     for (text, expected) in [
         ("require_second_factor = ''", "is empty"),
         ("clients.gateway_key_file = ''", "is empty"),
@@ -149,7 +149,7 @@ fn empty_values_wrong_types_and_patterns_in_the_file_are_rejected() {
 }
 
 #[test]
-fn front_page_offers_sign_in_unless_the_walkthrough_is_chosen() {
+fn front_page_defaults_to_sign_in_and_is_configurable() {
     let front = |pairs: &[(&str, &str)]| load(pairs).expect("a valid configuration").front;
     assert_eq!(front(&[]), FrontPage::SignIn);
     assert_eq!(front(&[("POSTERN_PORTAL_FRONT", "walkthrough")]), FrontPage::Walkthrough);
@@ -168,7 +168,7 @@ fn default_origin_uses_the_listen_port() {
 
 #[test]
 fn all_errors_are_reported_with_key_and_source() {
-    let folder = Folder::new();
+    let dir = TestDir::new();
     let mut sources = variables(&[
         ("POSTERN_ADRESS", "127.0.0.1:1"),
         ("POSTERN_LOG", "inof"),
@@ -176,7 +176,7 @@ fn all_errors_are_reported_with_key_and_source() {
         ("POSTERN_MASTER_KEY", "c2hvcnQ="),
     ]);
     sources.flags = vec![("public_origin", "https://mfa.example.org/portal".to_owned())];
-    sources.file = Some(folder.file(
+    sources.file = Some(dir.file(
         "p.toml",
         "adress = \"x\"\n\n[totp]\nskew = 2\nstep = 30\n[portal]\nname = 1.5\n[smtp]\nurl = \"smtp://mail.example.org\"\n[meil]\nfrom = \"x\"\n",
     ));
@@ -200,10 +200,10 @@ fn all_errors_are_reported_with_key_and_source() {
 
 #[test]
 fn missing_or_malformed_config_file_is_rejected() {
-    let folder = Folder::new();
+    let dir = TestDir::new();
     let message = load_error(&[("POSTERN_CONFIG", "/nowhere/postern.toml")]);
     assert!(message.starts_with("config (environment POSTERN_CONFIG): cannot read /nowhere/postern.toml"), "{message}");
-    let file = Some(folder.file("p.toml", "address = \"127.0.0.1:1\"\nlog = info\n"));
+    let file = Some(dir.file("p.toml", "address = \"127.0.0.1:1\"\nlog = info\n"));
     let errors = load_errors(&ConfigSources { file, ..ConfigSources::default() });
     assert!(errors[0].starts_with("syntax (") && errors[0].contains("p.toml line 2)"), "{errors:#?}");
 }
@@ -240,8 +240,8 @@ fn secrets_are_redacted_from_output_and_errors() {
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
     ];
     let config = load(&secrets).expect("a valid configuration");
-    let shown = format!("{config:?} {}", config.effective());
-    assert!(!shown.contains("hunter2") && !shown.contains(KEY) && !shown.contains("argon2id"), "{shown}");
+    let output = format!("{config:?} {}", config.effective());
+    assert!(!output.contains("hunter2") && !output.contains(KEY) && !output.contains("argon2id"), "{output}");
     assert_eq!(config.effective().matches("(set)").count(), 5);
     for (name, value) in [
         ("POSTERN_MASTER_KEY", "hunter2hunter2"),
@@ -257,8 +257,8 @@ fn secrets_are_redacted_from_output_and_errors() {
 
 #[test]
 fn admin_requires_both_user_and_strong_password_hash() {
-    let neither = load(&[]).expect("valid defaults");
-    assert!(neither.admin.is_none() && neither.metrics_address.is_none() && neither.gateway_key.is_none());
+    let defaults = load(&[]).expect("valid defaults");
+    assert!(defaults.admin.is_none() && defaults.metrics_address.is_none() && defaults.gateway_key.is_none());
     let both = [("POSTERN_ADMIN_USER", "root"), ("POSTERN_ADMIN_PASSWORD_HASH", HASH)];
     let admin = load(&both).expect("a valid configuration").admin.expect("an admin");
     assert!(admin.user == "root" && admin.password.matches(b"correct horse"));
@@ -286,16 +286,16 @@ fn metrics_address_must_be_valid_and_differ_from_listen_address() {
 }
 
 #[test]
-fn address_in_use_error_names_the_setting() {
-    let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
-    let taken = taken.local_addr().map(|address| (address.to_string(), taken)).expect("bound");
+fn address_in_use_error_includes_setting_name() {
+    let occupied = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
+    let occupied = occupied.local_addr().map(|address| (address.to_string(), occupied)).expect("bound");
     for (address, metrics, setting) in
-        [("127.0.0.1:0", &*taken.0, "metrics.address"), (&taken.0, "127.0.0.1:0", "postern: address")]
+        [("127.0.0.1:0", &*occupied.0, "metrics.address"), (&occupied.0, "127.0.0.1:0", "postern: address")]
     {
         let output = postern(&["serve"], &[("POSTERN_METRICS_ADDRESS", metrics), ("POSTERN_ADDRESS", address)]);
         let message = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.status.code(), Some(1));
-        assert!(message.contains(&format!("{setting} {}: Address already in use", taken.0)), "{message}");
+        assert!(message.contains(&format!("{setting} {}: Address already in use", occupied.0)), "{message}");
         assert!(message.contains("choose another one"), "{message}");
         assert!(!String::from_utf8_lossy(&output.stdout).contains("ready"));
     }
@@ -317,8 +317,8 @@ const fn counting_entropy() -> CountingEntropy {
 #[test]
 fn generated_master_key_is_private_and_never_overwritten() {
     use std::os::unix::fs::PermissionsExt as _;
-    let folder = Folder::new();
-    let data_dir = folder.0.join("new/data");
+    let dir = TestDir::new();
+    let data_dir = dir.0.join("new/data");
     let config = load(&[("POSTERN_DATA_DIR", &data_dir.to_string_lossy())]).expect("a valid configuration");
     let entropy = counting_entropy();
     for _ in 0..2 {
@@ -327,7 +327,7 @@ fn generated_master_key_is_private_and_never_overwritten() {
     }
     let mode = std::fs::metadata(data_dir.join("master.key")).expect("the key file exists").permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
-    assert_eq!(std::fs::read_dir(&data_dir).expect("the folder").count(), 1, "no temporary file remains");
+    assert_eq!(std::fs::read_dir(&data_dir).expect("the directory").count(), 1, "no temporary file remains");
 
     std::fs::write(data_dir.join("master.key"), "spoilt").expect("written");
     assert!(config.master_keys(&entropy).expect_err("refused").to_string().contains("key 1 is not base64"));
@@ -335,22 +335,22 @@ fn generated_master_key_is_private_and_never_overwritten() {
 }
 
 #[test]
-fn processes_that_start_at_once_agree_on_the_master_key() {
-    let folder = Folder::new();
-    let config = load(&[("POSTERN_DATA_DIR", &folder.0.to_string_lossy())]).expect("a valid configuration");
+fn concurrent_startups_generate_a_single_master_key() {
+    let dir = TestDir::new();
+    let config = load(&[("POSTERN_DATA_DIR", &dir.0.to_string_lossy())]).expect("a valid configuration");
     let entropy = counting_entropy();
     let keys = std::thread::scope(|scope| {
-        let starts: Vec<_> = (0..8).map(|_| scope.spawn(|| config.master_keys(&entropy).expect("keys"))).collect();
-        starts.into_iter().map(|start| start.join().expect("no panic")).collect::<Vec<_>>()
+        let threads: Vec<_> = (0..8).map(|_| scope.spawn(|| config.master_keys(&entropy).expect("keys"))).collect();
+        threads.into_iter().map(|start| start.join().expect("no panic")).collect::<Vec<_>>()
     });
     assert!(keys.iter().all(|other_keys| other_keys == &keys[0]));
 }
 
 #[test]
-fn given_master_keys_come_newest_first_from_the_environment_or_a_file() {
-    let folder = Folder::new();
+fn master_keys_load_in_order_from_environment_or_file() {
+    let dir = TestDir::new();
     let other = "QkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkI=";
-    let file = folder.file("keys", &format!("{other}\n{KEY}\n"));
+    let file = dir.file("keys", &format!("{other}\n{KEY}\n"));
     let count_and_newest = |pairs: &[(&str, &str)]| {
         let keys = load(pairs).expect("a valid configuration").master_keys(&counting_entropy()).expect("keys");
         (keys.len(), keys[0].expose()[0])
@@ -383,22 +383,22 @@ fn every_setting_except_secrets_has_a_flag() {
 }
 
 fn postern(args: &[&str], variables: &[(&str, &str)]) -> Output {
-    let folder = Folder::new();
+    let dir = TestDir::new();
     let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
-    command.args(args).env_clear().envs(variables.iter().copied()).current_dir(&folder.0);
+    command.args(args).env_clear().envs(variables.iter().copied()).current_dir(&dir.0);
     command.output().expect("the program runs")
 }
 
 #[test]
 fn check_config_prints_effective_settings_or_exits_1_with_all_errors() {
-    let right = postern(&["check-config", "--totp-skew", "0"], &[("POSTERN_MASTER_KEY", KEY)]);
-    let message = String::from_utf8_lossy(&right.stdout);
-    assert_eq!(right.status.code(), Some(0));
+    let valid = postern(&["check-config", "--totp-skew", "0"], &[("POSTERN_MASTER_KEY", KEY)]);
+    let message = String::from_utf8_lossy(&valid.stdout);
+    assert_eq!(valid.status.code(), Some(0));
     assert!(message.contains("[flag --totp-skew]") && message.contains("(set)") && !message.contains(KEY), "{message}");
 
-    let wrong = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
-    let message = String::from_utf8_lossy(&wrong.stderr);
-    assert_eq!(wrong.status.code(), Some(1));
+    let invalid = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
+    let message = String::from_utf8_lossy(&invalid.stderr);
+    assert_eq!(invalid.status.code(), Some(1));
     assert!(
         message.contains("2 configuration errors") && message.contains("totp.skew") && message.contains("log_format"),
         "{message}"
@@ -418,7 +418,7 @@ fn usage_error_exits_2_and_help_exits_0() {
 }
 
 #[test]
-fn only_the_help_of_serve_lists_settings() {
+fn settings_are_listed_only_in_serve_help() {
     for (command, lists_settings) in [("serve", true), ("--help", false), ("backup", false), ("accounts", false)] {
         let help = cli::parse(["postern", command, "--help"]).err().expect("help is an error").to_string();
         assert_eq!(help.contains("--smtp-url"), lists_settings, "{help}");
@@ -453,8 +453,8 @@ fn acme_requires_a_valid_contact_address() {
         ("POSTERN_SMTP_URL", "smtps://mail.example.org"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
     ];
-    let load = |more: (&str, &str)| {
-        let pairs = common.into_iter().chain([more]);
+    let load = |extra: (&str, &str)| {
+        let pairs = common.into_iter().chain([extra]);
         let variables = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         Config::load(&ConfigSources { variables, ..ConfigSources::default() })
     };

@@ -1,4 +1,4 @@
-//! `postern hash-password`, on a terminal and without.
+//! `postern hash-password`, with and without a TTY.
 
 use std::io::{BufReader, Read, Write as _};
 use std::process::{Command, Stdio};

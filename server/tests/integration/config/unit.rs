@@ -1,4 +1,4 @@
-//! Checks the systemd unit in `deploy/` against the server's timeouts and needs.
+//! Checks the restart policy, limits and timeouts of the systemd unit in `deploy/`.
 
 use std::collections::HashMap;
 use std::path::PathBuf;
@@ -10,7 +10,7 @@ fn unit(text: &str) -> HashMap<String, String> {
 }
 
 #[test]
-fn systemd_unit_restarts_for_ever_and_leaves_time_to_stop() {
+fn systemd_unit_always_restarts_and_allows_graceful_shutdown() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../deploy/postern.service");
     let unit = unit(&std::fs::read_to_string(path).expect("a unit"));
     let assert_directive =

@@ -14,17 +14,17 @@ pub mod forms {
     pub const SEND: &str = "/forms/sign-in/send";
     pub const CHECK: &str = "/forms/sign-in/check";
     pub const RESEND: &str = "/forms/sign-in/resend";
-    pub const ANOTHER: &str = "/forms/sign-in/another";
+    pub const SWITCH_EMAIL: &str = "/forms/sign-in/another";
     pub const TOTP: &str = "/forms/sign-in/totp";
     pub const RECOVERY: &str = "/forms/sign-in/recovery";
-    pub const OUT: &str = "/forms/sign-out";
+    pub const SIGN_OUT: &str = "/forms/sign-out";
     pub const STEP_UP: &str = "/forms/step-up/totp";
     pub const STEP_UP_SEND: &str = "/forms/step-up/email/send";
     pub const STEP_UP_CHECK: &str = "/forms/step-up/email";
     pub const KEEP: &str = "/forms/account/keep";
     pub const RENAME: &str = "/forms/account/rename";
     pub const REMOVE: &str = "/forms/account/remove";
-    pub const END_ONE: &str = "/forms/account/end-session";
+    pub const END_SESSION: &str = "/forms/account/end-session";
     pub const END_OTHERS: &str = "/forms/account/end-others";
     pub const NEW_CODES: &str = "/forms/account/recovery-codes";
     pub const KEEP_CODES: &str = "/forms/account/keep-codes";
@@ -34,7 +34,7 @@ pub mod forms {
     pub const DELETE: &str = "/forms/account/delete";
 }
 
-/// The codes that an address was sent so far, oldest first.
+/// Returns the codes emailed to `address` so far, oldest first.
 pub fn codes_sent_to(app: &TestApp, address: &str) -> Vec<String> {
     let code_in_subject = |subject: &str| {
         let is_code = |word: &&str| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit());
@@ -44,7 +44,7 @@ pub fn codes_sent_to(app: &TestApp, address: &str) -> Vec<String> {
     emails.filter_map(|email| code_in_subject(&email.subject)).collect()
 }
 
-/// Waits for the code that `address` receives after its first `before` codes.
+/// Waits for the next code emailed to `address`, skipping the first `before` codes.
 pub async fn wait_for_code(app: &TestApp, address: &str, before: usize) -> String {
     loop {
         let emails = app.mail.received().len();
@@ -91,14 +91,14 @@ pub async fn pass_email_step(app: &TestApp, browser: &mut Browser, address: &str
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 
-/// Signs a new browser in by email code alone, creating the account if necessary.
+/// Returns a new browser signed in with only an email code, creating the account if necessary.
 pub async fn signed_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
     pass_email_step(app, &mut browser, address).await.page(200, "Your account");
     browser
 }
 
-/// Somebody with an account and an authenticator app.
+/// A signed-in test user with TOTP enrolled.
 pub struct Owner {
     pub browser: Browser,
     pub phone: Phone,
@@ -144,7 +144,7 @@ pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
 pub async fn session_count(browser: &mut Browser) -> usize {
     let page = browser.open("/account").await;
     page.page(200, "Your account");
-    1 + page.attributes(&format!("form[action='{}'] input[name='session']", forms::END_ONE), "value").len()
+    1 + page.attributes(&format!("form[action='{}'] input[name='session']", forms::END_SESSION), "value").len()
 }
 
 pub async fn is_signed_in(browser: &Browser, id: &str) -> bool {
@@ -155,7 +155,7 @@ pub async fn is_signed_in(browser: &Browser, id: &str) -> bool {
     response.status == 200
 }
 
-/// Returns the factors that the session API lists.
+/// Returns the enrolled factors from `/api/v1/session`.
 pub async fn factors(browser: &mut Browser) -> Vec<Value> {
     let session = browser.api_get("/session").await.expect(200);
     session["factors"].as_array().expect("a list").clone()
@@ -178,7 +178,7 @@ pub fn issued_session_id(response: &TestResponse) -> Option<String> {
     ids.next()
 }
 
-/// Ten new recovery codes, from the page that shows them once.
+/// Generates and activates ten new recovery codes, and returns them.
 pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
     let page = browser.open("/account").await;
     let result_page = browser.post(&page, forms::NEW_CODES, &[]).await;

@@ -76,14 +76,14 @@ on_each_store! {
 
         app.advance(721);
         let page = other.open("/account").await;
-        other.submit(&page, forms::OUT, &[]).await;
+        other.submit(&page, forms::SIGN_OUT, &[]).await;
         assert_eq!(other.device(), Some(device.as_str()), "signing out does not forget the browser");
         pass_email_step(&app, &mut other, ADA).await.page(200, "Confirm your second factor");
         let code = owner.next_code(&app);
         let page = other.open("/sign-in").await;
         other.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
         assert_ne!(other.device(), Some(device.as_str()), "it is renewed at each sign-in");
-        // Emails are sent in order, so a later one proves that none is still queued.
+        // Emails are sent in order, so receiving the next notification proves that the last sign-in sent none.
         app.advance(721);
         let third = owner.sign_in_again(&app, ADA).await;
         crate::http::accounts::wait_for_emails(&app, ADA, NEW_BROWSER_SUBJECT, initial_count + 2).await;
@@ -96,7 +96,7 @@ on_each_store! {
         let owner = Owner::sign_up(&app, ADA).await;
         let initial_count = notification_count(&app);
         let device_id = owner.browser.device().expect("a device cookie").to_owned();
-        let mut signed_in_so_far = 0;
+        let mut sign_in_count = 0;
         for forged in [UNKNOWN_DEVICE_ID, "", "x", "not a device", "%00", &format!("{device_id}="), &device_id[1..], &device_id.to_lowercase()] {
             app.advance(721);
             let mut browser = app.browser();
@@ -109,8 +109,8 @@ on_each_store! {
             let code = owner.next_code(&app);
             let page = browser.open("/sign-in").await;
             browser.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
-            signed_in_so_far += 1;
-            crate::http::accounts::wait_for_emails(&app, ADA, NEW_BROWSER_SUBJECT, initial_count + signed_in_so_far).await;
+            sign_in_count += 1;
+            crate::http::accounts::wait_for_emails(&app, ADA, NEW_BROWSER_SUBJECT, initial_count + sign_in_count).await;
         }
     }
 
@@ -131,11 +131,11 @@ on_each_store! {
         assert_eq!(factors(&mut grace).await.len(), 1);
     }
 
-    async fn known_browser_is_exempt_from_email_rate_limit_used_up_by_others(backend: Backend) {
+    async fn known_browser_bypasses_exhausted_email_rate_limit(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let page = owner.browser.open("/account").await;
-        owner.browser.submit(&page, forms::OUT, &[]).await;
+        owner.browser.submit(&page, forms::SIGN_OUT, &[]).await;
         for _ in 0..6 {
             let mut other = app.browser();
             other.get("/sign-in").await;
@@ -144,13 +144,13 @@ on_each_store! {
         crate::http::accounts::wait_for_code(&app, ADA, 4).await;
         let mut other = app.browser();
         other.get("/sign-in").await;
-        let refused = other.post_form(forms::SEND, &[("address", ADA)]).await;
-        let page = other.follow(refused).await;
+        let rejected = other.post_form(forms::SEND, &[("address", ADA)]).await;
+        let page = other.follow(rejected).await;
         assert!(page.has_form(forms::SEND) && page.flash_message().is_some(), "the network is rate limited");
         other.set_device_id(UNKNOWN_DEVICE_ID);
         app.advance(30);
-        let refused = other.post_form(forms::SEND, &[("address", ADA)]).await;
-        assert!(other.follow(refused).await.has_form(forms::SEND), "a forged device cookie is not exempt");
+        let rejected = other.post_form(forms::SEND, &[("address", ADA)]).await;
+        assert!(other.follow(rejected).await.has_form(forms::SEND), "a forged device cookie is not exempt");
         pass_email_step(&app, &mut owner.browser, ADA).await.page(200, "Confirm your second factor");
     }
 }

@@ -10,10 +10,10 @@ use testkit::prometheus::Scrape;
 
 use crate::http::accounts::{ADA, Owner, codes_sent_to, forms};
 
-/// Has the same length as [`ADA`].
+/// An email address without an account. Same length as [`ADA`], so that response sizes are comparable.
 const UNKNOWN_ADDRESS: &str = "abe.tyler@example.org";
 
-/// How many times a known address is compared with an unknown one.
+/// Number of known/unknown email address pairs to compare.
 const ROUNDS: usize = 4;
 
 async fn open_sign_in(app: &TestApp) -> Browser {
@@ -65,26 +65,26 @@ on_each_store! {
         testkit::own_process!();
         let app = app_with_metrics(backend).await;
         Owner::sign_up(&app, ADA).await;
-        let mut calls_of_pairs = Vec::new();
+        let mut all_calls = Vec::new();
         for pair in 0..ROUNDS {
-            // Stays under the rate limits.
+            // Let the email rate limits reset.
             app.advance(725);
             let mut addresses = [ADA, UNKNOWN_ADDRESS];
             addresses.rotate_left(pair % 2);
-            let (mut responses, mut calls_of_pair) = (Vec::new(), Vec::new());
+            let (mut responses, mut pair_calls) = (Vec::new(), Vec::new());
             for address in addresses {
                 let (calls, (response, page)) = count_store_calls(&app, submit_address(&app, address)).await;
                 assert_eq!((response.status, response.location().as_deref()), (303, Some("/sign-in")));
                 page.page(200, "Enter the code from the email");
                 assert!(!calls.is_empty());
                 responses.push((observable_parts(&response, address), observable_parts(&page, address)));
-                calls_of_pair.push(calls);
+                pair_calls.push(calls);
             }
             assert_eq!(responses[0], responses[1]);
-            calls_of_pairs.push(calls_of_pair);
+            all_calls.push(pair_calls);
         }
         // Background polling for the shared log filter may add store calls to some pairs.
-        assert!(calls_of_pairs.iter().any(|pair| pair[0] == pair[1]), "{calls_of_pairs:?}");
+        assert!(all_calls.iter().any(|pair| pair[0] == pair[1]), "{all_calls:?}");
     }
 
     async fn wrong_code_gets_same_response_for_known_and_unknown_addresses(backend: Backend) {
@@ -109,7 +109,7 @@ on_each_store! {
         assert_eq!(codes_sent_to(&app, UNKNOWN_ADDRESS).len(), 1);
     }
 
-    async fn limits_are_the_same_for_known_and_unknown_addresses(backend: Backend) {
+    async fn rate_limits_are_equal_for_known_and_unknown_addresses(backend: Backend) {
         let app = TestApp::open(backend).await;
         Owner::sign_up(&app, ADA).await;
         app.advance(3600);

@@ -17,7 +17,7 @@ use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, verify_totp};
 use crate::http::test_portal::TestPortal;
 
-/// More calls than a sign-in makes.
+/// Upper bound on the number of store calls per sign-in.
 const MAX_CALLS: usize = 40;
 
 /// Starts a sign-in and returns the emailed code.
@@ -48,7 +48,7 @@ async fn pending_browser(portal: &TestPortal) -> Browser {
     browser
 }
 
-/// Returns whether the sign-in succeeded, which it may even if its notification failed. Otherwise asserts a 503.
+/// Returns `true` if the sign-in succeeded. Otherwise asserts a 503 caused by the injected failure.
 #[track_caller]
 fn sign_in_succeeded(response: &TestResponse, triggered: bool, context: &str) -> bool {
     if response.status == 303 {
@@ -90,7 +90,7 @@ async fn store_failure_during_totp_sign_in_creates_at_most_one_session() {
                 assert_eq!(repeated.location().as_deref(), Some("/account"), "{context}");
                 assert_eq!(session_count(&mut first).await, 2, "{context}");
             } else {
-                // The code is consumed. If the reply to the id rotation was lost, the old id is invalid too.
+                // The code was consumed. The failed request may also have rotated the session id, hence the 401.
                 assert!(
                     repeated.status == 401 || repeated.location().as_deref() == Some("/sign-in"),
                     "{context}: {repeated:?}"
@@ -126,7 +126,7 @@ async fn store_failure_during_sign_up_allows_retry_with_new_code() {
                 break;
             }
             assert!(!is_signed_in(&browser, browser.session_id()).await, "{context}");
-            // The address reservation of an unfinished sign-up expires after ten minutes.
+            // An unfinished sign-up reserves the email address for ten minutes. Let the reservation expire.
             portal.clock.advance(Duration::from_secs(721));
             let mut new_browser = portal.browser().await;
             let code = request_code(&portal, &mut new_browser).await;
@@ -158,7 +158,7 @@ async fn redis_outage_during_sign_in_consumes_no_code() {
     owner.browser.get("/account").await.page(503, "The service is temporarily unavailable");
     app.redis().start_again();
     until("the store is back", async || at_totp_step.get("/sign-in").await.status == 200).await;
-    assert_eq!(session_count(&mut owner.browser).await, 1, "nothing was opened meanwhile");
+    assert_eq!(session_count(&mut owner.browser).await, 1, "no session was created");
     let page = at_totp_step.open("/sign-in").await;
     at_totp_step.submit(&page, forms::TOTP, &[("code", &totp)]).await.page(200, "Your account");
     let page = at_email_step.open("/sign-in").await;

@@ -18,7 +18,7 @@ const FORM: &str = "application/x-www-form-urlencoded";
 const XSS_PAYLOAD: &str = "<script>alert(1)</script>";
 
 /// Account forms and their fields.
-const FIELDS: [(&str, &[&str]); 20] = [
+const FORM_FIELDS: [(&str, &[&str]); 20] = [
     (forms::SEND, &["address"]),
     (forms::CHECK, &["code"]),
     (forms::TOTP, &["code"]),
@@ -32,7 +32,7 @@ const FIELDS: [(&str, &[&str]); 20] = [
     (forms::STEP_UP_CHECK, &["code"]),
     (forms::RENAME, &["factor", "name"]),
     (forms::REMOVE, &["factor"]),
-    (forms::END_ONE, &["session"]),
+    (forms::END_SESSION, &["session"]),
     (forms::ADDRESS_SEND, &["address"]),
     (forms::ADDRESS_CHECK, &["code"]),
     (forms::DELETE, &["address"]),
@@ -41,10 +41,10 @@ const FIELDS: [(&str, &[&str]); 20] = [
     ("/forms/session/begin", &["sign-in"]),
 ];
 
-const WITHOUT_FIELDS: [&str; 7] = [
+const FIELDLESS_FORMS: [&str; 7] = [
     forms::RESEND,
-    forms::ANOTHER,
-    forms::OUT,
+    forms::SWITCH_EMAIL,
+    forms::SIGN_OUT,
     forms::STEP_UP_SEND,
     forms::END_OTHERS,
     "/forms/account/address/resend",
@@ -58,7 +58,7 @@ async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl 
 }
 
 #[track_caller]
-fn assert_refused(response: &TestResponse, context: &str) {
+fn assert_rejected(response: &TestResponse, context: &str) {
     assert!((400..500).contains(&response.status), "{context}: {response:?}");
     assert_eq!(response.header("content-type"), Some("text/html; charset=utf-8"), "{context}");
     assert!(response.texts("h1").len() == 1 && !response.body.contains(XSS_PAYLOAD), "{context}: {}", response.body);
@@ -81,7 +81,7 @@ on_each_store! {
         owner.refresh(&app).await;
         let mut pending_browser = pending_sign_in(&app, ADA).await;
         let before = account_state(&mut owner.browser).await;
-        for (path, fields) in FIELDS {
+        for (path, fields) in FORM_FIELDS {
             let [joined_fields, field_name] = [fields.join("=x&"), fields.concat()];
             for browser in [&mut owner.browser, &mut pending_browser] {
                 let long = format!("{joined_fields}={}", "1".repeat(1_000_000));
@@ -89,12 +89,12 @@ on_each_store! {
                 for content_type in ["application/json", "text/plain", "multipart/form-data; boundary=x", ""] {
                     let response = send(browser, path, content_type, format!("{joined_fields}=x")).await;
                     assert_eq!(response.status, 415, "{path} {content_type}");
-                    assert_refused(&response, path);
+                    assert_rejected(&response, path);
                 }
                 for field in fields.iter().filter(|field| !["keep", "sign-in"].contains(field)) {
                     for body in [format!("{field}=1&{field}=2"), format!("{field}=%ff")] {
                         let response = send(browser, path, FORM, body.clone()).await;
-                        assert_refused(&response, &format!("{path} {body}"));
+                        assert_rejected(&response, &format!("{path} {body}"));
                     }
                 }
                 for body in [b"\xff\xfe=1".to_vec(), [field_name.as_bytes(), b"=\xff\xfe"].concat(), [field_name.as_bytes(), b"=\xed\xa0\x80"].concat()] {
@@ -103,13 +103,13 @@ on_each_store! {
                 }
             }
         }
-        for path in WITHOUT_FIELDS {
+        for path in FIELDLESS_FORMS {
             for content_type in ["application/json", "text/plain", ""] {
                 let response = send(&mut owner.browser, path, content_type, "x=1").await;
                 assert_eq!(response.status, 415, "{path} {content_type}");
-                assert_refused(&response, path);
+                assert_rejected(&response, path);
             }
-            assert_refused(&send(&mut owner.browser, path, FORM, "x".repeat(1_000_000)).await, path);
+            assert_rejected(&send(&mut owner.browser, path, FORM, "x".repeat(1_000_000)).await, path);
         }
         assert_eq!(account_state(&mut owner.browser).await, before);
         assert!(is_signed_in(&other, other.session_id()).await);
@@ -123,15 +123,15 @@ on_each_store! {
         let before = account_state(&mut owner.browser).await;
         let long = "x".repeat(60_000);
         for wrong in ["", " ", "\u{0}", "a\u{0}b", "a\r\nb: c", "①②③④⑤⑥", XSS_PAYLOAD, "' OR 1=1", "../../etc/passwd", "null", "[]", "{}", &long] {
-            for (path, fields) in FIELDS.into_iter().filter(|(path, _)| *path != "/forms/session/begin") {
+            for (path, fields) in FORM_FIELDS.into_iter().filter(|(path, _)| *path != "/forms/session/begin") {
                 // Some of these values are valid factor names.
                 let is_valid_name = path == forms::RENAME && !wrong.trim().is_empty() && wrong.len() <= 40 && !wrong.contains(char::is_control);
-                let typed: Vec<(&str, &str)> = fields
+                let inputs: Vec<(&str, &str)> = fields
                     .iter()
                     .filter(|_| !is_valid_name)
                     .map(|field| (*field, if *field == "factor" && path == forms::RENAME { id.as_str() } else { wrong }))
                     .collect();
-                let response = owner.browser.post_form(path, &typed).await;
+                let response = owner.browser.post_form(path, &inputs).await;
                 assert_eq!(response.status, 303, "{path} {wrong:?}: {response:?}");
                 assert!(response.cookies().is_empty(), "{path} {wrong:?}");
                 let page = owner.browser.follow(response).await;
@@ -155,7 +155,7 @@ on_each_store! {
         for (factor, session) in [(UNKNOWN_ID, UNKNOWN_ID), (id.as_str(), handle.as_str())] {
             let mut outcome = Vec::new();
             let rename = [("factor", factor), ("name", "Mine")];
-            for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::END_ONE, &[("session", session)])] {
+            for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::END_SESSION, &[("session", session)])] {
                 let response = grace.browser.post_form(path, fields).await;
                 let location = response.location();
                 let page = grace.browser.follow(response).await;
@@ -184,14 +184,14 @@ on_each_store! {
             let mut browsers = [app.browser(), owner.browser.clone(), visitor(&app).await];
             browsers[0].get("/sign-in").await;
             for browser in &mut browsers {
-                for path in [forms::SEND, forms::CHECK, forms::TOTP, forms::ANOTHER, forms::STEP_UP, forms::RENAME, forms::DELETE, forms::KEEP, forms::NEW_CODES] {
+                for path in [forms::SEND, forms::CHECK, forms::TOTP, forms::SWITCH_EMAIL, forms::STEP_UP, forms::RENAME, forms::DELETE, forms::KEEP, forms::NEW_CODES] {
                     let body = format!("next={target}&return={target}&then={target}&address=x&sign-in={target}");
                     let path = format!("{path}?next={target}&__path={target}");
                     let request = browser.request(Method::POST, &path).header(CONTENT_TYPE, FORM).body(body);
                     let request = request.header("sec-fetch-site", "same-origin").header(REFERER, target);
                     let response = browser.send(request).await;
-                    let to = response.location();
-                    assert!(to.as_deref().is_none_or(|to| to.starts_with('/') && !to.contains("evil") && !to.contains("__err")), "{path}: {response:?}");
+                    let location = response.location();
+                    assert!(location.as_deref().is_none_or(|location| location.starts_with('/') && !location.contains("evil") && !location.contains("__err")), "{path}: {response:?}");
                     assert!(response.status == 303 || response.status == 200, "{path}: {response:?}");
                 }
             }

@@ -31,12 +31,12 @@ pub async fn assert_page(browser: &mut Browser, path: &str, heading: &str) -> Te
     page
 }
 
-async fn assert_redirects(browser: &mut Browser, path: &str, to: &str) {
+async fn assert_redirects(browser: &mut Browser, path: &str, target: &str) {
     for method in [Method::HEAD, Method::GET] {
         let response = browser.send(browser.request(method, path)).await;
         assert_eq!(
             (response.status, response.location().as_deref(), response.body.as_str()),
-            (303, Some(to), ""),
+            (303, Some(target), ""),
             "{path}"
         );
         assert_headers(&response, path);
@@ -92,7 +92,7 @@ on_each_store! {
         assert_redirects(&mut pending_browser, "/account", "/sign-in").await;
     }
 
-    async fn report_link_asks_first_and_then_suspends_the_factor(backend: Backend) {
+    async fn not_me_link_suspends_factor_after_confirmation(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let path = emailed_link(&app, ADA, "A factor was added").await;
@@ -101,15 +101,15 @@ on_each_store! {
         let page = assert_page(&mut reader, &path, "Was this you?").await;
         assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from the operator of this portal."), "{}", page.text());
         owner.browser.get("/account").await.page(200, "Your account");
-        let done = reader.submit(&page, "/forms/not-me", &[]).await;
-        assert!(done.text().contains("One session and all sign-ins in progress were ended."), "{}", done.text());
+        let result_page = reader.submit(&page, "/forms/not-me", &[]).await;
+        assert!(result_page.text().contains("One session and all sign-ins in progress were ended."), "{}", result_page.text());
         owner.browser.get("/account").await.page(401, "You are signed out");
         assert_page(&mut reader, &format!("{}x", &path[..path.len() - 4]), "This link no longer works").await;
         assert_page(&mut reader, &path, "This link has already been used").await;
         pass_email_step(&app, &mut reader, ADA).await.page(200, "You need a recovery link");
     }
 
-    async fn sign_in_page_mentions_sign_up_only_if_it_is_open(backend: Backend) {
+    async fn sign_in_page_mentions_sign_up_only_when_enabled(backend: Backend) {
         let app = TestApp::open(backend).await;
         let page = app.browser().open("/sign-in").await;
         assert!(page.text().contains("No account yet? Signing in creates one."), "{}", page.text());
@@ -123,11 +123,11 @@ on_each_store! {
         let mut browser = app.browser();
         let (page, _) = request_sign_in_code(&app, &mut browser, ADA).await;
         assert!(page.text().contains(ADA) && page.text().contains("Wrong address? Change it"), "{}", page.text());
-        let page = browser.submit(&page, forms::ANOTHER, &[]).await;
+        let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         assert!(page.has_form(forms::SEND) && !page.text().contains(ADA), "{}", page.text());
     }
 
-    async fn closed_sign_up_is_disclosed_after_email_verification(backend: Backend) {
+    async fn disabled_sign_up_is_revealed_after_email_verification(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_SIGN_UP", "closed")]).await;
         let mut browser = app.browser();
         let (page, code) = request_sign_in_code(&app, &mut browser, GRACE).await;

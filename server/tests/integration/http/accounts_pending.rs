@@ -16,18 +16,18 @@ use crate::http::test_portal::{UNKNOWN_ID, route_table};
 /// Account data that must not leak.
 struct OwnerData {
     secrets: Vec<String>,
-    /// Factor names, which only the challenge page may show.
+    /// Factor names, which may appear only on the second-factor page.
     names: Vec<String>,
     factor: String,
     session: String,
 }
 
-const NAME: &str = "Violet telephone";
+const FACTOR_NAME: &str = "Violet telephone";
 
 /// Creates an account with two sessions and a renamed factor.
 async fn create_owner(app: &TestApp) -> (Owner, OwnerData) {
     let mut owner = Owner::sign_up(app, ADA).await;
-    let renamed = owner.browser.post_form("/forms/totp/rename", &[("name", NAME)]).await;
+    let renamed = owner.browser.post_form("/forms/totp/rename", &[("name", FACTOR_NAME)]).await;
     assert_eq!(renamed.status, 303);
     let mut other = owner.sign_in_again(app, ADA).await;
     let mut secrets = vec![owner.phone.secret().to_owned()];
@@ -42,7 +42,7 @@ async fn create_owner(app: &TestApp) -> (Owner, OwnerData) {
         secrets.push(factor["id"].as_str().expect("an id").to_owned());
     }
     let factor = factor_id(&mut owner.browser, "totp").await;
-    (owner, OwnerData { secrets, names: vec![NAME.to_owned()], factor, session })
+    (owner, OwnerData { secrets, names: vec![FACTOR_NAME.to_owned()], factor, session })
 }
 
 fn body(path: &str, data: &OwnerData) -> String {
@@ -53,7 +53,7 @@ fn body(path: &str, data: &OwnerData) -> String {
             json!({ "otp": "123456", "next_otp": "234567", "name": "Mine", "factor": factor }).to_string()
         }
         path if path.ends_with("/send") => format!("address={GRACE}"),
-        // These forms echo the key field, so it must not contain account data.
+        // These forms echo their `key` field, so sending the factor id would look like a leak.
         path if path.contains("/clients/") || path.starts_with("/quorum") => {
             format!("client={factor}&key=Mine&old_key=Mine&secret=Mine&code=123456")
         }
@@ -89,11 +89,11 @@ on_each_store! {
         app.advance(721);
         let mut browser = app.browser();
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
-        let copy = browser.session_id().to_owned();
+        let old_session_id = browser.session_id().to_owned();
         browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
-        assert_ne!(browser.session_id(), copy);
+        assert_ne!(browser.session_id(), old_session_id);
         let mut attacker = app.browser();
-        attacker.set_session_id(&copy);
+        attacker.set_session_id(&old_session_id);
         assert!(attacker.get("/sign-in").await.has_form(forms::SEND));
     }
 
@@ -106,7 +106,7 @@ on_each_store! {
         let mut checked = 0;
         let mut restarts = 0;
         for (path, methods) in route_table(false).await {
-            // Quorum routes echo the id in their redirect.
+            // Quorum routes echo the path parameter in their redirect, which would look like a leak.
             let id = if path.starts_with("/quorum/") { UNKNOWN_ID } else { &data.factor };
             let path = path.replace(UNKNOWN_ID, id);
             for method in methods {
@@ -135,7 +135,7 @@ on_each_store! {
         // The account is unchanged, and its owner can still sign in.
         app.advance(1000);
         let mut new_browser = owner.sign_in_again(&app, ADA).await;
-        let ids = |all: &[serde_json::Value]| all.iter().map(|factor| (factor["id"].clone(), factor["name"].clone())).collect::<Vec<_>>();
+        let ids = |factors: &[serde_json::Value]| factors.iter().map(|factor| (factor["id"].clone(), factor["name"].clone())).collect::<Vec<_>>();
         assert_eq!(ids(&factors(&mut new_browser).await), ids(&before));
     }
 
@@ -162,8 +162,8 @@ on_each_store! {
         browser.get("/sign-in").await.page(200, "Confirm your second factor");
         app.advance(1);
         assert!(!browser.get("/sign-in").await.has_form(forms::TOTP));
-        let late = browser.post_form(forms::TOTP, &[("code", &code)]).await;
-        let page = browser.follow(late).await;
+        let expired = browser.post_form(forms::TOTP, &[("code", &code)]).await;
+        let page = browser.follow(expired).await;
         assert!(page.flash_message().expect("a message").contains("This sign-in has expired."), "{:?}", page.flash_message());
         assert!(!is_signed_in(&browser, browser.session_id()).await);
     }
@@ -172,28 +172,28 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(721);
-        // The attacker controls the mailbox and has enrolled TOTP as a visitor.
+        // The attacker controls the victim's mailbox and has enrolled TOTP in an anonymous session.
         let mut attacker = visitor(&app).await;
         let phone = enrol_totp(&app, &mut attacker).await;
         crate::http::accounts::pass_email_step(&app, &mut attacker, ADA).await.page(200, "Confirm your second factor");
         app.advance(30);
         let code = phone.code_at(app.unix_time());
-        let refused = attacker.post_form(forms::TOTP, &[("code", &code)]).await;
-        assert_eq!((refused.location().as_deref(), issued_session_id(&refused)), (Some("/sign-in"), None));
+        let rejected = attacker.post_form(forms::TOTP, &[("code", &code)]).await;
+        assert_eq!((rejected.location().as_deref(), issued_session_id(&rejected)), (Some("/sign-in"), None));
         let step_up = attacker.post_form(forms::STEP_UP, &[("code", &code)]).await;
         assert_eq!(step_up.status, 303);
         assert!(!is_signed_in(&attacker, attacker.session_id()).await);
         assert_eq!(attacker.get("/account").await.location().as_deref(), Some("/sign-in"));
 
-        // A visit with a verified address cannot be saved over an existing account.
+        // Saving the anonymous session as an account must not overwrite the victim's account.
         app.advance(721);
         let before = crate::http::accounts::codes_sent_to(&app, ADA).len();
         attacker.api_post("/otp", json!({ "email": ADA })).await.expect(202);
         let code = crate::http::accounts::wait_for_code(&app, ADA, before).await;
         assert_eq!(attacker.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
-        let own_factor = factor_id(&mut attacker, "totp").await;
-        for ticked in [vec![], vec![("keep", own_factor.as_str())]] {
-            let saved = attacker.post_form(forms::KEEP, &ticked).await;
+        let attacker_factor = factor_id(&mut attacker, "totp").await;
+        for selected in [vec![], vec![("keep", attacker_factor.as_str())]] {
+            let saved = attacker.post_form(forms::KEEP, &selected).await;
             assert_eq!((saved.location().as_deref(), issued_session_id(&saved)), (Some("/account/keep"), None));
             attacker.follow(saved).await;
             assert!(!is_signed_in(&attacker, attacker.session_id()).await);

@@ -29,7 +29,7 @@ async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str)
 async fn single_winner(results: Vec<(Browser, TestResponse)>) -> Browser {
     let mut signed_in_browser = Vec::new();
     for (browser, response) in results {
-        // 429: the account has as many recovery codes being verified as its share of the work queue allows.
+        // 429 means that the per-account limit on concurrent recovery code checks was reached.
         assert!([303, 401, 429].contains(&response.status), "{response:?}");
         let redirected = response.location().as_deref() == Some("/account");
         let has_session = match issued_session_id(&response) {
@@ -93,8 +93,8 @@ async fn concurrent_posts_to_two_processes_create_one_session() {
     let second = app.spawn_process();
     let mut browser = app.browser();
     let (_, code) = request_sign_in_code(&app, &mut browser, ADA).await;
-    let both = [browser.clone(), browser.at(second)];
-    let mut signed_in_browser = single_winner(post_concurrently(&both, forms::CHECK, &code).await).await;
+    let browsers = [browser.clone(), browser.at(second)];
+    let mut signed_in_browser = single_winner(post_concurrently(&browsers, forms::CHECK, &code).await).await;
     assert_eq!(session_count(&mut signed_in_browser).await, 1);
     assert_eq!(session_count(&mut signed_in_browser.at(second)).await, 1, "both processes see the session");
 
@@ -103,12 +103,12 @@ async fn concurrent_posts_to_two_processes_create_one_session() {
     let codes = new_recovery_codes(&mut owner.browser).await;
     for (n, form) in [forms::TOTP, forms::RECOVERY].into_iter().enumerate() {
         app.advance(721);
-        let (mut here, mut there) = (app.browser(), app.browser_at(second));
-        for browser in [&mut here, &mut there] {
+        let (mut first_browser, mut second_browser) = (app.browser(), app.browser_at(second));
+        for browser in [&mut first_browser, &mut second_browser] {
             pass_email_step(&app, browser, ADA).await.page(200, "Confirm your second factor");
         }
         let code = if form == forms::TOTP { owner.next_code(&app) } else { codes[0].clone() };
-        single_winner(post_concurrently(&[here, there], form, &code).await).await;
+        single_winner(post_concurrently(&[first_browser, second_browser], form, &code).await).await;
         assert_eq!(session_count(&mut owner.browser).await, 2 + n);
     }
 }

@@ -1,4 +1,4 @@
-//! Recovery codes and the data export, which appear only in the response to their form.
+//! Recovery codes and the data export, which are returned only in the response to the form POST.
 
 use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
@@ -17,7 +17,7 @@ use crate::http::helpers::{begin_totp, verify_totp, visitor};
 
 const SHOW_ONCE_FORMS: [&str; 2] = [forms::NEW_CODES, forms::EXPORT];
 
-/// Returns the code with and without hyphens, in both cases.
+/// Returns the code with and without hyphens, in lowercase and uppercase.
 fn spellings(code: &str) -> [String; 4] {
     let bare = code.replace('-', "");
     [code.to_owned(), bare.clone(), code.to_uppercase(), bare.to_uppercase()]
@@ -60,7 +60,7 @@ on_each_store! {
         }
     }
 
-    async fn only_first_second_factor_generates_recovery_codes(backend: Backend) {
+    async fn recovery_codes_are_generated_only_on_first_mfa_enrolment(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
         let phone = begin_totp(&mut browser).await;
@@ -98,8 +98,8 @@ on_each_store! {
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await;
         page.page(200, "Confirm your second factor");
         assert!(page.flash_message().is_some() && !page.body.contains(&old[0]), "{}", page.text());
-        let typed = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
-        let page = browser.submit(&page, forms::RECOVERY, &[("code", &typed)]).await;
+        let input = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
+        let page = browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await;
         page.page(200, "Your account");
         assert!(page.flash_message().expect("a message").contains("recovery code"), "{:?}", page.flash_message());
         wait_for_emails(&app, ADA, "recovery code was used", 1).await;

@@ -29,7 +29,7 @@ async fn assert_signed_out(browser: &mut Browser) {
         response.problem(401, "no-session");
         assert!(response.cookies().is_empty());
     }
-    for form in [forms::RENAME, forms::NEW_CODES, forms::EXPORT, forms::DELETE, forms::OUT] {
+    for form in [forms::RENAME, forms::NEW_CODES, forms::EXPORT, forms::DELETE, forms::SIGN_OUT] {
         let response = browser.post_form(form, &[]).await;
         response.page(401, "You are signed out");
         assert!(response.cookies().is_empty());
@@ -77,17 +77,17 @@ on_each_store! {
         assert_eq!(session_count(&mut owner.browser).await, 3);
 
         let page = other.open("/account").await;
-        let handle = page.attribute(&format!("form[action='{}'] input[name='session']", forms::END_ONE), "value");
-        let ended = other.post_form(forms::END_ONE, &[("session", &handle.expect("a handle"))]).await;
+        let handle = page.attribute(&format!("form[action='{}'] input[name='session']", forms::END_SESSION), "value");
+        let ended = other.post_form(forms::END_SESSION, &[("session", &handle.expect("a handle"))]).await;
         assert_eq!(ended.location().as_deref(), Some("/account"));
         assert_eq!(session_count(&mut other).await, 2);
         let third_is_valid = is_signed_in(&third, third.session_id()).await;
-        let (mut dead, mut alive) = if third_is_valid { (owner.browser, third) } else { (third, owner.browser) };
-        assert_signed_out(&mut dead).await;
+        let (mut revoked, mut remaining) = if third_is_valid { (owner.browser, third) } else { (third, owner.browser) };
+        assert_signed_out(&mut revoked).await;
 
         let page = other.open("/account/sessions").await;
         other.submit(&page, forms::END_OTHERS, &[]).await.page(200, "Your account");
-        assert_signed_out(&mut alive).await;
+        assert_signed_out(&mut remaining).await;
         assert_eq!(session_count(&mut other).await, 1);
     }
 
@@ -116,7 +116,7 @@ on_each_store! {
         assert!(!is_signed_in(&owner.browser, &before).await);
         assert_signed_out(&mut other).await;
         assert_eq!(session_count(&mut stranger).await, 1);
-        // The address can sign up again, without the old factors.
+        // The email address can be reused for a new account, which inherits no factors.
         app.advance(721);
         let mut new_browser = signed_in(&app, ADA).await;
         assert_eq!(crate::http::accounts::factors(&mut new_browser).await.len(), 1);

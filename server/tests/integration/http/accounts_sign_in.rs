@@ -1,4 +1,4 @@
-//! Sign-up, sign-out and sign-in with a second factor. Each level increase rotates the session id.
+//! Sign-up, sign-out and two-factor sign-in. The session id is rotated whenever the assurance level rises.
 
 use serde_json::json;
 use testkit::app::TestApp;
@@ -29,7 +29,7 @@ on_each_store! {
         wait_for_emails(&app, ADA, "A factor was added", 1).await;
 
         let page = browser.open("/account").await;
-        let signed_out = browser.submit(&page, forms::OUT, &[]).await;
+        let signed_out = browser.submit(&page, forms::SIGN_OUT, &[]).await;
         signed_out.page(200, "Sign in");
         assert!(signed_out.flash_message().expect("a message").contains("You are signed out"), "{:?}", signed_out.flash_message());
         ids.push(browser.session_id().to_owned());
@@ -38,7 +38,7 @@ on_each_store! {
 
         app.advance(30);
         pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
-        assert_ne!(browser.session_id(), ids[3], "a copy from before the email code is worth nothing");
+        assert_ne!(browser.session_id(), ids[3], "the email step rotates the session id");
         ids.push(browser.session_id().to_owned());
         let page = browser.open("/sign-in").await;
         let account_page = browser.submit(&page, forms::TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
@@ -50,16 +50,16 @@ on_each_store! {
         assert_eq!(distinct.len(), 6, "{ids:?}");
         let last = ids.pop().expect("five");
         for id in &ids {
-            let mut late = browser.clone();
-            late.set_session_id(id);
-            late.get("/account").await.page(401, "Your session has ended");
-            late.api_get("/session").await.problem(401, "no-session");
+            let mut stale = browser.clone();
+            stale.set_session_id(id);
+            stale.get("/account").await.page(401, "Your session has ended");
+            stale.api_get("/session").await.problem(401, "no-session");
         }
         assert!(is_signed_in(&browser, &last).await);
         assert_eq!(session_count(&mut browser).await, 1, "the one before was signed out");
     }
 
-    async fn saving_visit_as_account_keeps_selected_factors(backend: Backend) {
+    async fn converting_visitor_to_account_keeps_selected_factors(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
@@ -69,8 +69,8 @@ on_each_store! {
         let phone = enrol_totp(&app, &mut browser).await;
         let before = browser.session_id().to_owned();
         let page = browser.open("/account/keep").await;
-        let ticked = page.form(forms::KEEP).iter().filter(|(name, _)| name != "submission").count();
-        assert_eq!(ticked, 1, "the app is ticked");
+        let checked_count = page.form(forms::KEEP).iter().filter(|(name, _)| name != "submission").count();
+        assert_eq!(checked_count, 1, "the app is ticked");
         let saved = browser.submit(&page, forms::KEEP, &[]).await;
         saved.page(200, "Your account");
         assert!(saved.flash_message().expect("a message").contains("Your account has been created."));
@@ -84,7 +84,7 @@ on_each_store! {
         assert_eq!(session_count(&mut second_browser).await, 2);
     }
 
-    async fn saving_visit_without_selected_factors_keeps_only_email(backend: Backend) {
+    async fn converting_visitor_to_account_drops_unselected_factors(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         crate::http::helpers::verify_address(&app, &mut browser, 1).await;
@@ -127,12 +127,12 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let owner = Owner::sign_up(&app, ADA).await;
         let before = owner.browser.session_id().to_owned();
-        let [mut out, mut second_out, mut page] = std::array::from_fn(|_| owner.browser.clone());
-        let (out, second_out, page) =
-            tokio::join!(out.post_form(forms::OUT, &[]), second_out.post_form(forms::OUT, &[]), page.get("/account"));
-        assert!([&out, &second_out].iter().all(|response| [303, 401].contains(&response.status)), "{out:?} {second_out:?}");
+        let [mut sign_out, mut duplicate, mut page] = std::array::from_fn(|_| owner.browser.clone());
+        let (sign_out, duplicate, page) =
+            tokio::join!(sign_out.post_form(forms::SIGN_OUT, &[]), duplicate.post_form(forms::SIGN_OUT, &[]), page.get("/account"));
+        assert!([&sign_out, &duplicate].iter().all(|response| [303, 401].contains(&response.status)), "{sign_out:?} {duplicate:?}");
         assert!([200, 303, 401].contains(&page.status) && page.cookies().is_empty(), "{page:?}");
-        let ids: Vec<String> = [&out, &second_out].into_iter().filter_map(issued_session_id).collect();
+        let ids: Vec<String> = [&sign_out, &duplicate].into_iter().filter_map(issued_session_id).collect();
         assert!(!ids.is_empty());
         for id in ids.iter().chain([&before]) {
             assert!(!is_signed_in(&owner.browser, id).await);
@@ -145,15 +145,15 @@ on_each_store! {
         app.advance(721);
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in").await;
-        let page = browser.submit(&page, forms::ANOTHER, &[]).await;
+        let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         page.page(200, "Sign in");
         assert!(page.has_form(forms::SEND) && !page.text().contains(ADA));
         app.advance(30);
         let (_, first) = request_sign_in_code(&app, &mut browser, GRACE).await;
         let page = browser.open("/sign-in").await;
-        browser.submit(&page, forms::ANOTHER, &[]).await;
-        let late = browser.post_form(forms::CHECK, &[("code", &first)]).await;
-        assert_eq!(late.location().as_deref(), Some("/sign-in"));
+        browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
+        let stale = browser.post_form(forms::CHECK, &[("code", &first)]).await;
+        assert_eq!(stale.location().as_deref(), Some("/sign-in"));
         assert!(!is_signed_in(&browser, browser.session_id()).await);
         assert_eq!(codes_sent_to(&app, GRACE).len(), 1);
     }

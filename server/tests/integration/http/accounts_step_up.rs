@@ -1,4 +1,4 @@
-//! Step-up: ten minutes after the last verification, a change needs a factor again and then resumes with its input.
+//! Step-up authentication: after ten minutes, account changes require re-verification and are then resumed.
 
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -16,10 +16,10 @@ use crate::http::accounts::{
 /// One second past the step-up window.
 const STALE_SECS: u64 = 601;
 
-/// Follows the redirect to the step-up, passes it and returns the next page.
-async fn pass_step_up(app: &TestApp, owner: &mut Owner, refused: TestResponse, action: &str) -> TestResponse {
-    assert_eq!((refused.status, refused.location().as_deref()), (303, Some("/step-up")), "{refused:?}");
-    let step_up_page = owner.browser.follow(refused).await;
+/// Follows the redirect to `/step-up`, verifies a TOTP code and returns the next page.
+async fn pass_step_up(app: &TestApp, owner: &mut Owner, rejected: TestResponse, action: &str) -> TestResponse {
+    assert_eq!((rejected.status, rejected.location().as_deref()), (303, Some("/step-up")), "{rejected:?}");
+    let step_up_page = owner.browser.follow(rejected).await;
     step_up_page.page(200, "Confirm it’s you");
     assert!(step_up_page.text().contains(&format!("You are about to {action}.")), "{}", step_up_page.text());
     let code = owner.next_code(app);
@@ -30,11 +30,11 @@ async fn pass_step_up(app: &TestApp, owner: &mut Owner, refused: TestResponse, a
 async fn step_up_to_confirmation(
     app: &TestApp,
     owner: &mut Owner,
-    refused: TestResponse,
+    rejected: TestResponse,
     form: &str,
     [action, button]: [&str; 2],
 ) -> TestResponse {
-    let page = pass_step_up(app, owner, refused, action).await;
+    let page = pass_step_up(app, owner, rejected, action).await;
     page.page(200, "Identity confirmed");
     assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);
     assert_eq!((page.flash_message(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
@@ -55,9 +55,9 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
         let page = owner.browser.open("/account").await;
-        let refused = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
+        let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
         let action = ["rename a factor", "Rename factor to “Blue telephone”"];
-        let page = step_up_to_confirmation(&app, &mut owner, refused, forms::RENAME, action).await;
+        let page = step_up_to_confirmation(&app, &mut owner, rejected, forms::RENAME, action).await;
         assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
         owner.browser.open("/step-up").await.page(200, "Identity confirmed");
         owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Your account");
@@ -69,23 +69,23 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
         let page = owner.browser.open("/account/address").await;
-        let refused = owner.browser.post(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        let rejected = owner.browser.post(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
         let button = format!("Send a code to {GRACE}");
         let action = ["change your email address", &button];
-        let next_page = step_up_to_confirmation(&app, &mut owner, refused, forms::ADDRESS_SEND, action).await;
+        let next_page = step_up_to_confirmation(&app, &mut owner, rejected, forms::ADDRESS_SEND, action).await;
         assert_eq!(codes_sent_to(&app, GRACE).len(), 0, "no email before the confirmation");
         let page = owner.browser.submit(&next_page, forms::ADDRESS_SEND, &[]).await;
         let code = wait_for_code(&app, GRACE, 0).await;
         app.advance(300);
-        let late = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        assert_eq!(late.location().as_deref(), Some("/account/address"), "over after five minutes");
+        let expired = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        assert_eq!(expired.location().as_deref(), Some("/account/address"), "the code has expired");
         owner.refresh(&app).await;
         let page = owner.browser.open("/account/address").await;
         let page = owner.browser.submit(&page, "/forms/account/address/resend", &[]).await;
         let code = wait_for_code(&app, GRACE, 1).await;
-        let done = owner.browser.submit(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        done.page(200, "Your account");
-        assert!(done.text().contains(GRACE), "{}", done.text());
+        let result_page = owner.browser.submit(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        result_page.page(200, "Your account");
+        assert!(result_page.text().contains(GRACE), "{}", result_page.text());
         for address in [ADA, GRACE] {
             wait_for_emails(&app, address, "address", 1).await;
         }
@@ -99,15 +99,15 @@ on_each_store! {
         let page = owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
         let code = wait_for_code(&app, GRACE, 0).await;
         app.advance(180);
-        let refused = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        let next_page = pass_step_up(&app, &mut owner, refused, "change your email address").await;
+        let rejected = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        let next_page = pass_step_up(&app, &mut owner, rejected, "change your email address").await;
         assert_eq!(next_page.path, "/account/address", "the code is typed once more");
-        let done = owner.browser.submit(&next_page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        done.page(200, "Your account");
-        assert!(done.text().contains(GRACE));
+        let result_page = owner.browser.submit(&next_page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        result_page.page(200, "Your account");
+        assert!(result_page.text().contains(GRACE));
     }
 
-    async fn account_changes_wait_for_step_up_and_confirmation(backend: Backend) {
+    async fn account_changes_require_step_up_and_confirmation(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let mut other = owner.sign_in_again(&app, ADA).await;
@@ -116,19 +116,19 @@ on_each_store! {
         let handle = page.attribute("input[name='session']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
         let remove = ["remove a factor", "Remove “Authenticator app”"];
-        for (from, form, fields, action) in [
+        for (page_path, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
             ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
-            ("/account", forms::END_ONE, vec![("session", handle.as_str())], ["end a session", "End session"]),
+            ("/account", forms::END_SESSION, vec![("session", handle.as_str())], ["end a session", "End session"]),
             ("/account", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
             ("/account", forms::EXPORT, vec![], ["export your data", "Export data"]),
             ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Continue"]),
             ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
         ] {
             app.advance(STALE_SECS);
-            let page = owner.browser.open(from).await;
-            let refused = owner.browser.post(&page, form, &fields).await;
-            step_up_to_confirmation(&app, &mut owner, refused, form, action).await;
+            let page = owner.browser.open(page_path).await;
+            let rejected = owner.browser.post(&page, form, &fields).await;
+            step_up_to_confirmation(&app, &mut owner, rejected, form, action).await;
             assert_eq!((session_count(&mut owner.browser).await, session_count(&mut other).await), (2, 2), "{form}");
         }
         assert_eq!(factors(&mut owner.browser).await.len(), 2, "nothing was done");
@@ -148,21 +148,21 @@ on_each_store! {
         let code = wait_for_code(&app, ADA, before).await;
         assert_eq!(owner.browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
         let page = owner.browser.open("/account").await;
-        let refused = owner.browser.post(&page, forms::RENAME, &[("name", "Two")]).await;
-        assert_eq!(refused.location().as_deref(), Some("/step-up"));
+        let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Two")]).await;
+        assert_eq!(rejected.location().as_deref(), Some("/step-up"));
         assert!(!owner.browser.open("/step-up").await.has_form(forms::STEP_UP_SEND));
     }
 
-    async fn step_up_uses_email_without_a_second_factor(backend: Backend) {
+    async fn step_up_falls_back_to_email_if_no_second_factor_is_enrolled(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
         app.advance(STALE_SECS);
         let problem = browser.api_post("/totp", json!({})).await.problem(403, "step-up");
         assert_eq!(problem["factors"], json!(["email"]));
         let page = browser.open("/totp").await;
-        let refused = browser.post(&page, "/forms/totp/begin", &[]).await;
-        assert_eq!(refused.location().as_deref(), Some("/step-up"));
-        let page = browser.follow(refused).await;
+        let rejected = browser.post(&page, "/forms/totp/begin", &[]).await;
+        assert_eq!(rejected.location().as_deref(), Some("/step-up"));
+        let page = browser.follow(rejected).await;
         let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
         let code = wait_for_code(&app, ADA, 1).await;
         let next_page = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await;
@@ -177,11 +177,11 @@ on_each_store! {
         app.advance(STALE_SECS);
         let page = owner.browser.open("/account").await;
         let page = owner.browser.submit(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
-        for typed in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
-            let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", typed)]).await;
+        for input in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
+            let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", input)]).await;
             page.page(200, "Confirm it’s you");
-            let lede = "You are about to rename a factor.";
-            assert!(page.flash_message().is_some() && page.text().contains(lede), "{}", page.text());
+            let intro_text = "You are about to rename a factor.";
+            assert!(page.flash_message().is_some() && page.text().contains(intro_text), "{}", page.text());
         }
         let code = owner.next_code(&app);
         let next_page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
@@ -189,7 +189,7 @@ on_each_store! {
         assert!(next_page.body.contains("Blue telephone"));
     }
 
-    async fn step_up_problem_lists_accepted_factors(backend: Backend) {
+    async fn step_up_error_lists_accepted_factor_kinds(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let path = add_key(&mut owner.browser, &mut Authenticator::new(1)).await;

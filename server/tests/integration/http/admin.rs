@@ -29,7 +29,7 @@ async fn app_with_admin(backend: Backend) -> TestApp {
 
 /// A client of the admin API.
 struct Operator {
-    program: Browser,
+    http: Browser,
     password: &'static str,
     ip: &'static str,
 }
@@ -40,7 +40,7 @@ impl Operator {
     }
 
     fn at(app: &TestApp, address: SocketAddr) -> Self {
-        Self { program: Browser::api_client(address, &app.origin), password: PASSWORD, ip: "192.0.2.7" }
+        Self { http: Browser::api_client(address, &app.origin), password: PASSWORD, ip: "192.0.2.7" }
     }
 
     fn with_password(self, password: &'static str) -> Self {
@@ -54,11 +54,11 @@ impl Operator {
     /// Sends a request and asserts that the response matches OpenAPI, sets no cookie and is not cacheable.
     async fn call(&mut self, method: Method, path: &str, body: &Value) -> TestResponse {
         let path = format!("/api/v1/admin{path}");
-        let request = self.program.request(method.clone(), &path).basic_auth(USER, Some(self.password));
+        let request = self.http.request(method.clone(), &path).basic_auth(USER, Some(self.password));
         let request = request.header("x-forwarded-for", self.ip);
         let request = if body.is_null() { request } else { request.json(body) };
-        let response = self.program.send(request).await;
-        self.program.description().await.check(&method, &path, &response);
+        let response = self.http.send(request).await;
+        self.http.openapi_document().await.check(&method, &path, &response);
         assert!(response.cookies().is_empty(), "{response:?}");
         assert_eq!(response.header("cache-control"), Some("no-store"));
         response
@@ -94,20 +94,20 @@ on_each_store! {
         let kind = if matches!(app.backend, Backend::Redis(_)) { "redis" } else { "embedded" };
         assert_eq!((&database["status"], &database["kind"]), (&json!("up"), &json!(kind)));
         assert_eq!(database["datetime"], "2001-09-09T01:48:10Z");
-        let numbers: Vec<_> = database["version"].as_str().expect("a version").split('.').collect();
-        assert!(numbers.len() == 3 && numbers.iter().all(|number| number.parse::<u32>().is_ok()), "{database}");
+        let version_parts: Vec<_> = database["version"].as_str().expect("a version").split('.').collect();
+        assert!(version_parts.len() == 3 && version_parts.iter().all(|number| number.parse::<u32>().is_ok()), "{database}");
         assert_eq!(operator.get("/logging").await.expect(200), json!({ "level": "info" }));
     }
 
     async fn wrong_password_is_rejected_and_rate_limited_after_five_attempts(backend: Backend) {
         testkit::own_process!();
         let app = app_with_admin(backend).await;
-        let mut stranger = Operator::new(&app).with_password("battery staple");
+        let mut attacker = Operator::new(&app).with_password("battery staple");
         for (method, path) in ROUTES {
-            assert_unauthorized(&stranger.call(method, path, &json!({ "level": "off" })).await);
+            assert_unauthorized(&attacker.call(method, path, &json!({ "level": "off" })).await);
         }
-        assert_unauthorized(&stranger.get("/server").await);
-        let throttled = stranger.get("/server").await;
+        assert_unauthorized(&attacker.get("/server").await);
+        let throttled = attacker.get("/server").await;
         throttled.problem(429, "throttled");
         assert_eq!(throttled.retry_after(), 30);
         Operator::new(&app).get("/server").await.problem(429, "throttled");
@@ -128,7 +128,7 @@ on_each_store! {
         for (method, path) in ROUTES {
             operator.call(method, path, &json!({ "level": "off" })).await.problem(404, "not-found");
         }
-        let description = operator.program.description().await;
+        let description = operator.http.openapi_document().await;
         assert!(!description.0.to_string().contains("admin"), "OpenAPI omits the admin routes");
     }
 
@@ -170,8 +170,8 @@ async fn admin_api_stays_available_and_reports_store_outage() {
     let down = json!({ "status": "down", "kind": "redis", "version": null, "datetime": "2001-09-09T01:48:40Z" });
     assert_eq!(operator.get("/database").await.expect(200), down);
     operator.get("/server").await.expect(200);
-    let mut stranger = Operator { program: operator.program.clone(), password: "battery staple", ip: "192.0.2.8" };
-    assert_unauthorized(&stranger.get("/server").await);
+    let mut attacker = Operator { http: operator.http.clone(), password: "battery staple", ip: "192.0.2.8" };
+    assert_unauthorized(&attacker.get("/server").await);
     app.redis().start_again();
     while operator.get("/database").await.expect(200)["status"] != "up" {}
 }
@@ -179,28 +179,28 @@ async fn admin_api_stays_available_and_reports_store_outage() {
 #[tokio::test(flavor = "multi_thread")]
 async fn malformed_authorization_is_rejected_without_counting_an_attempt() {
     let app = app_with_admin(Backend::Embedded).await;
-    let mut program = app.api_client();
+    let mut http = app.api_client();
     let credentials = BASE64.encode(format!("{USER}:{PASSWORD}").as_bytes());
     let (bearer, broken) = (format!("Bearer {credentials}"), format!("Basic {credentials}\u{e4}"));
     for header in ["", "Basic", "Basic !", "Basic cm9vdA==", bearer.as_str(), broken.as_str()].repeat(2) {
-        let request = program.request(Method::GET, "/api/v1/admin/server").header("authorization", header);
-        assert_unauthorized(&program.send(request).await);
+        let request = http.request(Method::GET, "/api/v1/admin/server").header("authorization", header);
+        assert_unauthorized(&http.send(request).await);
     }
     let request =
-        program.request(Method::GET, "/api/v1/admin/server").header("authorization", format!("basic {credentials}"));
-    program.send(request).await.expect(200);
-    let cross_origin = program.request(Method::PUT, "/api/v1/admin/logging").basic_auth(USER, Some(PASSWORD));
+        http.request(Method::GET, "/api/v1/admin/server").header("authorization", format!("basic {credentials}"));
+    http.send(request).await.expect(200);
+    let cross_origin = http.request(Method::PUT, "/api/v1/admin/logging").basic_auth(USER, Some(PASSWORD));
     let cross_origin = cross_origin.header("origin", "https://evil.example").json(&json!({ "level": "off" }));
-    program.send(cross_origin).await.problem(403, "origin");
-    program.get("/api/v1/admin").await.problem(404, "not-found");
-    let request = program.request(Method::DELETE, "/api/v1/admin/logging").basic_auth(USER, Some(PASSWORD));
-    program.send(request).await.problem(405, "method");
+    http.send(cross_origin).await.problem(403, "origin");
+    http.get("/api/v1/admin").await.problem(404, "not-found");
+    let request = http.request(Method::DELETE, "/api/v1/admin/logging").basic_auth(USER, Some(PASSWORD));
+    http.send(request).await.problem(405, "method");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn enabled_admin_routes_appear_in_openapi_document() {
     let app = app_with_admin(Backend::Embedded).await;
-    let description = app.api_client().description().await;
+    let description = app.api_client().openapi_document().await;
     let mut routes: Vec<_> = description
         .operations()
         .filter_map(|(method, path, operation)| Some((method, path.strip_prefix("/api/v1/admin")?, operation)))
@@ -224,16 +224,13 @@ async fn enabled_admin_routes_appear_in_openapi_document() {
 async fn log_level_change_takes_effect_and_password_is_never_logged() {
     let settings = [&SETTINGS[..2], &[("POSTERN_LOG", "error,postern::cli::serve=info")]].concat();
     let mut process = Process::start(&settings);
-    let mut operator = Operator {
-        program: Browser::api_client(process.address, &process.origin()),
-        password: PASSWORD,
-        ip: "192.0.2.7",
-    };
-    operator.program.get("/healthz").await;
+    let mut operator =
+        Operator { http: Browser::api_client(process.address, &process.origin()), password: PASSWORD, ip: "192.0.2.7" };
+    operator.http.get("/healthz").await;
     operator.set_log_level("trace").await.expect(200);
-    operator.program.get("/healthz").await;
+    operator.http.get("/healthz").await;
     operator.set_log_level("error").await.expect(200);
-    operator.program.get("/readyz").await;
+    operator.http.get("/readyz").await;
     let lines = process.stop();
     let count_lines = |path: &str| lines.iter().filter(|line| line.contains(&format!("\"route\":\"{path}\""))).count();
     assert_eq!((count_lines("/healthz"), count_lines("/readyz")), (1, 0), "{lines:#?}");

@@ -1,4 +1,4 @@
-//! Allocation budgets per request. Lower a budget when its route allocates clearly less.
+//! Heap allocation budgets per request. Lower the budget after optimising a route.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -25,11 +25,11 @@ const BUDGET: [(&str, u64); 5] = [
     ("GET /totp", 1_610),
 ];
 
-/// How far a route may stay below its budget, in per cent.
-const SLACK: u64 = 10;
+/// Percentage by which a route may undercut its budget before the test fails.
+const TOLERANCE_PERCENT: u64 = 10;
 
 #[test]
-fn no_request_makes_more_allocations_than_its_budget() {
+fn allocations_per_request_match_budget() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (router, browser) = runtime.block_on(async {
         let portal = TestPortal::new(Arc::new(MemoryStore::default()), true).await;
@@ -48,7 +48,7 @@ fn no_request_makes_more_allocations_than_its_budget() {
             let stats = allocation_counter::measure(|| runtime.block_on(serve_request(router, request)));
             count = stats.count_total;
         }
-        if count > limit || count < limit - limit * SLACK / 100 {
+        if count > limit || count < limit - limit * TOLERANCE_PERCENT / 100 {
             off_budget.push((name, count));
         }
     }

@@ -1,4 +1,4 @@
-//! `/api/v1/otp` and `/api/v1/totp`: every status, every body.
+//! Status codes and response bodies of `/api/v1/otp` and `/api/v1/totp`.
 
 use serde_json::json;
 use testkit::app::TestApp;
@@ -10,20 +10,20 @@ use crate::http::helpers::{
 };
 
 on_each_store! {
-    async fn email_code_verifies_address_once(backend: Backend) {
+    async fn email_code_verifies_address_and_is_single_use(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let sent = browser.api_post("/otp", json!({ "email": ADDRESS })).await.expect(202);
         assert_eq!(sent, json!({ "sent_to": "a…@example.org", "expires_in": 300, "retry_after": 30 }));
-        let code = app.code_of_email(1).await;
+        let code = app.wait_for_email_code(1).await;
 
         let wrong = if code == "000000" { "000001" } else { "000000" };
-        let refused = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
-        assert_eq!(refused.expect(200), json!({ "status": false }));
-        assert!(refused.cookies().is_empty());
+        let rejected = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
+        assert_eq!(rejected.expect(200), json!({ "status": false }));
+        assert!(rejected.cookies().is_empty());
         let spaced = format!(" {}-{} ", &code[..3], &code[3..]);
-        let passed = browser.api_post("/otp/verify", json!({ "otp": spaced })).await;
-        assert_eq!(passed.expect(200), json!({ "status": true }));
+        let accepted = browser.api_post("/otp/verify", json!({ "otp": spaced })).await;
+        assert_eq!(accepted.expect(200), json!({ "status": true }));
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
         assert_eq!(level(&mut browser).await, 1);
     }
@@ -47,8 +47,8 @@ on_each_store! {
         app.advance(30);
         let second = request_email_code(&app, &mut browser, 2).await;
         if first != second {
-            let refused = browser.api_post("/otp/verify", json!({ "otp": first })).await;
-            assert_eq!(refused.expect(200), json!({ "status": false }));
+            let rejected = browser.api_post("/otp/verify", json!({ "otp": first })).await;
+            assert_eq!(rejected.expect(200), json!({ "status": false }));
         }
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": second })).await.expect(200)["status"], true);
     }
@@ -65,23 +65,23 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 0);
     }
 
-    async fn five_wrong_guesses_void_an_email_code(backend: Backend) {
+    async fn email_code_is_invalidated_after_five_failed_attempts(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let code = request_email_code(&app, &mut browser, 1).await;
         let wrong = if code == "000000" { "000001" } else { "000000" };
         for _ in 0..5 {
-            let refused = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
-            assert_eq!(refused.expect(200), json!({ "status": false }));
+            let rejected = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
+            assert_eq!(rejected.expect(200), json!({ "status": false }));
         }
         app.advance(10);
-        let void = browser.api_post("/otp/verify", json!({ "otp": code })).await;
-        void.problem(429, "code-void");
-        assert_eq!(void.retry_after(), 20, "until a resend is allowed");
+        let invalidated = browser.api_post("/otp/verify", json!({ "otp": code })).await;
+        invalidated.problem(429, "code-void");
+        assert_eq!(invalidated.retry_after(), 20, "until a resend is allowed");
         app.advance(20);
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
-        let fresh = request_email_code(&app, &mut browser, 2).await;
-        assert_eq!(browser.api_post("/otp/verify", json!({ "otp": fresh })).await.expect(200)["status"], true);
+        let new_code = request_email_code(&app, &mut browser, 2).await;
+        assert_eq!(browser.api_post("/otp/verify", json!({ "otp": new_code })).await.expect(200)["status"], true);
     }
 
     async fn verification_without_requested_code_returns_404(backend: Backend) {
@@ -149,7 +149,7 @@ on_each_store! {
         enrol_totp(&app, &mut browser).await;
     }
 
-    async fn back_off_doubles_after_five_wrong_codes_and_resets_on_success(backend: Backend) {
+    async fn backoff_doubles_after_five_wrong_codes_and_resets_on_success(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = enrol_totp(&app, &mut browser).await;
@@ -159,8 +159,8 @@ on_each_store! {
             assert_eq!(verify_totp(&mut browser, &wrong).await.expect(200), json!({ "status": false }));
         }
         for wait in [30, 60, 120, 240, 480, 900] {
-            let right = phone.code_at(app.unix_time());
-            let throttled = verify_totp(&mut browser, &right).await;
+            let valid_code = phone.code_at(app.unix_time());
+            let throttled = verify_totp(&mut browser, &valid_code).await;
             throttled.problem(429, "throttled");
             assert_eq!(throttled.retry_after(), wait);
             app.advance(wait);
@@ -168,9 +168,9 @@ on_each_store! {
             assert_eq!(verify_totp(&mut browser, &wrong).await.expect(200), json!({ "status": false }));
         }
         app.advance(900);
-        let right = phone.code_at(app.unix_time());
-        assert_eq!(verify_totp(&mut browser, &right).await.expect(200), json!({ "status": true }));
+        let valid_code = phone.code_at(app.unix_time());
+        assert_eq!(verify_totp(&mut browser, &valid_code).await.expect(200), json!({ "status": true }));
         app.advance(30);
-        assert_eq!(verify_totp(&mut browser, "000000").await.expect(200), json!({ "status": false }), "no wait any more");
+        assert_eq!(verify_totp(&mut browser, "000000").await.expect(200), json!({ "status": false }), "the backoff is reset");
     }
 }

@@ -1,4 +1,4 @@
-//! `/api/v1/hotp`: every status, every body.
+//! Status codes and response bodies of `/api/v1/hotp`.
 
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -80,7 +80,7 @@ on_each_store! {
         verify(&mut browser, "123456").await.problem(404, "not-enrolled");
     }
 
-    async fn invalid_setting_is_rejected_and_changes_nothing(backend: Backend) {
+    async fn invalid_hotp_parameters_are_rejected_without_side_effects(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin(&mut browser, json!({})).await;
@@ -135,7 +135,7 @@ on_each_store! {
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("look_ahead", "11")]).await;
         assert!(page.flash_message().expect("a message").contains("Those settings are not possible."));
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("counter", "44"), ("look_ahead", "5")]).await;
-        let token = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
+        let token = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         assert_eq!(token.counter(), 44);
 
         let phone = browser.open("/phone").await;
@@ -153,7 +153,7 @@ on_each_store! {
         let first = displayed_code(&phone);
         assert_eq!(first, token.hotp_code(60));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &first)]).await;
-        assert!(page.flash_message().expect("a message").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "no word on whether it is ahead");
+        assert!(page.flash_message().expect("a message").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "counter drift is not revealed");
         phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
         let pair = [("code", first.as_str()), ("next_code", &displayed_code(&phone))];
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
@@ -168,20 +168,21 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_processes_on_one_redis_never_accept_one_counter_twice() {
+async fn hotp_code_is_single_use_across_processes() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut browser = visitor(&app).await;
     let second = app.spawn_process();
     let phone = begin(&mut browser, json!({})).await;
-    let both = [browser.clone(), browser.at(second)];
+    let browsers = [browser.clone(), browser.at(second)];
     for counter in 0..2 {
-        let responses = post_concurrently(&both, 50, "/hotp/verify", json!({ "otp": phone.hotp_code(counter) })).await;
+        let responses =
+            post_concurrently(&browsers, 50, "/hotp/verify", json!({ "otp": phone.hotp_code(counter) })).await;
         assert_eq!(count_accepted(&responses), 1);
         app.advance(900);
     }
     let (first, next) = (phone.hotp_code(40), phone.hotp_code(41));
     let pair = json!({ "otp": first, "next_otp": next });
-    let responses = post_concurrently(&both, 50, "/hotp/resync", pair).await;
+    let responses = post_concurrently(&browsers, 50, "/hotp/resync", pair).await;
     assert_eq!(count_accepted(&responses), 1);
     app.advance(900);
     assert_eq!(verify(&mut browser.at(second), &phone.hotp_code(42)).await.expect(200), verify_result(true, 43));

@@ -1,4 +1,4 @@
-//! `/api/v1/security-keys`: every status, every body.
+//! Status codes and response bodies of `/api/v1/security-keys`.
 
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -30,7 +30,7 @@ async fn put(browser: &mut Browser, path: &str, body: Value) -> TestResponse {
     browser.api(Method::PUT, path, body).await
 }
 
-/// Registers a key and returns its id.
+/// Registers a security key and returns its factor id.
 async fn register_key(browser: &mut Browser, key: &mut Authenticator) -> String {
     let response = create_credential(browser, key, Value::Null).await;
     let registration = put(browser, REGISTRATION, response).await.expect(201);
@@ -50,9 +50,9 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 1, "registering proves nothing");
 
         let response = get_assertion(&mut browser, &mut key).await;
-        let passed = put(&mut browser, AUTHENTICATION, response.clone()).await;
-        assert_eq!(passed.expect(200), json!({ "status": true, "id": id }));
-        assert_eq!(passed.cookies().len(), 1, "the level rose");
+        let accepted = put(&mut browser, AUTHENTICATION, response.clone()).await;
+        assert_eq!(accepted.expect(200), json!({ "status": true, "id": id }));
+        assert_eq!(accepted.cookies().len(), 1, "the level rose");
         assert_eq!(level(&mut browser).await, 3);
         put(&mut browser, AUTHENTICATION, response).await.problem(401, "key-refused");
 
@@ -78,7 +78,7 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 1);
     }
 
-    async fn key_routes_reject_unknown_ids_and_other_factor_kinds(backend: Backend) {
+    async fn security_key_routes_reject_unknown_ids_and_other_factor_kinds(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         verify_address(&app, &mut browser, 1).await;
@@ -95,7 +95,7 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 1);
     }
 
-    async fn rejected_ceremonies_return_specific_problems(backend: Backend) {
+    async fn failed_webauthn_ceremonies_return_specific_error_types(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let mut key = Authenticator::new(1);
@@ -109,10 +109,10 @@ on_each_store! {
                 put(&mut browser, path, body).await.problem(400, "malformed");
             }
         }
-        let mut copy = key.clone();
+        let mut cloned_key = key.clone();
         let response = get_assertion(&mut browser, &mut key).await;
         put(&mut browser, AUTHENTICATION, response).await.expect(200);
-        let response = get_assertion(&mut browser, &mut copy).await;
+        let response = get_assertion(&mut browser, &mut cloned_key).await;
         put(&mut browser, AUTHENTICATION, response).await.problem(401, "key-cloned");
         let mut other = visitor(&app).await;
         register_key(&mut other, &mut Authenticator::new(2)).await;
@@ -120,7 +120,7 @@ on_each_store! {
         put(&mut other, AUTHENTICATION, response).await.problem(401, "key-refused");
     }
 
-    async fn wrapped_vault_id_is_stored_until_its_key_is_removed(backend: Backend) {
+    async fn wrapped_vault_id_is_deleted_with_its_security_key(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await.browser;
         let mut key = Authenticator::new(1);

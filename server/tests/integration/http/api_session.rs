@@ -1,4 +1,4 @@
-//! `/api/v1/session`.
+//! Creating, reading and deleting sessions through `/api/v1/session`.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -8,10 +8,10 @@ use testkit::on_each_store;
 use crate::http::helpers::{ADDRESS, enrol_totp, level, verify_address};
 
 on_each_store! {
-    async fn get_session_creates_one_and_returns_its_state(backend: Backend) {
+    async fn get_session_creates_session_and_returns_its_state(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.api_client();
-        let response = program.api_get("/session").await;
+        let mut client = app.api_client();
+        let response = client.api_get("/session").await;
         assert_eq!(response.cookies().len(), 1);
         assert_eq!(response.header("content-type"), Some("application/json"));
         let expected = json!({
@@ -23,20 +23,20 @@ on_each_store! {
         assert_eq!(response.expect(200), expected);
 
         app.advance(60);
-        let repeated = program.api_get("/session").await;
+        let repeated = client.api_get("/session").await;
         assert_eq!(repeated.expect(200), expected, "it is the same session");
         assert!(repeated.cookies().is_empty());
     }
 
     async fn session_lists_factors_with_timestamps(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.api_client();
-        program.api_get("/session").await.expect(200);
-        verify_address(&app, &mut program, 1).await;
+        let mut client = app.api_client();
+        client.api_get("/session").await.expect(200);
+        verify_address(&app, &mut client, 1).await;
         app.advance(100);
-        enrol_totp(&app, &mut program).await;
+        enrol_totp(&app, &mut client).await;
 
-        let mut session = program.api_get("/session").await.expect(200);
+        let mut session = client.api_get("/session").await.expect(200);
         for factor in session["factors"].as_array_mut().expect("a list") {
             let id = factor.as_object_mut().expect("an object").remove("id").expect("an id");
             assert_eq!(id.as_str().map(str::len), Some(22), "128 bits, base64url");
@@ -49,27 +49,27 @@ on_each_store! {
         ]));
     }
 
-    async fn ending_the_session_removes_everything(backend: Backend) {
+    async fn deleting_visitor_session_clears_cookie_and_factors(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.api_client();
-        program.api_get("/session").await.expect(200);
-        verify_address(&app, &mut program, 1).await;
-        enrol_totp(&app, &mut program).await;
-        let old = program.clone();
+        let mut client = app.api_client();
+        client.api_get("/session").await.expect(200);
+        verify_address(&app, &mut client, 1).await;
+        enrol_totp(&app, &mut client).await;
+        let old = client.clone();
 
-        let ended = program.api_delete("/session").await;
+        let ended = client.api_delete("/session").await;
         assert_eq!((ended.status, ended.body.as_str()), (204, ""));
-        assert!(program.cookies.is_empty(), "the cookie is taken back: {:?}", ended.cookies());
+        assert!(client.cookies.is_empty(), "the cookie is taken back: {:?}", ended.cookies());
 
         old.clone().api_get("/session").await.problem(401, "no-session");
         old.clone().api_delete("/session").await.problem(401, "no-session");
-        assert_eq!(level(&mut program).await, 0);
-        program.api_delete("/totp").await.problem(404, "not-enrolled");
+        assert_eq!(level(&mut client).await, 0);
+        client.api_delete("/totp").await.problem(404, "not-enrolled");
     }
 
-    async fn without_a_session_every_change_is_refused(backend: Backend) {
+    async fn mutating_requests_without_session_return_401(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.api_client();
+        let mut client = app.api_client();
         for (method, path, body) in [
             (Method::DELETE, "/session", Value::Null),
             (Method::POST, "/otp", json!({ "email": ADDRESS })),
@@ -78,7 +78,7 @@ on_each_store! {
             (Method::POST, "/totp/verify", json!({ "otp": "123456" })),
             (Method::DELETE, "/totp", Value::Null),
         ] {
-            let response = program.api(method, path, body).await;
+            let response = client.api(method, path, body).await;
             response.problem(401, "no-session");
             assert!(response.cookies().is_empty(), "{path} began a session");
         }

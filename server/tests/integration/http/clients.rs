@@ -23,7 +23,7 @@ pub async fn begin_totp(service: &mut Service, body: Value) -> (String, Phone) {
     (text("uuid"), Phone::scan(&text("otpAuthUrl")))
 }
 
-/// Enrols a user and consumes the code of the current time step.
+/// Enrols a TOTP user. The code for the current time step is consumed.
 pub async fn totp_user(app: &TestApp, service: &mut Service) -> (String, Phone) {
     let (user, phone) = begin_totp(service, json!({ "label": "Byron" })).await;
     let code = phone.code_at(app.unix_time());

@@ -41,24 +41,24 @@ async fn internal_hosts_serve_client_api_but_not_pages() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn client_chooses_the_status_of_refused_codes() {
+async fn http_status_for_throttled_codes_is_configurable_per_client() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut service = service(&app).await;
     let (user, phone) = begin_totp(&mut service, json!({})).await;
     for _ in 0..5 {
         send_wrong_code(&mut service, &user, &phone, app.unix_time()).await;
     }
-    let right = json!({ "code": phone.code_at(app.unix_time()) });
-    service.post(&validate_path(&user), right.clone()).await.problem(429, "throttled");
+    let valid_body = json!({ "code": phone.code_at(app.unix_time()) });
+    service.post(&validate_path(&user), valid_body.clone()).await.problem(429, "throttled");
     service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(400, "not-a-code");
     for bad in [json!({ "throttledStatus": 403 }), json!({ "enrolmentHours": 169 })] {
         service.put("/options", bad).await.problem(400, "bad-setting");
     }
     let options = service.put("/options", json!({ "throttledStatus": 401 })).await.expect(200);
     assert_eq!(options, json!({ "throttledStatus": 401, "enrolmentHours": 24 }));
-    let refused = service.post(&validate_path(&user), right).await;
-    assert_eq!(refused.header("retry-after"), Some("30"));
-    let problem = refused.problem(401, "throttled");
+    let rejected = service.post(&validate_path(&user), valid_body).await;
+    assert_eq!(rejected.header("retry-after"), Some("30"));
+    let problem = rejected.problem(401, "throttled");
     assert_eq!(problem["error"], problem["message"]);
     service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(401, "not-a-code");
 }
@@ -77,7 +77,7 @@ async fn enrolment_ttl_is_configurable_per_client() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
+async fn v3_api_keys_can_be_created_activated_and_rotated() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut old = service(&app).await;
     let (user, _) = begin_totp(&mut old, json!({})).await;
@@ -147,10 +147,11 @@ async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
     assert_eq!(request_options["publicKey"]["userVerification"], "discouraged");
     let response = key.get(&request_options, SHOP, |_| {}).to_string();
     let request = service.http.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(response);
-    let mut sent = headers(SHOP, Some(CHOSEN_USER_ID));
-    sent.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
-    let request =
-        sent.into_iter().fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
+    let mut all_headers = headers(SHOP, Some(CHOSEN_USER_ID));
+    all_headers.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
+    let request = all_headers
+        .into_iter()
+        .fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
             request.header(name, value)
         });
     service.http.send(request).await.expect(200);

@@ -14,7 +14,7 @@ on_each_store! {
     async fn api_key_is_emailed_and_activated_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.api_client());
-        service.key = service.mailed_key(&app.mail, ADA).await;
+        service.key = service.request_key_by_email(&app.mail, ADA).await;
         assert!(!app.mail.received()[0].subject.contains(&service.key), "a subject is shown on lock screens");
         assert!(!service.is_authorized().await);
 
@@ -27,10 +27,10 @@ on_each_store! {
         assert!(service.is_authorized().await);
     }
 
-    async fn activation_requires_matching_address_and_accepts_both_field_names(backend: Backend) {
+    async fn activation_requires_matching_email_and_accepts_api_key_field_alias(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.api_client());
-        service.key = service.mailed_key(&app.mail, ADA).await;
+        service.key = service.request_key_by_email(&app.mail, ADA).await;
         let key = service.key.clone();
         for (address, key) in [("bob@example.org", key.as_str()), (ADA, &"0".repeat(40)), (ADA, "nonsense"), (ADA, "")] {
             let body = json!({ "email": address, "apiKey": key });
@@ -48,72 +48,72 @@ on_each_store! {
     async fn api_key_emails_are_rate_limited(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.api_client());
-        service.mailed_key(&app.mail, ADA).await;
+        service.request_key_by_email(&app.mail, ADA).await;
         let repeated = service.call_unauthenticated(Method::POST, "/api-key", json!({ "email": "ADA@example.org" })).await;
         repeated.problem(429, "too-many-sends");
         assert_eq!(repeated.retry_after(), 30);
         app.advance(30);
-        service.mailed_key(&app.mail, ADA).await;
+        service.request_key_by_email(&app.mail, ADA).await;
         for address in ["", "ada", "ada@", "a\nb@example.org"] {
-            let refused = service.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await;
-            refused.problem(400, "not-an-address");
+            let rejected = service.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await;
+            rejected.problem(400, "not-an-address");
         }
         service.call_unauthenticated(Method::POST, "/api-key", json!({})).await.problem(400, "malformed");
     }
 
-    async fn key_request_requires_gateway_key_if_configured(backend: Backend) {
+    async fn api_key_request_requires_gateway_key_if_configured(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
         let mut service = Service::without_key(&app.api_client());
         let body = json!({ "email": ADA });
         for wrong in [None, Some(""), Some("hunter2hunter2hunter3"), Some("hunter2"), Some("\u{e9}")] {
             let header: Vec<_> = wrong.iter().map(|key| ("x-api-key", (*key).to_owned())).collect();
-            let refused = service.call_with_headers(Method::POST, "/api-key", body.clone(), &header).await;
-            refused.problem(403, "gateway");
+            let rejected = service.call_with_headers(Method::POST, "/api-key", body.clone(), &header).await;
+            rejected.problem(403, "gateway");
         }
-        let right = [("X-API-Key", "hunter2hunter2hunter2".to_owned())];
-        assert_eq!(service.call_with_headers(Method::POST, "/api-key", body, &right).await.status, 204);
+        let valid = [("X-API-Key", "hunter2hunter2hunter2".to_owned())];
+        assert_eq!(service.call_with_headers(Method::POST, "/api-key", body, &valid).await.status, 204);
         assert_eq!(app.mail.wait_for(1).await.len(), 1);
         service.key = "0".repeat(40);
         service.activate(ADA).await.problem(403, "gateway");
     }
 
-    async fn unactivated_key_expires_after_a_day(backend: Backend) {
+    async fn unactivated_api_key_expires_after_a_day(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.api_client());
-        service.key = service.mailed_key(&app.mail, ADA).await;
+        service.key = service.request_key_by_email(&app.mail, ADA).await;
         app.advance(24 * 3600);
         service.activate(ADA).await.problem(404, "no-api-key");
     }
 
     async fn all_invalid_credentials_get_the_same_response(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut right, other) = (service(&app).await, service(&app).await);
+        let (mut valid, other) = (service(&app).await, service(&app).await);
         let mut unactivated = Service::without_key(&app.api_client());
         app.advance(31);
-        unactivated.key = unactivated.mailed_key(&app.mail, ADA).await;
+        unactivated.key = unactivated.request_key_by_email(&app.mail, ADA).await;
         let mut bodies = Vec::new();
         for (key, secret) in [
-            (right.key.clone(), other.secret.clone()),
-            ("0".repeat(40), right.secret.clone()),
-            (unactivated.key.clone(), right.secret.clone()),
-            (right.key.clone(), String::new()),
-            (String::new(), right.secret.clone()),
-            (right.key.clone(), "\u{e9}".to_owned()),
+            (valid.key.clone(), other.secret.clone()),
+            ("0".repeat(40), valid.secret.clone()),
+            (unactivated.key.clone(), valid.secret.clone()),
+            (valid.key.clone(), String::new()),
+            (String::new(), valid.secret.clone()),
+            (valid.key.clone(), "\u{e9}".to_owned()),
         ] {
-            let mut service = Service { key, secret, ..right.clone() };
-            let refused = service.post("/totp", json!({})).await;
-            refused.problem(401, "no-client");
-            bodies.push(refused.body);
+            let mut service = Service { key, secret, ..valid.clone() };
+            let rejected = service.post("/totp", json!({})).await;
+            rejected.problem(401, "no-client");
+            bodies.push(rejected.body);
         }
         // An unauthenticated caller gets no validation errors.
-        let bare = right.call_unauthenticated(Method::POST, "/webauthn/register", Value::Null).await;
-        bare.problem(401, "no-client");
-        bodies.push(bare.body);
+        let anonymous = valid.call_unauthenticated(Method::POST, "/webauthn/register", Value::Null).await;
+        anonymous.problem(401, "no-client");
+        bodies.push(anonymous.body);
         assert!(bodies.iter().all(|body| *body == bodies[0]), "{bodies:?}");
-        assert!(right.is_authorized().await);
+        assert!(valid.is_authorized().await);
     }
 
-    async fn credential_headers_ignore_case_and_reject_duplicates(backend: Backend) {
+    async fn credential_headers_are_case_insensitive_and_must_be_unique(backend: Backend) {
         let app = TestApp::open(backend).await;
         let service = service(&app).await;
         let host = app.origin.split_once("://").expect("an origin").1.to_owned();
@@ -133,7 +133,7 @@ on_each_store! {
         }
     }
 
-    async fn rate_limit_per_key_and_network_applies_only_to_wrong_secrets(backend: Backend) {
+    async fn auth_failure_rate_limit_is_per_network_and_exempts_valid_secret(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32")]).await;
         let mut service = service(&app).await;
         service.network = Some("192.0.2.7".to_owned());
@@ -144,7 +144,7 @@ on_each_store! {
         let throttled = with_wrong_secret.post("/totp", json!({})).await;
         throttled.problem(429, "too-many-refusals");
         assert!((1..=600).contains(&throttled.retry_after()), "{throttled:?}");
-        assert!(service.is_authorized().await, "nobody shuts a client out by calling in its name");
+        assert!(service.is_authorized().await, "failed attempts cannot lock out the real client");
         with_wrong_secret.network = Some("192.0.2.8".to_owned());
         assert!(!with_wrong_secret.is_authorized().await);
         app.advance(throttled.retry_after());
@@ -164,7 +164,7 @@ on_each_store! {
         assert_eq!(session["factors"], json!([]));
     }
 
-    async fn rotation_moves_all_users_and_revokes_old_credentials(backend: Backend) {
+    async fn api_key_rotation_migrates_users_and_revokes_old_credentials(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut old, mut new) = (service(&app).await, service(&app).await);
         let mut users = Vec::new();
@@ -184,7 +184,7 @@ on_each_store! {
         assert_eq!(old.rotate_to(&new).await.expect(200), zero_counts, "called again there is nothing left to do");
     }
 
-    async fn rotation_requires_both_credentials_and_is_irreversible(backend: Backend) {
+    async fn api_key_rotation_requires_old_and_new_secret_and_is_irreversible(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut old, mut new) = (service(&app).await, service(&app).await);
         let mut third = service_for(&app, "bob@example.org").await;
@@ -206,7 +206,7 @@ async fn client_api_creates_no_session() {
     let mut service = service(&app).await;
     totp_user(&app, &mut service).await;
     service.call_unauthenticated(Method::POST, "/totp", Value::Null).await.problem(401, "no-client");
-    // Sessions' keys are those without a colon.
+    // Session keys are the only Redis keys without a colon.
     let mut session_count = || app.redis().cli(&["--scan"]).lines().filter(|key| !key.contains(':')).count();
     assert_eq!(session_count(), 0);
     service.http.get("/").await.page(200, "Four ways to prove it’s you");
@@ -218,17 +218,17 @@ async fn concurrent_activations_on_two_processes_return_one_secret() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = Service::without_key(&app.api_client());
-    service.key = service.mailed_key(&app.mail, ADA).await;
-    let both = [service.clone(), service.at(second)];
+    service.key = service.request_key_by_email(&app.mail, ADA).await;
+    let services = [service.clone(), service.at(second)];
     let mut tasks = JoinSet::new();
-    for service in both.iter().cycle().take(50) {
+    for service in services.iter().cycle().take(50) {
         let mut service = service.clone();
         tasks.spawn(async move { service.activate(ADA).await });
     }
     let responses = tasks.join_all().await;
-    let (accepted, refused): (Vec<_>, Vec<_>) = responses.into_iter().partition(|response| response.status == 200);
+    let (accepted, rejected): (Vec<_>, Vec<_>) = responses.into_iter().partition(|response| response.status == 200);
     assert_eq!(accepted.len(), 1);
-    for response in refused {
+    for response in rejected {
         assert!(matches!(response.status, 401 | 429), "{response:?}");
     }
     accepted[0].json()["apiSecret"].as_str().expect("a secret").clone_into(&mut service.secret);
@@ -240,11 +240,11 @@ async fn disabled_client_is_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
-    let mut at_second = service.at(second);
-    assert!(service.is_authorized().await && at_second.is_authorized().await);
+    let mut second_client = service.at(second);
+    assert!(service.is_authorized().await && second_client.is_authorized().await);
     let operators = postern::app::open_for_command(&app.config()).await.expect("a portal").clients.clone();
     operators.disable_for_operator(&service.key).await.expect("it is disabled");
-    assert!(!service.is_authorized().await && !at_second.is_authorized().await);
+    assert!(!service.is_authorized().await && !second_client.is_authorized().await);
 }
 
 #[tokio::test(flavor = "multi_thread")]

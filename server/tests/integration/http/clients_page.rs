@@ -13,9 +13,9 @@ use crate::http::helpers::visitor;
 pub mod forms {
     pub const SEND: &str = "/forms/clients/send";
     pub const CHECK: &str = "/forms/clients/check";
-    pub const ANOTHER: &str = "/forms/clients/another";
+    pub const SWITCH_EMAIL: &str = "/forms/clients/another";
     pub const SIGN_IN: &str = "/forms/clients/sign-in";
-    pub const ASK: &str = "/forms/clients/ask";
+    pub const REQUEST_KEY: &str = "/forms/clients/ask";
     pub const ACTIVATE: &str = "/forms/clients/activate";
     pub const SAVED: &str = "/forms/clients/saved";
     pub const ROTATE: &str = "/forms/clients/rotate";
@@ -28,7 +28,7 @@ pub mod forms {
 /// One second past the step-up window.
 const STALE_SECS: u64 = 601;
 
-/// The keys that were mailed to an address so far, oldest first.
+/// Returns the API keys emailed to `address` so far, oldest first.
 fn keys_sent_to(app: &TestApp, address: &str) -> Vec<String> {
     let is_key = |line: &&str| line.len() == 40 && line.bytes().all(|b| b.is_ascii_hexdigit());
     let received = app.mail.received().into_iter().filter(|email| email.to.iter().any(|to| to.contains(address)));
@@ -59,7 +59,7 @@ pub async fn request_key(app: &TestApp, browser: &mut Browser, address: &str) ->
     let before = keys_sent_to(app, address).len();
     app.advance(31);
     let page = browser.open("/clients").await;
-    let page = browser.submit(&page, forms::ASK, &[]).await;
+    let page = browser.submit(&page, forms::REQUEST_KEY, &[]).await;
     assert!(page.flash_message().expect("a message").contains("We sent you a key."), "{}", page.text());
     loop {
         let received = app.mail.received().len();
@@ -81,12 +81,12 @@ pub async fn activate_new_key(app: &TestApp, browser: &mut Browser, address: &st
 
 /// Makes a client API request with these credentials.
 pub async fn call(app: &TestApp, key: &str, secret: &str) -> TestResponse {
-    let mut program = app.api_client();
-    let request = program.request(Method::POST, "/api/v1/mfa/totp").json(&serde_json::json!({}));
-    program.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
+    let mut client = app.api_client();
+    let request = client.request(Method::POST, "/api/v1/mfa/totp").json(&serde_json::json!({}));
+    client.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
 }
 
-/// Returns the link that disables the first listed key.
+/// Returns the "Disable" link for the first API key on `/clients`.
 async fn disable_link(browser: &mut Browser) -> String {
     let page = browser.open("/clients").await;
     page.attribute("a[href^='/clients/disable?client=']", "href").expect("a key that can be disabled")
@@ -105,13 +105,13 @@ pub fn contains_text(store: &[u8], text: &str) -> bool {
 }
 
 on_each_store! {
-    async fn page_issues_no_keys_if_gateway_is_configured(backend: Backend) {
+    async fn api_key_request_form_is_disabled_if_gateway_key_is_configured(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let page = browser.open("/clients").await;
-        assert!(page.text().contains("You can’t request keys on this page. Ask the operator of this portal for one. It will be sent to you by email.") && !page.has_form(forms::ASK), "{}", page.text());
+        assert!(page.text().contains("You can’t request keys on this page. Ask the operator of this portal for one. It will be sent to you by email.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let received = app.mail.received().len();
-        browser.post_form(forms::ASK, &[]).await;
+        browser.post_form(forms::REQUEST_KEY, &[]).await;
         app.advance(31);
         let mut gateway = app.api_client();
         let request = gateway.request(Method::POST, "/api/v1/mfa/api-key").json(&serde_json::json!({ "email": ADA }));
@@ -120,13 +120,13 @@ on_each_store! {
         assert_eq!(keys_sent_to(&app, ADA).len(), 1, "the gateway's own and no other");
     }
 
-    async fn verified_visitor_can_request_activate_and_disable_key(backend: Backend) {
+    async fn verified_visitor_can_request_activate_and_disable_api_key(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/").await;
         assert_eq!(page.attribute("nav a[href^='/clients']", "href").as_deref(), Some("/clients"));
         let page = assert_page(&mut browser, "/clients", "API keys").await;
-        assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::ASK), "{}", page.text());
+        assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;
         assert!(page.flash_message().expect("a message").contains("Email address confirmed."), "{}", page.text());
         assert!(page.text().contains("You have no active keys.") && page.text().contains(ADA), "{}", page.text());
@@ -134,8 +134,8 @@ on_each_store! {
         let key = request_key(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
         assert!(!page.body.contains(&key), "an unactivated key appears only in the email");
-        let typed = format!(" {} ", key.to_uppercase());
-        let response = browser.post(&page, forms::ACTIVATE, &[("key", &typed)]).await;
+        let input = format!(" {} ", key.to_uppercase());
+        let response = browser.post(&page, forms::ACTIVATE, &[("key", &input)]).await;
         response.page(200, "Save your API secret");
         assert!(response.location().is_none() && response.cookies().is_empty());
         assert_headers(&response, forms::ACTIVATE);
@@ -197,7 +197,7 @@ on_each_store! {
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
 
-    async fn keys_of_other_address_cannot_be_seen_or_disabled(backend: Backend) {
+    async fn api_keys_cannot_be_viewed_or_disabled_by_other_users(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = verified_visitor(&app, ADA).await;
         let (key, secret) = activate_new_key(&app, &mut ada, ADA).await;
@@ -217,7 +217,7 @@ on_each_store! {
         let page = grace.post_form(forms::DISABLE, &[("client", &id)]).await;
         let page = grace.follow(page).await;
         assert!(page.flash_message().expect("a message").contains("This key no longer exists."), "{}", page.text());
-        // A key that was sent to another address cannot be activated.
+        // An API key emailed to someone else cannot be activated.
         let fresh = request_key(&app, &mut ada, ADA).await;
         let page = grace.open("/clients").await;
         let page = grace.submit(&page, forms::ACTIVATE, &[("key", &fresh)]).await;
@@ -225,7 +225,7 @@ on_each_store! {
         call(&app, &key, &secret).await.expect(200);
     }
 
-    async fn mailbox_does_not_open_the_keys_of_a_reserved_address(backend: Backend) {
+    async fn email_verification_does_not_expose_api_keys_of_deleted_account(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let (key, _) = activate_new_key(&app, &mut owner.browser, ADA).await;
@@ -237,7 +237,7 @@ on_each_store! {
         assert!(!page.body.contains(&key[..8]));
     }
 
-    async fn account_keys_require_sign_in_and_step_up_to_disable(backend: Backend) {
+    async fn account_api_keys_need_sign_in_to_view_and_step_up_to_disable(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let (key, secret) = activate_new_key(&app, &mut owner.browser, ADA).await;
@@ -246,8 +246,8 @@ on_each_store! {
         let mut outsider = verified_in_walkthrough(&app).await;
         let page = outsider.open("/clients").await;
         page.page(200, "Sign in to manage these keys");
-        assert!(!page.body.contains(&key[..8]) && !page.has_form(forms::ASK));
-        for (form, fields) in [(forms::ASK, vec![]), (forms::ACTIVATE, vec![("key", key.as_str())])] {
+        assert!(!page.body.contains(&key[..8]) && !page.has_form(forms::REQUEST_KEY));
+        for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::ACTIVATE, vec![("key", key.as_str())])] {
             let response = outsider.post_form(form, &fields).await;
             assert_eq!(response.location().as_deref(), Some("/clients"), "{form}");
         }
@@ -279,12 +279,12 @@ on_each_store! {
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
 
-    async fn each_verified_address_has_its_own_key_list(backend: Backend) {
+    async fn api_keys_are_listed_per_verified_email_address(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, _) = activate_new_key(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
-        let page = browser.submit(&page, forms::ANOTHER, &[]).await;
+        let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         let page = browser.submit(&page, forms::SEND, &[("address", GRACE)]).await;
         page.page(200, "Enter the code from the email");
         let code = wait_for_code(&app, GRACE, 0).await;
@@ -297,18 +297,18 @@ on_each_store! {
         let mut browser = verified_visitor(&app, ADA).await;
         request_key(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
-        let page = browser.submit(&page, forms::ASK, &[]).await;
+        let page = browser.submit(&page, forms::REQUEST_KEY, &[]).await;
         let note = page.flash_message().expect("a message");
         assert!(note.contains("We sent you a key a moment ago.") && note.contains("30 seconds"), "{note}");
         assert_eq!(keys_sent_to(&app, ADA).len(), 1);
     }
 
-    async fn account_that_must_add_a_factor_first_gets_no_key(backend: Backend) {
+    async fn api_key_is_denied_until_required_second_factor_is_enrolled(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_REQUIRE_SECOND_FACTOR", "true")]).await;
         let mut browser = app.browser();
         crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Add a second factor");
         assert_eq!(browser.get("/clients").await.location().as_deref(), Some("/account"));
-        for (form, fields) in [(forms::ASK, vec![]), (forms::ACTIVATE, vec![("key", "ab")]), (forms::DISABLE, vec![("client", "x")])] {
+        for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::ACTIVATE, vec![("key", "ab")]), (forms::DISABLE, vec![("client", "x")])] {
             let response = browser.post_form(form, &fields).await;
             assert_eq!(response.status, 303, "{form}");
             browser.follow(response).await.page(200, "Add a second factor");
@@ -316,7 +316,7 @@ on_each_store! {
         assert!(keys_sent_to(&app, ADA).is_empty());
     }
 
-    async fn email_only_account_can_manage_keys(backend: Backend) {
+    async fn email_only_account_can_manage_api_keys(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
         let (key, secret) = activate_new_key(&app, &mut browser, ADA).await;

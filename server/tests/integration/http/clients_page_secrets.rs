@@ -30,13 +30,13 @@ async fn rotate(browser: &mut Browser, old: &Credentials, new: &Credentials) -> 
 
 /// Posts to the client API with these credentials.
 async fn api_post(app: &TestApp, (key, secret): &Credentials, path: &str, body: Value) -> TestResponse {
-    let mut program = app.api_client();
-    let request = program.request(Method::POST, &format!("/api/v1/mfa{path}")).json(&body);
-    program.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
+    let mut client = app.api_client();
+    let request = client.request(Method::POST, &format!("/api/v1/mfa{path}")).json(&body);
+    client.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
 }
 
 on_each_store! {
-    async fn rotation_moves_all_users_and_shows_counts(backend: Backend) {
+    async fn api_key_rotation_migrates_users_and_shows_counts(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let old = activate_new_key(&app, &mut browser, ADA).await;
@@ -66,7 +66,7 @@ on_each_store! {
         rotate(&mut stranger, &old, &new).await.page(200, "Your key was replaced");
     }
 
-    async fn unsaved_secret_can_be_replaced_until_one_is_saved_or_used(backend: Backend) {
+    async fn api_secret_can_be_regenerated_until_confirmed(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, first) = activate_new_key(&app, &mut browser, ADA).await;
@@ -86,7 +86,7 @@ on_each_store! {
         assert!(page.flash_message().expect("a message").contains("This key is already active."), "{}", page.text());
     }
 
-    async fn saving_a_secret_after_another_one_was_used_is_refused(backend: Backend) {
+    async fn confirming_new_api_secret_fails_if_previous_secret_was_used(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, first) = activate_new_key(&app, &mut browser, ADA).await;
@@ -132,19 +132,19 @@ on_each_store! {
         }
     }
 
-    async fn key_can_be_disabled_by_secret_without_verified_address(backend: Backend) {
+    async fn api_key_can_be_disabled_using_only_its_secret(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, secret) = activate_new_key(&app, &mut browser, ADA).await;
         let mut stranger = visitor(&app).await;
         let page = assert_page(&mut stranger, "/clients/disable-by-secret", "Disable a key with its secret").await;
         let wrong = secret.replacen(secret.chars().next().expect("a character"), if secret.starts_with('A') { "B" } else { "A" }, 1);
-        for (typed, message) in [(wrong.as_str(), "The key or the secret is wrong."), ("", "Fill in all fields."), ("not base64", "The key or the secret is wrong.")] {
-            let response = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", typed)]).await;
+        for (input, message) in [(wrong.as_str(), "The key or the secret is wrong."), ("", "Fill in all fields."), ("not base64", "The key or the secret is wrong.")] {
+            let response = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", input)]).await;
             assert_eq!(response.location().as_deref(), Some("/clients/disable-by-secret"));
             let page = stranger.follow(response).await;
             assert!(page.flash_message().expect("a message").contains(message), "{message}: {:?}", page.flash_message());
-            assert!(typed.is_empty() || !page.body.contains(typed), "{typed}");
+            assert!(input.is_empty() || !page.body.contains(input), "{input}");
             assert_eq!(page.attribute("#key", "value").as_deref(), Some(key.as_str()));
         }
         call(&app, &key, &secret).await.expect(200);
@@ -171,13 +171,13 @@ on_each_store! {
         assert!(message.contains("Too many failed attempts from your network."), "{message}");
         let response = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
         assert_eq!(response.location().as_deref(), Some("/clients"));
-        assert_eq!(call(&app, &key, &secret).await.status, 401, "the key is disabled");
+        assert_eq!(call(&app, &key, &secret).await.status, 429, "a disabled key counts as a wrong secret");
     }
 
-    async fn invalid_key_is_redisplayed_with_error(backend: Backend) {
+    async fn invalid_api_key_is_redisplayed_with_error(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
-        for (typed, message) in [
+        for (input, message) in [
             ("", "Enter a key."),
             ("   ", "Enter a key."),
             ("ab", "This key isn’t valid for your email address."),
@@ -185,12 +185,12 @@ on_each_store! {
             (&"ab".repeat(20), "This key isn’t valid for your email address."),
         ] {
             let page = browser.open("/clients").await;
-            let response = browser.post(&page, forms::ACTIVATE, &[("key", typed)]).await;
-            assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients")), "{typed}");
+            let response = browser.post(&page, forms::ACTIVATE, &[("key", input)]).await;
+            assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients")), "{input}");
             let page = browser.follow(response).await;
-            assert!(page.flash_message().expect("a message").contains(message), "{typed}: {:?}", page.flash_message());
-            assert_eq!(page.attribute("#key", "value").as_deref(), Some(typed), "{typed}");
-            assert!(!page.body.contains("<script>alert"), "{typed}");
+            assert!(page.flash_message().expect("a message").contains(message), "{input}: {:?}", page.flash_message());
+            assert_eq!(page.attribute("#key", "value").as_deref(), Some(input), "{input}");
+            assert!(!page.body.contains("<script>alert"), "{input}");
         }
     }
 
@@ -223,7 +223,7 @@ on_each_store! {
     }
 }
 
-/// Waits for `count` emails and returns the first matching word of the last one.
+/// Waits for `count` emails and returns the first word in the latest email that matches `predicate`.
 async fn find_in_email(mail: &SmtpServer, count: usize, predicate: fn(&str) -> bool) -> String {
     let emails = mail.wait_for(count).await;
     let email = emails.last().expect("an email");
@@ -231,7 +231,7 @@ async fn find_in_email(mail: &SmtpServer, count: usize, predicate: fn(&str) -> b
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn neither_key_nor_secret_is_in_the_log_at_trace() {
+async fn trace_log_contains_no_api_key_or_secret() {
     let mail = SmtpServer::start().await;
     let mut process = Process::start(&[
         ("POSTERN_LOG", "trace"),
@@ -245,7 +245,7 @@ async fn neither_key_nor_secret_is_in_the_log_at_trace() {
     let subject = mail.wait_for(1).await.remove(0).subject;
     let code = subject.split(' ').find(|word| is_code(word)).expect("a code").to_owned();
     let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-    let page = browser.submit(&page, forms::ASK, &[]).await;
+    let page = browser.submit(&page, forms::REQUEST_KEY, &[]).await;
     let key = find_in_email(&mail, 2, |word| word.len() == 40 && word.bytes().all(|b| b.is_ascii_hexdigit())).await;
     let result_page = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
     let secret = result_page.texts("#api-secret").concat();

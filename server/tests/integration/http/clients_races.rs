@@ -50,8 +50,8 @@ async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
     let (user, phone) = totp_user(&app, &mut service).await;
     app.advance(30);
     let body = json!({ "code": phone.code_at(app.unix_time()) });
-    let both = [service.clone(), service.at(second)];
-    assert_one_passed(&send_concurrently(&both, &Method::POST, &validate_path(&user), &body, &[]).await);
+    let services = [service.clone(), service.at(second)];
+    assert_one_passed(&send_concurrently(&services, &Method::POST, &validate_path(&user), &body, &[]).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -67,15 +67,15 @@ async fn assertion_sent_concurrently_to_two_processes_is_accepted_once() {
     finish(&mut service, "/webauthn/register", SHOP, &user, response).await.expect(200);
     let request = begin(&mut service, "/webauthn/login", SHOP, Some(&user)).await.expect(200);
     let response = key.get(&request, SHOP, |_| {});
-    let both = [service.clone(), service.at(second)];
+    let services = [service.clone(), service.at(second)];
     let headers = headers(SHOP, Some(&user));
-    assert_one_passed(&send_concurrently(&both, &Method::PUT, "/webauthn/login", &response, &headers).await);
+    assert_one_passed(&send_concurrently(&services, &Method::PUT, "/webauthn/login", &response, &headers).await);
 }
 
 on_each_store! {
     mod redis;
 
-    async fn first_code_sent_concurrently_is_accepted_once(backend: Backend) {
+    async fn enrolment_code_sent_concurrently_is_accepted_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (user, phone) = crate::http::clients::begin_totp(&mut service, json!({})).await;
@@ -85,7 +85,7 @@ on_each_store! {
 }
 
 #[tokio::test]
-async fn foreign_user_id_returns_404_after_equal_store_calls() {
+async fn other_clients_user_is_indistinguishable_from_unknown_user() {
     let store = Arc::new(MemoryStore::default());
     let portal = TestPortal::new(store.clone(), true).await;
     let new_client = async || {
@@ -102,7 +102,7 @@ async fn foreign_user_id_returns_404_after_equal_store_calls() {
         response.problem(404, "not-enrolled");
         (response.body, response.headers.len(), store.calls() - before)
     };
-    // A client's first call also writes its last-used time.
+    // Warm-up: an API client's first request makes an extra store call to update its last-used time.
     validate(UNKNOWN_ID).await;
     assert_eq!(validate(&user).await, validate(UNKNOWN_ID).await);
 }

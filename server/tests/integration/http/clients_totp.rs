@@ -15,9 +15,9 @@ use crate::http::clients_page::verified_visitor;
 
 /// Decodes the QR code in a `data:` URL.
 fn decode_qr(url: &str) -> String {
-    let picture = BASE64.decode(url.strip_prefix("data:image/png;base64,").expect("a PNG").as_bytes()).expect("base64");
+    let png = BASE64.decode(url.strip_prefix("data:image/png;base64,").expect("a PNG").as_bytes()).expect("base64");
     let file = tempfile::Builder::new().suffix(".png").tempfile().expect("a file");
-    std::fs::write(file.path(), picture).expect("it is written");
+    std::fs::write(file.path(), png).expect("it is written");
     let output = Command::new("zbarimg").args(["--quiet", "--raw"]).arg(file.path()).output();
     let output = output.expect("zbarimg must be installed to run these tests (Debian: apt-get install zbar-tools)");
     String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
@@ -69,9 +69,9 @@ on_each_store! {
             (json!({ "label": "a\nb" }), "label"),
             (json!({ "label": "x".repeat(129) }), "label"),
         ] {
-            let refused = service.post("/totp", bad.clone()).await.problem(400, "bad-setting");
-            let detail = refused["detail"].as_str().expect("text");
-            assert!(detail.contains(field) || field == "interval" && detail.contains("period"), "{bad}: {refused}");
+            let rejected = service.post("/totp", bad.clone()).await.problem(400, "bad-setting");
+            let detail = rejected["detail"].as_str().expect("text");
+            assert!(detail.contains(field) || field == "interval" && detail.contains("period"), "{bad}: {rejected}");
         }
         for bad in [json!([]), json!("x"), json!({ "digits": "6" }), json!({ "issuer": 7 })] {
             service.post("/totp", bad).await.problem(400, "malformed");
@@ -100,8 +100,8 @@ on_each_store! {
         app.advance(30);
         for _ in 0..3 {
             for bad in ["", " ", "12345", "1234567", "12345a", "\u{2460}23456"] {
-                let refused = service.post(&validate_path(&user), json!({ "code": bad })).await;
-                assert_eq!(refused.status, 400, "{bad:?}: {refused:?}");
+                let rejected = service.post(&validate_path(&user), json!({ "code": bad })).await;
+                assert_eq!(rejected.status, 400, "{bad:?}: {rejected:?}");
             }
         }
         for bad in [json!({}), json!({ "code": null }), json!({ "code": 123_456 }), json!([]), json!("123456")] {
@@ -133,7 +133,7 @@ on_each_store! {
         service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
-    async fn client_unblocks_its_own_user_and_nobody_elses(backend: Backend) {
+    async fn client_can_unblock_only_its_own_users(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;
@@ -157,26 +157,26 @@ on_each_store! {
         let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;
         let (second, _) = totp_user(&app, &mut service).await;
-        let none = json!({ "users": [] });
+        let empty_list = json!({ "users": [] });
         for n in 1..=50 {
-            assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none, "{n}");
+            assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list, "{n}");
             app.advance(15 * 60);
             let wrong = phone.wrong_code_at(app.unix_time());
             service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
         let until = postern_core::model::Timestamp::from_secs(app.unix_time().cast_signed() + 30 * 60).rfc3339();
-        let waiting = json!({ "users": [{ "uuid": user, "wrongCodes": 50, "waitsUntil": until }] });
-        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
-        assert_eq!(other.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
+        let locked_out = json!({ "users": [{ "uuid": user, "wrongCodes": 50, "waitsUntil": until }] });
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), locked_out);
+        assert_eq!(other.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list);
         let page = verified_visitor(&app, ADA).await.open("/clients").await;
         assert!(page.text().contains("1 user has to wait"), "{}", page.text());
         service.call(Method::POST, &format!("/totp/{second}/unblock"), Value::Null).await.expect(204);
-        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), locked_out);
         service.call(Method::POST, &format!("/totp/{user}/unblock"), Value::Null).await.expect(204);
-        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
+        assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list);
     }
 
-    async fn unknown_foreign_or_deleted_user_returns_404(backend: Backend) {
+    async fn unknown_deleted_or_other_clients_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;

@@ -1,4 +1,4 @@
-//! `/api/v1/mfa/u2f`: raw U2F keys, and such a key in WebAuthn.
+//! `/api/v1/mfa/u2f`: the legacy U2F protocol, and WebAuthn login with U2F credentials.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::testing::{Authenticator, U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
@@ -14,7 +14,7 @@ use crate::http::clients_webauthn::{begin, finish};
 const APP: &str = "https://shop.example/app-id.json";
 const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
 
-/// Returns the new user's path and the registration challenge.
+/// Starts a U2F registration. Returns the new user's URL path and the challenge.
 async fn begin_registration(service: &mut Service) -> (String, Value) {
     let registration = service.post("/u2f", json!({ "appId": APP })).await.expect(200);
     (format!("/u2f/{}", registration["uuid"].as_str().expect("a uuid")), registration["challenge"].clone())
@@ -24,7 +24,7 @@ async fn put(service: &mut Service, path: &str, response: Value) -> TestResponse
     service.put(path, json!({ "signResult": response })).await
 }
 
-/// Registers the token and returns the new user's path.
+/// Registers the U2F token and returns the new user's URL path.
 async fn u2f_user(service: &mut Service, token: &U2fToken) -> String {
     let (user, challenge) = begin_registration(service).await;
     put(service, &user, token.register(&challenge, SHOP, |_| {})).await.expect(204);
@@ -41,7 +41,7 @@ async fn sign(service: &mut Service, user: &str, token: &mut U2fToken) -> TestRe
 }
 
 on_each_store! {
-    async fn key_registers_and_signs_each_challenge_once(backend: Backend) {
+    async fn u2f_registration_and_authentication_challenges_are_single_use(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut token = U2fToken::new(1);
@@ -77,9 +77,9 @@ on_each_store! {
         ];
         for change in changes {
             let (user, challenge) = begin_registration(&mut service).await;
-            let refused = put(&mut service, &user, token.register(&challenge, SHOP, change)).await;
-            assert_eq!(refused.status, 400, "{refused:?}");
-            reasons.push(refused.json()["detail"].as_str().expect("text").to_owned());
+            let rejected = put(&mut service, &user, token.register(&challenge, SHOP, change)).await;
+            assert_eq!(rejected.status, 400, "{rejected:?}");
+            reasons.push(rejected.json()["detail"].as_str().expect("text").to_owned());
         }
         let user = u2f_user(&mut service, &token).await;
         let path = format!("{user}/auth");
@@ -90,16 +90,16 @@ on_each_store! {
         ];
         for change in changes {
             let sign_request = begin_authentication(&mut service, &user).await;
-            let refused = put(&mut service, &path, token.sign(&sign_request, SHOP, change)).await;
-            assert_eq!(refused.status, 400, "{refused:?}");
-            reasons.push(refused.json()["detail"].as_str().expect("text").to_owned());
+            let rejected = put(&mut service, &path, token.sign(&sign_request, SHOP, change)).await;
+            assert_eq!(rejected.status, 400, "{rejected:?}");
+            reasons.push(rejected.json()["detail"].as_str().expect("text").to_owned());
         }
         reasons.sort();
         reasons.dedup();
         assert!(reasons.len() >= 5, "{reasons:?}");
-        let mut copy = token.clone();
+        let mut cloned_key = token.clone();
         sign(&mut service, &user, &mut token).await.expect(200);
-        sign(&mut service, &user, &mut copy).await.problem(400, "key-cloned");
+        sign(&mut service, &user, &mut cloned_key).await.problem(400, "key-cloned");
         for bad in [json!({}), json!({ "signResult": {} }), json!({ "signResult": 7 }), json!([])] {
             service.put(&user, bad.clone()).await.problem(400, "malformed");
             service.put(&path, bad).await.problem(400, "malformed");
@@ -108,12 +108,12 @@ on_each_store! {
             service.post("/u2f", bad).await.problem(400, "malformed");
         }
         for bad in ["", "http://shop.example", "shop.example", "https://ada@shop.example"] {
-            let refused = service.post("/u2f", json!({ "appId": bad })).await.problem(400, "bad-setting");
-            assert!(refused["detail"].as_str().expect("text").contains("appId"), "{refused}");
+            let rejected = service.post("/u2f", json!({ "appId": bad })).await.problem(400, "bad-setting");
+            assert!(rejected["detail"].as_str().expect("text").contains("appId"), "{rejected}");
         }
     }
 
-    async fn u2f_key_logs_in_by_webauthn_with_its_app_id(backend: Backend) {
+    async fn u2f_credential_works_in_webauthn_via_appid_extension(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut token = U2fToken::new(1);
@@ -122,8 +122,8 @@ on_each_store! {
         let login = begin(&mut service, "/webauthn/login", SHOP, Some(user)).await.expect(200);
         assert_eq!(login["publicKey"]["extensions"]["appid"], APP);
         let response = token.get(&login, SHOP, |_| {});
-        let passed = finish(&mut service, "/webauthn/login", SHOP, user, response).await.expect(200);
-        assert_eq!(passed["credentialId"], BASE64URL_NOPAD.encode(&token.key.id));
+        let accepted = finish(&mut service, "/webauthn/login", SHOP, user, response).await.expect(200);
+        assert_eq!(accepted["credentialId"], BASE64URL_NOPAD.encode(&token.key.id));
         // U2F and WebAuthn share the signature counter.
         sign(&mut service, &path, &mut token).await.expect(200);
         // The same user can also register a WebAuthn key.
@@ -135,7 +135,7 @@ on_each_store! {
         finish(&mut service, "/webauthn/login", SHOP, user, key.get(&login, SHOP, |_| {})).await.expect(200);
     }
 
-    async fn unknown_foreign_or_deleted_user_returns_404(backend: Backend) {
+    async fn unknown_deleted_or_other_clients_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let mut token = U2fToken::new(1);

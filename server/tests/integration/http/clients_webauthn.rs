@@ -1,4 +1,4 @@
-//! `/api/v1/mfa/webauthn`: any relying party that the client names, in headers.
+//! `/api/v1/mfa/webauthn`: WebAuthn with the relying party specified in request headers.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::testing::Authenticator;
@@ -24,7 +24,7 @@ pub async fn finish(service: &mut Service, route: &str, origin: &str, user: &str
     service.call_with_headers(Method::PUT, route, response, &headers(origin, Some(user))).await
 }
 
-/// Registers a key. Returns the user id and the key handle hash.
+/// Registers a security key. Returns the user id and the key handle hash.
 async fn register_key(
     service: &mut Service,
     origin: &str,
@@ -34,9 +34,9 @@ async fn register_key(
     let creation_options = begin(service, REGISTER, origin, user).await.expect(200);
     let user = creation_options["uuid"].as_str().expect("a uuid").to_owned();
     let response = key.create(&creation_options, origin, |_| {});
-    let done = finish(service, REGISTER, origin, &user, response).await.expect(200);
-    assert_eq!(done.as_object().map(serde_json::Map::len), Some(1), "{done}");
-    (user, done["key_handle_hash"].as_str().expect("a hash").to_owned())
+    let result = finish(service, REGISTER, origin, &user, response).await.expect(200);
+    assert_eq!(result.as_object().map(serde_json::Map::len), Some(1), "{result}");
+    (user, result["key_handle_hash"].as_str().expect("a hash").to_owned())
 }
 
 async fn log_in(service: &mut Service, origin: &str, user: &str, key: &mut Authenticator) -> TestResponse {
@@ -45,7 +45,7 @@ async fn log_in(service: &mut Service, origin: &str, user: &str, key: &mut Authe
     finish(service, LOGIN, origin, user, response).await
 }
 
-fn hash_of(key: &Authenticator) -> String {
+fn key_handle_hash(key: &Authenticator) -> String {
     BASE64URL_NOPAD.encode(&Sha256::digest(&key.id))
 }
 
@@ -61,39 +61,39 @@ on_each_store! {
         assert_ne!(entity["id"], creation_options["uuid"], "the user handle is opaque");
 
         let (user, hash) = register_key(&mut service, SHOP, None, &mut shop_key).await;
-        assert_eq!(hash, hash_of(&shop_key));
-        let (same, other_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
-        assert_eq!((same, other_hash), (user.clone(), hash_of(&bank_key)));
+        assert_eq!(hash, key_handle_hash(&shop_key));
+        let (same_user, other_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
+        assert_eq!((same_user, other_hash), (user.clone(), key_handle_hash(&bank_key)));
         for (origin, key) in [(SHOP, &mut shop_key), (BANK, &mut bank_key)] {
-            let passed = log_in(&mut service, origin, &user, key).await.expect(200);
-            let (id, hash) = (BASE64URL_NOPAD.encode(&key.id), hash_of(key));
-            assert_eq!(passed, json!({ "credentialId": id, "key_handle_hash": hash }));
+            let accepted = log_in(&mut service, origin, &user, key).await.expect(200);
+            let (id, hash) = (BASE64URL_NOPAD.encode(&key.id), key_handle_hash(key));
+            assert_eq!(accepted, json!({ "credentialId": id, "key_handle_hash": hash }));
         }
         let request_options = begin(&mut service, LOGIN, BANK, Some(&user)).await.expect(200);
         assert_eq!(request_options["publicKey"]["rpId"], "login.bank.example");
         assert_eq!(request_options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
     }
 
-    async fn missing_or_invalid_header_is_named_in_problem(backend: Backend) {
+    async fn error_detail_identifies_missing_or_invalid_header(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let all = headers(SHOP, Some(UNKNOWN_ID));
-        let assert_names = |refused: TestResponse, name: &str| {
-            let problem = refused.problem(400, "bad-setting");
+        let all_headers = headers(SHOP, Some(UNKNOWN_ID));
+        let assert_mentions = |rejected: TestResponse, name: &str| {
+            let problem = rejected.problem(400, "bad-setting");
             let detail = problem["detail"].as_str().expect("text");
             assert!(detail.to_lowercase().contains(&name.to_lowercase()), "{name}: {detail}");
         };
         for index in 0..5 {
-            let mut modified = all.clone();
+            let mut modified = all_headers.clone();
             let (name, _) = modified.remove(index);
-            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
-            assert_names(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            assert_mentions(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
             modified.insert(index, (name, "  ".to_owned()));
-            assert_names(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            assert_mentions(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
             modified[index].1 = "x".repeat(300);
-            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
-            let twice = [all.clone(), vec![all[index].clone()]].concat();
-            assert_names(service.call_with_headers(Method::POST, REGISTER, Value::Null, &twice).await, name);
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            let duplicated = [all_headers.clone(), vec![all_headers[index].clone()]].concat();
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &duplicated).await, name);
         }
         for (name, bad) in [
             ("x-mfa-RPID", "shop.example/"),
@@ -104,9 +104,9 @@ on_each_store! {
         ] {
             let mut wrong = headers(SHOP, None);
             bad.clone_into(&mut wrong.iter_mut().find(|(header, _)| *header == name).expect("a header").1);
-            let refused = service.call_with_headers(Method::POST, REGISTER, Value::Null, &wrong).await;
-            assert_eq!(refused.status, 400, "{name}: {bad}");
-            assert!(refused.body.contains("x-mfa-RP"), "{name}: {bad}: {}", refused.body);
+            let rejected = service.call_with_headers(Method::POST, REGISTER, Value::Null, &wrong).await;
+            assert_eq!(rejected.status, 400, "{name}: {bad}");
+            assert!(rejected.body.contains("x-mfa-RP"), "{name}: {bad}: {}", rejected.body);
         }
     }
 
@@ -122,8 +122,8 @@ on_each_store! {
             (Method::DELETE, "/webauthn/user", Value::Null),
             (Method::DELETE, "/webauthn/credential/AA", Value::Null),
         ] {
-            let refused = service.call_with_headers(method, route, body, &headers(SHOP, None)).await;
-            assert!(refused.problem(400, "bad-setting")["detail"].as_str().expect("text").contains("UserUUID"), "{route}");
+            let rejected = service.call_with_headers(method, route, body, &headers(SHOP, None)).await;
+            assert!(rejected.problem(400, "bad-setting")["detail"].as_str().expect("text").contains("UserUUID"), "{route}");
         }
         begin(&mut service, REGISTER, SHOP, Some("nonsense")).await.problem(400, "bad-setting");
         for unknown_user in [UNKNOWN_ID, "nonsense"] {
@@ -141,7 +141,7 @@ on_each_store! {
         assert_eq!(creation_options["publicKey"]["user"]["name"], "Bäh \u{1f511}");
     }
 
-    async fn rejected_ceremonies_return_specific_problems(backend: Backend) {
+    async fn failed_webauthn_ceremonies_return_specific_error_types(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let mut key = Authenticator::new(1);
@@ -157,11 +157,11 @@ on_each_store! {
         finish(&mut service, REGISTER, SHOP, &user, wrong_origin).await.problem(422, "key-refused");
 
         let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
-        let mut copy = key.clone();
+        let mut cloned_key = key.clone();
         let response = key.get(&request_options, SHOP, |_| {});
         finish(&mut service, LOGIN, SHOP, &user, response.clone()).await.expect(200);
         finish(&mut service, LOGIN, SHOP, &user, response).await.problem(401, "key-refused");
-        log_in(&mut service, SHOP, &user, &mut copy).await.problem(401, "key-cloned");
+        log_in(&mut service, SHOP, &user, &mut cloned_key).await.problem(401, "key-cloned");
         let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
         let response = key.get(&request_options, SHOP, |_| {});
         finish(&mut service, LOGIN, BANK, &user, response).await.problem(401, "key-refused");
@@ -187,20 +187,20 @@ on_each_store! {
         let path = format!("/webauthn/credential/{hash}");
         other.call_with_headers(Method::DELETE, &path, Value::Null, &headers).await.problem(404, "not-enrolled");
         other.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &headers).await.expect(204);
-        // Clients can choose ids, so this is another user.
+        // User ids are scoped per API client, so the same id refers to a different user here.
         let other_options = begin(&mut other, REGISTER, SHOP, Some(&user)).await.expect(200);
         assert_eq!(other_options["publicKey"]["excludeCredentials"], json!([]));
         begin(&mut other, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
         finish(&mut service, LOGIN, SHOP, &user, response).await.expect(200);
     }
 
-    async fn keys_are_deleted_individually_or_with_their_user(backend: Backend) {
+    async fn credentials_can_be_deleted_individually_or_with_their_user(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let (mut one, mut two) = (Authenticator::new(1), Authenticator::new(2));
-        let (user, hash) = register_key(&mut service, SHOP, None, &mut one).await;
-        register_key(&mut service, SHOP, Some(&user), &mut two).await;
-        // Deletion needs only the user header.
+        let (mut key_a, mut key_b) = (Authenticator::new(1), Authenticator::new(2));
+        let (user, hash) = register_key(&mut service, SHOP, None, &mut key_a).await;
+        register_key(&mut service, SHOP, Some(&user), &mut key_b).await;
+        // Deletion does not require the relying party headers.
         let user_header = [("x-mfa-UserUUID", user.clone())];
         let path = format!("/webauthn/credential/{hash}");
         service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.expect(204);
@@ -209,13 +209,13 @@ on_each_store! {
             let path = format!("/webauthn/credential/{invalid_hash}");
             service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
         }
-        log_in(&mut service, SHOP, &user, &mut two).await.expect(200);
+        log_in(&mut service, SHOP, &user, &mut key_b).await.expect(200);
         let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
         assert_eq!(request_options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
         for _ in 0..2 {
             service.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &user_header).await.expect(204);
         }
         begin(&mut service, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
-        register_key(&mut service, SHOP, None, &mut two).await;
+        register_key(&mut service, SHOP, None, &mut key_b).await;
     }
 }

@@ -11,11 +11,11 @@ use testkit::prometheus::Scrape;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use crate::http::headers::COMMON;
+use crate::http::headers::SECURITY_HEADERS;
 
 const CLOSED_METRIC: &str = "postern_connections_closed_total";
 
-/// Long enough for a busy machine, and short enough to wait for.
+/// A timeout that keeps tests fast without making them flaky under load.
 const SHORT_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// A raw HTTP/1.1 client.
@@ -49,10 +49,10 @@ impl Client {
                     return Some((head.to_owned(), body[..length].to_owned()));
                 }
             }
-            let mut part = [0; 4096];
-            match self.stream.read(&mut part).await {
+            let mut buffer = [0; 4096];
+            match self.stream.read(&mut buffer).await {
                 Ok(0) | Err(_) => return None,
-                Ok(count) => self.read.extend_from_slice(&part[..count]),
+                Ok(count) => self.read.extend_from_slice(&buffer[..count]),
             }
         }
     }
@@ -91,7 +91,7 @@ async fn closed_count(app: &TestApp, reason: &str) -> u64 {
 
 #[track_caller]
 fn assert_common_headers(head: &str) {
-    for name in COMMON.iter().chain(&["x-request-id", "cache-control"]) {
+    for name in SECURITY_HEADERS.iter().chain(&["x-request-id", "cache-control"]) {
         assert!(head.lines().any(|line| line.starts_with(&format!("{name}: "))), "{name} in {head}");
     }
 }
@@ -106,7 +106,7 @@ async fn incomplete_header_times_out() {
         assert!(client.is_closed().await, "{partial:?}");
     }
     assert_eq!(closed_count(&app, "header_timeout").await, 3);
-    // The next request on a connection has the same limit.
+    // The header timeout also applies to later requests on a keep-alive connection.
     let mut client = Client::new(&app).await;
     client.send(&healthz(&app)).await;
     assert!(client.response().await.is_some());
@@ -118,7 +118,7 @@ async fn incomplete_header_times_out() {
 #[tokio::test(flavor = "multi_thread")]
 async fn idle_connection_times_out() {
     testkit::own_process!();
-    // No other limit wakes the connection.
+    // Use a long header timeout so that only the idle timeout can fire.
     let limits =
         ConnectionLimits { idle: SHORT_TIMEOUT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
@@ -152,15 +152,15 @@ async fn client_that_never_reads_hits_write_timeout() {
     testkit::own_process!();
     let app = with_limits(ConnectionLimits { write: SHORT_TIMEOUT, ..ConnectionLimits::default() }, &[]).await;
     let client = Client::new(&app).await;
-    // The responses exceed the socket buffers of both ends.
+    // Request enough data to fill both the send and the receive buffer.
     let page = format!("GET /api/openapi.json HTTP/1.1\r\n{}\r\n", host(&app));
     let all = page.repeat(200);
-    let mut sent = all.as_bytes();
+    let mut unsent = all.as_bytes();
     while closed_count(&app, "write_timeout").await == 0 {
-        if let Ok(count) = client.stream.try_write(sent) {
-            sent = &sent[count..];
-            if sent.is_empty() {
-                sent = all.as_bytes();
+        if let Ok(count) = client.stream.try_write(unsent) {
+            unsent = &unsent[count..];
+            if unsent.is_empty() {
+                unsent = all.as_bytes();
             }
         }
     }
@@ -192,46 +192,46 @@ async fn connection_limit_evicts_idle_connection_or_returns_503() {
     idle.send(&healthz(&app)).await;
     assert!(idle.response().await.is_some());
     // The connection counts as idle only after its response is flushed, which may be a moment later.
-    let (mut newcomer, mut refused) = (Client::new(&app).await, 0);
-    newcomer.send(&healthz(&app)).await;
-    while !newcomer.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")) {
-        refused += 1;
-        newcomer = Client::new(&app).await;
-        newcomer.send(&healthz(&app)).await;
+    let (mut new_client, mut rejected) = (Client::new(&app).await, 0);
+    new_client.send(&healthz(&app)).await;
+    while !new_client.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")) {
+        rejected += 1;
+        new_client = Client::new(&app).await;
+        new_client.send(&healthz(&app)).await;
     }
     assert!(idle.is_closed().await);
-    newcomer.send("GET /healthz HTTP/1.1\r\n").await;
-    // Once these bytes arrive, all eight connections are busy.
+    new_client.send("GET /healthz HTTP/1.1\r\n").await;
+    // Retry until the server has read the partial request, which leaves all eight connections busy.
     loop {
-        let once = healthz(&app).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
-        let response = raw(app.address, once.as_bytes()).await;
+        let request = healthz(&app).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
+        let response = raw(app.address, request.as_bytes()).await;
         if response.starts_with("HTTP/1.1 503") {
             assert!(response.contains("retry-after: 5") && response.contains("Too many connections"), "{response}");
             break;
         }
-        newcomer = Client::new(&app).await;
-        newcomer.send("GET /healthz HTTP/1.1\r\n").await;
+        new_client = Client::new(&app).await;
+        new_client.send("GET /healthz HTTP/1.1\r\n").await;
     }
-    assert!(closed_count(&app, "evicted").await >= 1 && closed_count(&app, "rejected").await > refused);
+    assert!(closed_count(&app, "evicted").await >= 1 && closed_count(&app, "rejected").await > rejected);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_client_of_a_proxy_cannot_use_up_its_connections() {
+async fn single_client_behind_proxy_cannot_exhaust_connections() {
     let settings = [("POSTERN_TRUSTED_PROXIES", "127.0.0.1"), ("POSTERN_LIMITS_CONNECTIONS", "32")];
     let app = with_limits(ConnectionLimits::default(), &settings).await;
-    let begin = format!(
+    let partial_request = format!(
         "POST /api/v1/otp HTTP/1.1\r\n{}X-Forwarded-For: 203.0.113.5\r\nContent-Type: application/json\r\n\
          Content-Length: 20\r\n\r\n{{",
         host(&app)
     );
-    let mut slow = Vec::new();
+    let mut slow_clients = Vec::new();
     for _ in 0..17 {
         let mut client = Client::new(&app).await;
-        client.send(&begin).await;
-        slow.push(client);
+        client.send(&partial_request).await;
+        slow_clients.push(client);
     }
-    // The others wait for the rest of their bodies.
-    let (response, ..) = select_all(slow.iter_mut().map(|client| Box::pin(client.response()))).await;
+    // Only the request over the limit gets a response. The server is still reading the other bodies.
+    let (response, ..) = select_all(slow_clients.iter_mut().map(|client| Box::pin(client.response()))).await;
     let (head, body) = response.expect("a response");
     assert!(head.starts_with("HTTP/1.1 503") && body.contains("from your network"), "{head}\n{body}");
     // Forward auth is exempt from the per-network limit.
@@ -277,7 +277,7 @@ async fn overlong_uri_returns_414() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn client_that_is_refused_before_its_body_is_read_keeps_its_connection() {
+async fn connection_stays_open_after_rejecting_request_with_unread_body() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut client = Client::new(&app).await;
     for length in [1, 10_000, 300_000, 2_000_000] {

@@ -19,12 +19,12 @@ fn commands(document: &'static str, index: usize) -> &'static str {
     block.split_once("\n```").expect("a closing delimiter").0
 }
 
-/// Runs commands with `localhost:3000` routed to `to`: through `.curlrc` for curl, as an HTTP proxy for `postern`.
+/// Runs a bash script, routing `localhost:3000` to `to` via `.curlrc` (curl) and `http_proxy` (`postern`).
 fn bash(commands: &str, to: SocketAddr) -> (Child, TempDir) {
-    let home = tempfile::tempdir().expect("a folder");
+    let home = tempfile::tempdir().expect("a directory");
     let curlrc = format!("connect-to = \"localhost:3000:{to}\"\nnoproxy = \"*\"\n");
     std::fs::write(home.path().join(".curlrc"), curlrc).expect("a file");
-    let bin_dir = Path::new(env!("CARGO_BIN_EXE_postern")).parent().expect("a folder").display().to_string();
+    let bin_dir = Path::new(env!("CARGO_BIN_EXE_postern")).parent().expect("a directory").display().to_string();
     let bash = Command::new("bash")
         .args(["-euo", "pipefail", "-c", commands])
         .env("CURL_HOME", home.path())
@@ -39,7 +39,7 @@ fn bash(commands: &str, to: SocketAddr) -> (Child, TempDir) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn service_gets_its_key_and_checks_a_code_by_the_documented_commands() {
+async fn client_api_example_obtains_api_key_and_verifies_code() {
     let mail = SmtpServer::start().await;
     let process = Process::start(&[
         ("POSTERN_SMTP_URL", &mail.url()),
@@ -62,7 +62,7 @@ async fn service_gets_its_key_and_checks_a_code_by_the_documented_commands() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn mail_server_is_tested_by_the_documented_commands() {
+async fn mail_example_sends_test_email() {
     let mail = SmtpServer::start().await;
     let settings = format!("export POSTERN_SMTP_URL='{}' POSTERN_MAIL_FROM=mfa@example.org", mail.url());
     let (bash, _home) = bash(&format!("{settings}\n{}", commands(MAIL, 0)), ([127, 0, 0, 1], 0).into());
@@ -72,9 +72,9 @@ async fn mail_server_is_tested_by_the_documented_commands() {
 }
 
 #[test]
-fn three_of_five_custodians_make_a_code_by_the_documented_commands() {
+fn quorum_curl_example_generates_totp_code() {
     let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
-    // Retries once, because the time step may change between the two codes.
+    // Retry once: the TOTP time step may roll over between the server's code and oathtool's.
     let tries = (0..2).map(|_| {
         let (bash, _home) = bash(commands(QUORUM, 0), process.address);
         let output = bash.wait_with_output().expect("the command finishes");
@@ -90,7 +90,7 @@ fn three_of_five_custodians_make_a_code_by_the_documented_commands() {
 }
 
 #[test]
-fn custodians_create_a_code_by_the_documented_commands_of_postern() {
+fn quorum_cli_example_generates_totp_code() {
     let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
     let (bash, _home) = bash(commands(QUORUM, 1), process.address);
     let output = bash.wait_with_output().expect("the command finishes");

@@ -1,4 +1,4 @@
-//! Emailed links and public pages work whatever cookie the browser has.
+//! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
 
 use postern_app::email::CodeForm;
 use testkit::app::{Backend, TestApp};
@@ -16,7 +16,7 @@ enum Cookie {
 
 const COOKIES: [Cookie; 4] = [Cookie::None, Cookie::Live, Cookie::Expired, Cookie::Revoked];
 
-/// Returns the owner's browser with its cookie in this state.
+/// Returns a browser whose session cookie is in the given state.
 async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie) -> Browser {
     match cookie {
         Cookie::None => return app.browser(),
@@ -28,7 +28,7 @@ async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn public_pages_and_report_link_work_with_any_cookie() {
+async fn public_pages_and_not_me_link_work_in_any_session_state() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
@@ -47,7 +47,7 @@ async fn public_pages_and_report_link_work_with_any_cookie() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn report_succeeds_if_the_session_is_revoked_while_its_page_is_open() {
+async fn not_me_form_succeeds_after_session_is_revoked() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut victim = signed_in(&app, ADA).await;
     let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
@@ -56,7 +56,7 @@ async fn report_succeeds_if_the_session_is_revoked_while_its_page_is_open() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn former_address_is_restored_with_any_cookie() {
+async fn previous_email_address_can_be_restored_in_any_session_state() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
         let mut owner = Owner::sign_up(&app, ADA).await;

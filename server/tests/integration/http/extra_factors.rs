@@ -1,5 +1,5 @@
-//! An SMS factor that exists only in this file. It shows that enrolment, sign-in, step-up, the account page and the
-//! session API need no change for a new kind, even one that sends a challenge.
+//! A test-only SMS factor. Shows that a new factor kind, even one that sends a challenge, requires no changes to
+//! enrolment, sign-in, step-up, the account page or the session API.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -44,7 +44,7 @@ impl Phone {
 
 #[derive(Clone, Default)]
 struct Sms {
-    /// Stands in for the gateway.
+    /// Sent codes, recorded instead of calling an SMS gateway.
     outbox: Arc<Mutex<Vec<String>>>,
 }
 
@@ -79,7 +79,7 @@ impl Factor for Sms {
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let mut phone = Phone::read(state);
         Ok(match (submission, phone.code.take()) {
-            (Submission::Code(typed), Some((code, sent_at))) if typed.digits() == code && now < sent_at + TTL => {
+            (Submission::Code(input), Some((code, sent_at))) if input.digits() == code && now < sent_at + TTL => {
                 Verdict::Correct { state: phone.write() }
             }
             _ => Verdict::Wrong,
@@ -112,8 +112,8 @@ impl ChallengeSender for Sms {
     async fn status(&self, _: &Holders, to: Recipient<'_>) -> Result<Delivery> {
         let Phone { number: to, code } = Phone::read(&to.factor.state);
         let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
-        let (ends, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
-        Ok(Delivery::Sent(SentCode { to, digits: 6, expires_at: ends, resend_at, next_attempt: NextAttempt::Left(5) }))
+        let (expires_at, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
+        Ok(Delivery::Sent(SentCode { to, digits: 6, expires_at, resend_at, next_attempt: NextAttempt::Left(5) }))
     }
 }
 
@@ -131,11 +131,11 @@ impl FactorModule for Sms {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        let above = request.state(&DefaultWording).note.map(|note| view! { <Note note /> });
+        let note_view = request.state(&DefaultWording).note.map(|note| view! { <Note note /> });
         let send = view! { <ButtonForm action=request.send_action() label="Send a code" /> };
         let verify = matches!(request.choice.delivery, Some(Delivery::Sent(_)))
             .then(|| view! { <PostForm action=request.action><input name="code" /></PostForm> });
-        ChallengeForm { note: above.into_any(), form: (verify, send).into_any() }
+        ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 
     fn routes(&self, holders: &Holders) -> Routes {
@@ -176,7 +176,7 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     let account = ada.open("/account").await;
     account.page(200, "Your account");
     assert!(account.body.contains("My phone") && account.body.contains("Text message"), "{}", account.body);
-    // Not by `api_get`: the OpenAPI document lists only the built-in kinds.
+    // Avoid `api_get`, whose OpenAPI validation accepts only built-in factor kinds.
     let session = ada.get("/api/v1/session").await.expect(200);
     let kinds: Vec<_> =
         session["factors"].as_array().expect("a list").iter().map(|factor| factor["kind"].clone()).collect();
@@ -200,7 +200,7 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
+async fn sending_sms_requires_pending_sign_in_and_is_rate_limited() {
     let (app, sms, _) = account_with_sms().await;
     let mut browser = pending_sign_in(&app, ADA).await;
     browser.post_form(SEND, &[]).await;
@@ -221,5 +221,5 @@ async fn sign_in_shows_error_if_only_factor_has_unknown_kind() {
     let page = pending_sign_in(&app, ADA).await.open("/sign-in").await;
     let unsupported = "You can’t use your second factor right now.";
     assert!(page.flash_message().expect("a message").contains(unsupported), "{}", page.text());
-    assert!(page.has_form(forms::ANOTHER), "another address can be used");
+    assert!(page.has_form(forms::SWITCH_EMAIL), "another address can be used");
 }

@@ -1,4 +1,4 @@
-//! Injects a failure at every store call: the error is reported, and nothing is accepted without being stored.
+//! Fault injection at every store call: errors must be reported, and success implies that the change was stored.
 
 use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
@@ -14,22 +14,22 @@ use crate::http::helpers::{begin_totp, forms, verify_totp};
 use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
 use crate::http::vault::with_user_hash;
 
-/// More store calls than any request makes. Ending a session makes the most.
+/// Upper bound on the number of store calls per request.
 const MAX_CALLS: usize = 32;
 
-/// Everything this process logs at `error`.
+/// Captures this process's `error`-level log output.
 #[derive(Clone, Copy)]
 struct ErrorLog;
 
 static ERRORS: Mutex<Vec<u8>> = Mutex::new(Vec::new());
 
 impl ErrorLog {
-    fn listen() {
-        static LISTENING: Once = Once::new();
-        LISTENING.call_once(|| {
-            let lines =
+    fn install() {
+        static INSTALLED: Once = Once::new();
+        INSTALLED.call_once(|| {
+            let log =
                 tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(Self).with_ansi(false);
-            tracing::subscriber::set_global_default(lines.finish()).expect("no other subscriber is set");
+            tracing::subscriber::set_global_default(log.finish()).expect("no other subscriber is set");
         });
     }
 
@@ -38,11 +38,11 @@ impl ErrorLog {
     }
 
     fn count(text: &str) -> usize {
-        let lines = ERRORS.lock().unwrap_or_else(PoisonError::into_inner);
-        String::from_utf8_lossy(&lines).lines().filter(|line| line.contains(text)).count()
+        let log = ERRORS.lock().unwrap_or_else(PoisonError::into_inner);
+        String::from_utf8_lossy(&log).lines().filter(|line| line.contains(text)).count()
     }
 
-    /// Counts failures after a committed change, which do not fail the request.
+    /// Counts logged post-commit errors. These do not fail the request.
     fn post_commit_errors() -> usize {
         Self::count("a step after a completed change failed")
     }
@@ -67,7 +67,7 @@ impl<'a> MakeWriter<'a> for ErrorLog {
     }
 }
 
-/// Whether errors on this route are problem documents instead of pages.
+/// Returns `true` if the route reports errors as `application/problem+json` rather than HTML.
 fn expects_problem(response: &TestResponse) -> bool {
     let is_problem = response.header("content-type") == Some("application/problem+json");
     response.path.starts_with("/api/") || (response.path == "/forms/sign-in/key-options" && is_problem)
@@ -161,9 +161,9 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         path.starts_with("/assets/") || stateless_paths.contains(&path) || path.trim_end_matches('/') == "/api/v1/vault"
     };
     let is_form_get = |method: &Method, path: &str| {
-        let leads_to_page = ["/shares", "/end", "/redeal", "/answers", "/drills"];
-        let is_below = leads_to_page.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
-        *method == Method::GET && (is_below || ["/quorum", "/quorum/ask"].contains(&path))
+        let form_suffixes = ["/shares", "/end", "/redeal", "/answers", "/drills"];
+        let is_quorum_form = form_suffixes.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
+        *method == Method::GET && (is_quorum_form || ["/quorum", "/quorum/ask"].contains(&path))
     };
     pairs
         .filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))
@@ -204,9 +204,9 @@ async fn send(
 
 /// Repeats every request with a failure injected at each of its store calls.
 async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str)) {
-    ErrorLog::listen();
-    let (mut failures, all) = (0, requests().await);
-    assert!(all.len() > 20);
+    ErrorLog::install();
+    let (mut failures, all_requests) = (0, requests().await);
+    assert!(all_requests.len() > 20);
     let store = Arc::new(FaultyStore::default());
     let portal = TestPortal::new(store.clone(), true).await;
     let mut visitor = portal.browser().await;
@@ -215,7 +215,7 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
     visitor.post_form(forms::CHECK, &[("code", "1")]).await;
     let client = portal.client().await;
     let before = store.inner.snapshot();
-    for (method, path, body) in all {
+    for (method, path, body) in all_requests {
         let client = needs_client_auth(&path).then_some(&client);
         for call in 0..MAX_CALLS {
             store.inner.restore_snapshot(&before);
@@ -252,24 +252,24 @@ async fn store_outage_at_any_call_returns_503() {
 }
 
 #[tokio::test]
-async fn slow_lost_store_reply_at_any_call_is_reported() {
+async fn slow_lost_store_reply_at_any_call_returns_503() {
     fail_every_store_call(FailureMode::ReplyLost, assert_unavailable).await;
 }
 
 #[tokio::test]
-async fn slow_panic_at_any_store_call_returns_a_logged_reference() {
+async fn slow_store_panic_returns_500_with_logged_error_reference() {
     fail_every_store_call(FailureMode::Panic, assert_internal_error).await;
 }
 
 #[tokio::test]
-async fn slow_unreadable_record_returns_503_and_logs_its_kind() {
+async fn slow_corrupt_record_returns_503_and_logs_record_type() {
     fail_every_store_call(FailureMode::Corrupt, assert_unavailable).await;
     assert!(ErrorLog::contains("a record at holder cannot be read"));
 }
 
 #[tokio::test]
 async fn session_survives_store_failure_during_id_rotation() {
-    ErrorLog::listen();
+    ErrorLog::install();
     for mode in [FailureMode::Unavailable, FailureMode::Panic] {
         for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());
@@ -281,8 +281,8 @@ async fn session_survives_store_failure_during_id_rotation() {
             let post_commit_errors = ErrorLog::post_commit_errors();
             let first = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
             let triggered = store.disarm();
-            let is_done = !triggered || ErrorLog::post_commit_errors() > post_commit_errors;
-            assert_eq!(first.status == 303, is_done, "call {call}: {first:?}");
+            let committed = !triggered || ErrorLog::post_commit_errors() > post_commit_errors;
+            assert_eq!(first.status == 303, committed, "call {call}: {first:?}");
             browser.get("/totp").await.page(200, "");
             assert!(call < MAX_CALLS - 1, "MAX_CALLS is too low");
             if !triggered {
@@ -294,7 +294,7 @@ async fn session_survives_store_failure_during_id_rotation() {
 
 #[tokio::test]
 async fn code_is_accepted_at_most_once_despite_store_failure() {
-    ErrorLog::listen();
+    ErrorLog::install();
     for mode in [FailureMode::Unavailable, FailureMode::ReplyLost, FailureMode::Panic, FailureMode::Corrupt] {
         for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());

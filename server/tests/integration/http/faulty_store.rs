@@ -23,17 +23,17 @@ pub enum FailureMode {
 #[derive(Default)]
 pub struct FaultyStore {
     pub inner: MemoryStore,
-    /// The number of calls left before the failure, and its kind.
+    /// The number of store calls until the injected failure, and the failure mode.
     armed: Mutex<Option<(usize, FailureMode)>>,
 }
 
 impl FaultyStore {
-    /// Fails once, after `call` more successful calls.
+    /// Schedules a single failure after `call` more successful store calls.
     pub fn fail_at(&self, call: usize, mode: FailureMode) {
         *self.armed.lock().unwrap_or_else(PoisonError::into_inner) = Some((call, mode));
     }
 
-    /// Cancels the failure and returns whether it had been triggered.
+    /// Clears the scheduled failure. Returns `true` if it has already fired.
     pub fn disarm(&self) -> bool {
         self.armed.lock().unwrap_or_else(PoisonError::into_inner).take().is_none()
     }

@@ -14,7 +14,7 @@ fn links(page: &TestResponse, container: &str) -> Vec<(String, String)> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn front_page_says_what_the_portal_is_for_and_leads_to_sign_in_and_walkthrough() {
+async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
     let app = default_portal().await;
     let mut browser = app.browser();
     let page = browser.get("/").await;

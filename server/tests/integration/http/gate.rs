@@ -1,4 +1,4 @@
-//! Forward auth: the sign-in round trip of a browser, and the requests of reverse proxies.
+//! Forward auth: the browser sign-in flow and auth subrequests from reverse proxies.
 
 use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
@@ -13,7 +13,7 @@ use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{enrol_totp, verify_address, visitor};
 
 pub const GATE_COOKIE: &str = "__Secure-postern-gate";
-const IDENTITY: [&str; 5] = ["remote-user", "remote-email", "remote-name", "remote-groups", "remote-level"];
+const IDENTITY_HEADERS: [&str; 5] = ["remote-user", "remote-email", "remote-name", "remote-groups", "remote-level"];
 
 const RULES: &str = r#"
 [[rule]]
@@ -53,7 +53,7 @@ pub enum ProxyFamily {
 
 pub const FAMILIES: [ProxyFamily; 2] = [ProxyFamily::Forwarded, ProxyFamily::Original];
 
-/// Starts a portal with gate rules. The caller must keep the rules file alive.
+/// Starts a portal with forward-auth rules. The rules file is deleted when the returned handle is dropped.
 pub async fn open(backend: Backend, settings: &[(&str, &str)]) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
@@ -68,7 +68,7 @@ pub async fn open(backend: Backend, settings: &[(&str, &str)]) -> (TestApp, Name
     (TestApp::with(backend, &[&defaults, settings].concat()).await, file)
 }
 
-/// Builds the proxy's auth request for `browser`, with the application's host and only the gate cookie.
+/// Builds the auth subrequest that a proxy would send for `browser`. Only the gate cookie is included.
 pub fn auth_request(
     app: &TestApp,
     browser: &Browser,
@@ -102,8 +102,8 @@ pub async fn send(request: RequestBuilder) -> TestResponse {
     Browser::api_client(([127, 0, 0, 1], 1).into(), "https://any.example").send(request).await
 }
 
-/// Loads a page of an application.
-pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> TestResponse {
+/// Sends the forward-auth subrequest for a browser navigation to `address`.
+pub async fn navigate(app: &TestApp, browser: &Browser, address: &str) -> TestResponse {
     let response =
         send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*"))
             .await;
@@ -129,18 +129,18 @@ fn assert_returns_to(page: &TestResponse, address: &str) {
 #[track_caller]
 pub fn assert_allowed(response: &TestResponse, email: &str, level: &str) {
     assert_eq!(response.status, 200, "{response:?}");
-    let identity = IDENTITY.map(|name| response.header(name).unwrap_or_else(|| panic!("no {name}")));
+    let identity = IDENTITY_HEADERS.map(|name| response.header(name).unwrap_or_else(|| panic!("no {name}")));
     assert_eq!((identity[1], identity[2], identity[3], identity[4]), (email, email, "", level));
     assert_eq!(identity[0].is_empty(), email.is_empty());
 }
 
 on_each_store! {
-    async fn browser_signs_in_and_comes_back_to_the_address_it_asked_for(backend: Backend) {
+    async fn browser_returns_to_original_url_after_sign_in(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let address = "https://wiki.example.org/a%20b?c=d&e=%2F";
-        // The first sign-in ends on the new account's page, which links to the application.
+        // After sign-up, the user lands on the account page, which links to the protected application.
         let mut browser = app.browser();
-        let redirect = load(&app, &browser, address).await;
+        let redirect = navigate(&app, &browser, address).await;
         browser.open(&portal_path(&redirect)).await;
         let page = pass_email_step(&app, &mut browser, ADA).await;
         page.page(200, "Your account");
@@ -149,7 +149,7 @@ on_each_store! {
         assert!(browser.open("/account").await.attributes("main a[href='/gate']", "href").is_empty());
 
         let mut browser = app.browser();
-        let redirect = load(&app, &browser, address).await;
+        let redirect = navigate(&app, &browser, address).await;
         let page = browser.open(&portal_path(&redirect)).await;
         assert!(page.has_form(forms::SEND), "{}", page.text());
         app.advance(60);
@@ -160,7 +160,7 @@ on_each_store! {
         for rule in ["; Domain=example.org;", "; Path=/;", "; HttpOnly", "; SameSite=Lax", "; Secure", "; Max-Age="] {
             assert!(cookie.contains(rule), "{cookie}");
         }
-        let user = load(&app, &browser, address).await;
+        let user = navigate(&app, &browser, address).await;
         assert_allowed(&user, ADA, "1");
         for family in FAMILIES {
             for method in ["GET", "POST", "HEAD", "OPTIONS", "FOO"] {
@@ -172,15 +172,15 @@ on_each_store! {
         attacker.cookies.insert("__Host-postern".to_owned(), browser.cookies[GATE_COOKIE].clone());
         assert_ne!(attacker.get("/account").await.status, 200);
         browser.open("/account").await;
-        browser.post_form(forms::OUT, &[]).await;
-        assert_eq!(load(&app, &browser, address).await.status, 302, "it ends with the session");
+        browser.post_form(forms::SIGN_OUT, &[]).await;
+        assert_eq!(navigate(&app, &browser, address).await.status, 302, "it ends with the session");
     }
 
-    async fn step_up_offers_only_factors_that_satisfy_the_rule(backend: Backend) {
+    async fn step_up_offers_only_factors_that_satisfy_access_rule(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        let root = "https://root.example.org/";
-        let redirect = load(&app, &owner.browser, root).await;
+        let root_url = "https://root.example.org/";
+        let redirect = navigate(&app, &owner.browser, root_url).await;
         let page = owner.browser.open(&portal_path(&redirect)).await;
         page.page(403, "root.example.org needs a security key");
         assert_eq!(page.attribute("main a", "href").as_deref(), Some("https://door.example.org/security-keys"));
@@ -193,35 +193,35 @@ on_each_store! {
         assert_eq!(page.attributes("a[href^='/step-up?']", "href"), [""; 0], "nothing else helps");
 
         // This rule requires a step-up with any second factor after ten minutes.
-        let code = "https://code.example.org/x";
-        let redirect = load(&app, &browser, code).await;
-        assert_returns_to(&browser.open(&portal_path(&redirect)).await, code);
-        assert_allowed(&load(&app, &browser, code).await, ADA, "2");
+        let code_url = "https://code.example.org/x";
+        let redirect = navigate(&app, &browser, code_url).await;
+        assert_returns_to(&browser.open(&portal_path(&redirect)).await, code_url);
+        assert_allowed(&navigate(&app, &browser, code_url).await, ADA, "2");
         app.advance(601);
-        let redirect = load(&app, &browser, code).await;
+        let redirect = navigate(&app, &browser, code_url).await;
         browser.open(&portal_path(&redirect)).await.page(200, "Confirm it");
         let page = browser.open("/step-up?with=totp").await;
         let digits = owner.next_code(&app);
         let page = browser.submit(&page, forms::STEP_UP, &[("code", &digits)]).await;
-        assert_returns_to(&page, code);
-        assert_allowed(&load(&app, &browser, code).await, ADA, "2");
-        assert_eq!(load(&app, &browser, root).await.status, 302);
+        assert_returns_to(&page, code_url);
+        assert_allowed(&navigate(&app, &browser, code_url).await, ADA, "2");
+        assert_eq!(navigate(&app, &browser, root_url).await.status, 302);
     }
 
     async fn account_without_matching_rule_gets_403_page(backend: Backend) {
         let (app, _rules) = open(backend, &[("POSTERN_GATE_REMOTE_USER", "email")]).await;
-        let books = "https://books.example.org/";
+        let books_url = "https://books.example.org/";
         let mut ada = signed_in(&app, ADA).await;
-        let redirect = load(&app, &ada, books).await;
+        let redirect = navigate(&app, &ada, books_url).await;
         ada.open(&portal_path(&redirect)).await.page(403, "You do not have access to books.example.org");
-        let wiki = load(&app, &ada, "https://wiki.example.org/").await;
+        let wiki = navigate(&app, &ada, "https://wiki.example.org/").await;
         ada.open(&portal_path(&wiki)).await;
-        load(&app, &ada, books).await.page(403, "You do not have access to books.example.org");
-        send(auth_request(&app, &ada, ProxyFamily::Original, "GET", books)).await.problem(403, "gate-closed");
+        navigate(&app, &ada, books_url).await.page(403, "You do not have access to books.example.org");
+        send(auth_request(&app, &ada, ProxyFamily::Original, "GET", books_url)).await.problem(403, "gate-closed");
         let mut grace = signed_in(&app, GRACE).await;
-        let redirect = load(&app, &grace, books).await;
-        assert_returns_to(&grace.open(&portal_path(&redirect)).await, books);
-        let response = load(&app, &grace, books).await;
+        let redirect = navigate(&app, &grace, books_url).await;
+        assert_returns_to(&grace.open(&portal_path(&redirect)).await, books_url);
+        let response = navigate(&app, &grace, books_url).await;
         assert_eq!(response.header("remote-user"), Some(GRACE));
     }
 }
@@ -229,12 +229,12 @@ on_each_store! {
 #[tokio::test(flavor = "multi_thread")]
 async fn auth_request_on_public_host_is_rejected() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
-    let ask = |origin: &str| {
+    let check_auth = |origin: &str| {
         let request = Browser::api_client(app.address, origin).request(Method::GET, "/api/v1/auth-request");
         send(request.header("x-original-method", "GET").header("x-original-url", "https://wiki.example.org/public"))
     };
-    ask("https://Door.example.org:443").await.problem(403, "gate-closed");
-    assert_eq!(ask("http://postern.internal:3000").await.status, 200);
+    check_auth("https://Door.example.org:443").await.problem(403, "gate-closed");
+    assert_eq!(check_auth("http://postern.internal:3000").await.status, 200);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -242,26 +242,26 @@ async fn gate_cookie_works_on_second_instance_until_sign_out() {
     let (mut app, _rules) = open(Backend::redis(), &[]).await;
     let mut ada = signed_in(&app, ADA).await;
     let address = "https://wiki.example.org/";
-    let redirect = load(&app, &ada, address).await;
+    let redirect = navigate(&app, &ada, address).await;
     ada.open(&portal_path(&redirect)).await;
     app.address = app.spawn_process();
-    assert_allowed(&load(&app, &ada, address).await, ADA, "1");
+    assert_allowed(&navigate(&app, &ada, address).await, ADA, "1");
     ada.open("/account").await;
-    ada.post_form(forms::OUT, &[]).await;
-    assert_eq!(load(&app, &ada, address).await.status, 302);
+    ada.post_form(forms::SIGN_OUT, &[]).await;
+    assert_eq!(navigate(&app, &ada, address).await.status, 302);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn visitor_session_does_not_pass_gate() {
+async fn anonymous_session_is_denied_by_forward_auth() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut browser = visitor(&app).await;
     verify_address(&app, &mut browser, 1).await;
     enrol_totp(&app, &mut browser).await;
     assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
-    let redirect = load(&app, &browser, "https://wiki.example.org/").await;
+    let redirect = navigate(&app, &browser, "https://wiki.example.org/").await;
     let page = browser.open(&portal_path(&redirect)).await;
     assert!(page.has_form(forms::SEND) && !browser.cookies.contains_key(GATE_COOKIE), "{}", page.text());
-    // A sign-in that still needs its second factor does not pass either.
+    // Access is also denied while the second factor is pending.
     Owner::sign_up(&app, GRACE).await;
     app.advance(60);
     let mut browser = pending_sign_in(&app, GRACE).await;
@@ -274,10 +274,10 @@ async fn expired_session_is_replaced_before_sign_in() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let address = "https://wiki.example.org/";
     let mut browser = signed_in(&app, ADA).await;
-    let redirect = load(&app, &browser, address).await;
+    let redirect = navigate(&app, &browser, address).await;
     browser.open(&portal_path(&redirect)).await;
     app.advance(3_601);
-    let redirect = load(&app, &browser, address).await;
+    let redirect = navigate(&app, &browser, address).await;
     let page = browser.open(&portal_path(&redirect)).await;
     assert!(page.has_form(forms::SEND), "{}", page.text());
     assert_returns_to(&pass_email_step(&app, &mut browser, ADA).await, address);
@@ -323,7 +323,7 @@ async fn application_gets_all_cookies_except_gate_cookie() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let address = "https://wiki.example.org/";
     let mut ada = signed_in(&app, ADA).await;
-    let redirect = load(&app, &ada, address).await;
+    let redirect = navigate(&app, &ada, address).await;
     ada.open(&portal_path(&redirect)).await;
     let send_cookies = |lines: &[String]| {
         let request = auth_request(&app, &app.browser(), ProxyFamily::Forwarded, "GET", address);
@@ -335,7 +335,7 @@ async fn application_gets_all_cookies_except_gate_cookie() {
         send_cookies(&["a=1".to_owned(), format!("{ada_cookie}; {long}"), format!("{GATE_COOKIE}=junk; c=2")]).await;
     assert_allowed(&response, ADA, "1");
     assert_eq!(response.header("cookie"), Some(&*format!("a=1; {long}; c=2")));
-    // Gate cookies of two different sessions are ambiguous.
+    // A request with gate cookies from two different sessions is rejected.
     let mut grace = signed_in(&app, GRACE).await;
     grace.open(&portal_path(&redirect)).await;
     let both = send_cookies(&[ada_cookie.clone(), format!("{GATE_COOKIE}={}", grace.cookies[GATE_COOKIE])]).await;
@@ -365,13 +365,13 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
             "You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).",
         ),
     ] {
-        let redirect = load(&app, &cookieless, address).await;
+        let redirect = navigate(&app, &cookieless, address).await;
         app.advance(1);
         assert_returns_to(&browser.open(&portal_path(&redirect)).await, address);
         if !keeps_cookie {
             browser.cookies.remove(GATE_COOKIE);
         }
-        let redirect = load(&app, &cookieless, address).await;
+        let redirect = navigate(&app, &cookieless, address).await;
         let page = browser.open(&portal_path(&redirect)).await;
         page.page(200, "wiki.example.org does not recognise you");
         assert!(page.text().contains(message) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
@@ -379,8 +379,8 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
     }
     // Two tabs opened before the cookie was set do not count as a redirect loop.
     let tabs = [
-        load(&app, &cookieless, "https://wiki.example.org/1").await,
-        load(&app, &cookieless, "https://wiki.example.org/2").await,
+        navigate(&app, &cookieless, "https://wiki.example.org/1").await,
+        navigate(&app, &cookieless, "https://wiki.example.org/2").await,
     ];
     app.advance(1);
     assert_returns_to(&browser.open(&portal_path(&tabs[0])).await, "https://wiki.example.org/1");
@@ -396,7 +396,7 @@ async fn untrusted_proxies_and_spoofed_headers_are_rejected() {
     }
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let browser = app.browser();
-    // Headers of the other proxy family and the route's own query are ignored.
+    // Each endpoint ignores its query string and the other header style (`X-Original-*` or `X-Forwarded-*`).
     let mut spoofed = auth_request(&app, &browser, ProxyFamily::Forwarded, "GET", "https://wiki.example.org/");
     spoofed = spoofed.header("x-original-url", public).header("x-original-method", "GET").header("forwarded", "host=x");
     let mut spoofed = spoofed.build().expect("a request");

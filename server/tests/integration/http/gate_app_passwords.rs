@@ -1,4 +1,4 @@
-//! App passwords, with which non-browser clients pass the gate.
+//! App passwords: forward-auth credentials for non-browser clients.
 
 use postern_core::testing::Authenticator;
 use reqwest::RequestBuilder;
@@ -78,23 +78,23 @@ on_each_store! {
         assert_asks_for_password(&send(request.header("accept", "text/html")).await, "app-password");
     }
 
-    async fn app_password_is_created_once_after_step_up(backend: Backend) {
+    async fn app_password_creation_requires_step_up_and_is_idempotent(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(601);
-        let refused = create(&mut owner.browser, "code.example.org").await;
-        let page = owner.browser.follow(refused).await;
-        // App passwords are not available for rules that need a recent verification.
+        let rejected = create(&mut owner.browser, "code.example.org").await;
+        let page = owner.browser.follow(rejected).await;
+        // This host's access rule requires a recent verification, so it does not allow app passwords.
         page.page(200, "Create an app password");
-        let refused = create(&mut owner.browser, "wiki.example.org").await;
-        owner.browser.follow(refused).await.page(200, "Confirm it");
+        let rejected = create(&mut owner.browser, "wiki.example.org").await;
+        owner.browser.follow(rejected).await.page(200, "Confirm it");
         let page = owner.browser.open("/step-up?with=totp").await;
         let code = owner.next_code(&app);
         let page = owner.browser.submit(&page, "/forms/step-up/totp", &[("code", &code)]).await;
         assert!(page.text().contains("Calendar"), "{}", page.text());
         let first = owner.browser.post(&page, CREATE, &[]).await;
         let password = read_password(&first);
-        // A resubmission replays the first response for two minutes only.
+        // Retries are idempotent for two minutes and return 409 afterwards.
         assert_eq!(read_password(&owner.browser.post(&page, CREATE, &[]).await), password);
         app.advance(121);
         let late = owner.browser.post(&page, CREATE, &[]).await;
@@ -103,16 +103,16 @@ on_each_store! {
         assert_eq!(page.attributes(&format!("form[action='{REMOVE}']"), "action").len(), 1);
     }
 
-    async fn choices_are_shown_again_after_a_refusal(backend: Backend) {
+    async fn form_selections_are_preserved_after_validation_error(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
         let page = owner.browser.open("/account/app-password").await;
         let hosts = page.attributes("input[name=host]", "value");
         assert_eq!(hosts, ["wiki.example.org", "root.example.org", "shop.example.net"], "and no other account's");
-        let typed = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lasts", "30")];
-        let refused = owner.browser.post_form(CREATE, &typed).await;
-        let page = owner.browser.follow(refused).await;
+        let inputs = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lasts", "30")];
+        let rejected = owner.browser.post_form(CREATE, &inputs).await;
+        let page = owner.browser.follow(rejected).await;
         assert!(page.flash_message().is_some() && page.attribute("input[name=name]", "aria-invalid").is_some(), "{}", page.text());
         assert_eq!(page.attributes("input[name=host][checked]", "value"), hosts[..2]);
         assert_eq!(page.attributes("input[name=lasts][checked]", "value"), ["30"]);
@@ -146,7 +146,7 @@ async fn basic_auth_challenge_is_sent_only_to_non_browsers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn app_password_rate_limit_uses_status_that_proxy_supports() {
+async fn app_password_rate_limit_returns_403_or_429_depending_on_proxy() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let guess = |family| send(cookieless_request(&app, family, "GET", WIKI).bearer_auth("postern_guess"));
     for _ in 0..20 {

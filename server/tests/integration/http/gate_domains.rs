@@ -1,4 +1,4 @@
-//! Applications below another domain than the portal's, for which the portal cannot set a cookie.
+//! Cross-domain forward auth, where the portal cannot set a cookie for the application's domain.
 
 use testkit::on_each_store;
 
@@ -6,22 +6,22 @@ use crate::http::accounts::{ADA, signed_in};
 use crate::http::gate::{FAMILIES, GATE_COOKIE, assert_allowed, auth_request, open, send};
 
 on_each_store! {
-    async fn other_domain_gets_cookie_through_browser_bound_code_exchange(backend: Backend) {
+    async fn cross_domain_sign_in_uses_single_use_browser_bound_code(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut browser = signed_in(&app, ADA).await;
         let (address, start_page) = ("https://shop.example.net/a?b=c", "https://shop.example.net/");
         for family in FAMILIES {
             app.advance(121);
-            let ask = async |address: &str, cookie: &str| {
+            let check_auth = async |address: &str, cookie: &str| {
                 let request = auth_request(&app, &app.browser(), family, "GET", address);
                 let response = send(request.header("accept", "text/html").header("cookie", cookie)).await;
                 let cookie = response.cookies().pop().unwrap_or_default();
                 (response.header("location").unwrap_or_default().to_owned(), cookie, response)
             };
-            let (portal_url, start, _) = ask(address, "other=1").await;
+            let (portal_url, start, _) = check_auth(address, "other=1").await;
             assert!(start.starts_with("__Host-postern-gate-start=") && !start.contains("Domain"), "{start}");
             let start = start.split(';').next().expect("a cookie");
-            assert!(ask(address, start).await.1.starts_with(start), "another tab keeps it");
+            assert!(check_auth(address, start).await.1.starts_with(start), "another tab keeps it");
             let portal_url = portal_url.strip_prefix("https://door.example.org").expect("the portal");
             app.advance(1);
             let mut code = async || {
@@ -33,12 +33,12 @@ on_each_store! {
 
             let first = code().await;
             assert!(first.starts_with("https://shop.example.net/postern-gate/pass/"), "{first}");
-            let (location, gate_cookie, _) = ask(&first, start).await;
+            let (location, gate_cookie, _) = check_auth(&first, start).await;
             assert_eq!(location, address);
             assert!(gate_cookie.starts_with(GATE_COOKIE) && gate_cookie.contains("; Domain=example.net;"), "{gate_cookie}");
             let gate_cookie = gate_cookie.split(';').next().expect("a cookie");
-            assert_allowed(&ask(address, &format!("{start}; {gate_cookie}; a=1")).await.2, ADA, "1");
-            assert_ne!(ask("https://wiki.example.org/", gate_cookie).await.2.status, 200, "it is for one domain");
+            assert_allowed(&check_auth(address, &format!("{start}; {gate_cookie}; a=1")).await.2, ADA, "1");
+            assert_ne!(check_auth("https://wiki.example.org/", gate_cookie).await.2.status, 200, "it is for one domain");
 
             let expired = code().await;
             app.advance(121);
@@ -49,13 +49,13 @@ on_each_store! {
                 (code().await, "other=1", start_page),
                 (wrong_host, start, "https://wiki.example.org/"),
             ] {
-                let (location, cookie, response) = ask(&code, cookie).await;
+                let (location, cookie, response) = check_auth(&code, cookie).await;
                 assert_eq!((location.as_str(), cookie.as_str()), (next, ""), "{response:?}");
             }
 
-            // The code is always sent over HTTPS, to prevent eavesdropping.
+            // The exchange code is sent over HTTPS even if the original URL was plain HTTP.
             app.advance(121);
-            let (portal_url, _, _) = ask("http://shop.example.net:81/a", start).await;
+            let (portal_url, _, _) = check_auth("http://shop.example.net:81/a", start).await;
             let page = browser.open(portal_url.strip_prefix("https://door.example.org").expect("the portal")).await;
             let code = page.attribute("main a", "href").expect("a link");
             assert!(code.starts_with("https://shop.example.net:81/postern-gate/pass/"), "{code}");

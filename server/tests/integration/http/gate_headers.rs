@@ -1,4 +1,4 @@
-//! Property test of the headers that a reverse proxy sends to the gate.
+//! Property test for forward-auth header validation.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -9,24 +9,24 @@ use testkit::app::Backend;
 use testkit::browser::Browser;
 
 use crate::http::accounts::{ADA, signed_in};
-use crate::http::gate::{GATE_COOKIE, load, open, portal_path, send};
+use crate::http::gate::{GATE_COOKIE, navigate, open, portal_path, send};
 
 /// A mutation of valid proxy headers.
 #[derive(Clone, Debug)]
-enum Change {
+enum Mutation {
     Replace(usize, Vec<u8>),
     Splice(usize, usize, Vec<u8>),
     Remove(usize),
     Repeat(usize),
 }
 
-fn change() -> impl Strategy<Value = Change> {
+fn change() -> impl Strategy<Value = Mutation> {
     let bytes = || proptest::collection::vec(prop_oneof![b' '..=b'~', 0x80..=0xff_u8, Just(b'\t')], 0..6);
     prop_oneof![
-        (0..6_usize, bytes()).prop_map(|(index, bytes)| Change::Replace(index, bytes)),
-        (0..6_usize, 0..40_usize, bytes()).prop_map(|(index, from, bytes)| Change::Splice(index, from, bytes)),
-        (0..6_usize).prop_map(Change::Remove),
-        (0..6_usize).prop_map(Change::Repeat),
+        (0..6_usize, bytes()).prop_map(|(index, bytes)| Mutation::Replace(index, bytes)),
+        (0..6_usize, 0..40_usize, bytes()).prop_map(|(index, offset, bytes)| Mutation::Splice(index, offset, bytes)),
+        (0..6_usize).prop_map(Mutation::Remove),
+        (0..6_usize).prop_map(Mutation::Repeat),
     ]
 }
 
@@ -34,7 +34,7 @@ fn change() -> impl Strategy<Value = Change> {
 async fn request_is_allowed_only_if_forwarded_headers_are_valid() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut ada = signed_in(&app, ADA).await;
-    let redirect = load(&app, &ada, "https://wiki.example.org/").await;
+    let redirect = navigate(&app, &ada, "https://wiki.example.org/").await;
     ada.open(&portal_path(&redirect)).await;
     let gate_cookie = format!("{GATE_COOKIE}={}", ada.cookies[GATE_COOKIE]);
     let valid_headers: [(&'static str, &str); 6] = [
@@ -53,14 +53,14 @@ async fn request_is_allowed_only_if_forwarded_headers_are_valid() {
             valid_headers.iter().map(|(name, value)| (*name, value.as_bytes().to_vec())).collect();
         for change in changes.clone() {
             match change {
-                Change::Replace(index, bytes) => headers[index].1 = bytes,
-                Change::Splice(index, from, bytes) => {
+                Mutation::Replace(index, bytes) => headers[index].1 = bytes,
+                Mutation::Splice(index, offset, bytes) => {
                     let value = &mut headers[index].1;
-                    let from = from.min(value.len());
-                    value.splice(from..(from + 1).min(value.len()), bytes);
+                    let offset = offset.min(value.len());
+                    value.splice(offset..(offset + 1).min(value.len()), bytes);
                 }
-                Change::Remove(index) => headers[index].1.clear(),
-                Change::Repeat(index) => headers.push(headers[index].clone()),
+                Mutation::Remove(index) => headers[index].1.clear(),
+                Mutation::Repeat(index) => headers.push(headers[index].clone()),
             }
         }
         headers.retain(|(_, value)| !value.is_empty());

@@ -91,8 +91,8 @@ async fn unsafe_routes_accept_same_origin_requests() {
             store.restore_snapshot(&before);
             let response = send(&mut visitor.clone(), &method, &path, sender).await;
             // Client API routes return 401 without credentials.
-            let refused = if needs_client_auth(&path) { vec![403, 421] } else { vec![403, 421, 401] };
-            assert!(!refused.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
+            let rejected = if needs_client_auth(&path) { vec![403, 421] } else { vec![403, 421, 401] };
+            assert!(!rejected.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
         }
     }
 }
@@ -115,8 +115,8 @@ on_each_store! {
     async fn wrong_host_returns_421(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let others = ["evil.example", "localhost", "localhost:3001", "localhost:3000.", "localhost:3000@evil.example", ""];
-        for host in others {
+        let wrong_hosts = ["evil.example", "localhost", "localhost:3001", "localhost:3000.", "localhost:3000@evil.example", ""];
+        for host in wrong_hosts {
             browser.origin = format!("http://{host}");
             for (method, path) in [(Method::GET, "/"), (Method::GET, "/totp"), (Method::POST, "/forms/session/end")] {
                 let response = send(&mut browser, &method, path, (Some("same-origin"), None)).await;
@@ -209,8 +209,8 @@ on_each_store! {
             let mut browser = app.browser();
             let request = browser.request(Method::HEAD, "/");
             // The trusted proxy appends the peer address to the value that the client sent.
-            let claimed = [&[b'9', b'.', n % 2 * 0x7f + 0x80], b", 203.0.113.9".as_slice()].concat();
-            let request = request.header("x-forwarded-for", claimed);
+            let forwarded_for = [&[b'9', b'.', n % 2 * 0x7f + 0x80], b", 203.0.113.9".as_slice()].concat();
+            let request = request.header("x-forwarded-for", forwarded_for);
             assert_eq!(browser.send(request).await.status, if n < 120 { 200 } else { 429 }, "{n}");
         }
         // The proxy's own address is not rate limited.

@@ -14,11 +14,11 @@ use crate::http::helpers::visitor;
 use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
 use crate::http::vault::{oversized_len, with_user_hash};
 
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; \
+const BASE_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
 
 /// Headers that every response has.
-pub const COMMON: [&str; 6] = [
+pub const SECURITY_HEADERS: [&str; 6] = [
     "content-security-policy",
     "x-content-type-options",
     "referrer-policy",
@@ -38,7 +38,7 @@ fn standalone_csp(page: &TestResponse) -> String {
 
 #[track_caller]
 pub fn assert_headers(response: &TestResponse, context: &str) {
-    // Pages whose scripts make requests.
+    // Pages that call `fetch` need `connect-src` in their CSP.
     let uses_fetch = ["/security-keys", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
         .contains(&response.path.as_str())
         || response.path.starts_with("/quorum/");
@@ -49,10 +49,10 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     } else {
         ""
     };
-    let mut policy = POLICY.replace("form-action", &format!("{extra_directives}form-action"));
-    // A HEAD response has no style to hash.
-    let loads_nothing = response.status == 421 || (response.path == "/gate" && response.status == 410);
-    if loads_nothing && response.header("content-type") == Some("text/html; charset=utf-8") {
+    let mut policy = BASE_CSP.replace("form-action", &format!("{extra_directives}form-action"));
+    // Standalone pages allow their inline style by CSP hash, which cannot be recomputed from a HEAD response.
+    let is_standalone = response.status == 421 || (response.path == "/gate" && response.status == 410);
+    if is_standalone && response.header("content-type") == Some("text/html; charset=utf-8") {
         let is_head = response.body.is_empty();
         policy = if is_head {
             response.header("content-security-policy").expect("a policy").to_owned()
@@ -142,8 +142,8 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
 
 async fn check_all_routes(demo: bool) {
     let store = Arc::new(MemoryStore::default());
-    let stranger = TestPortal::new(store.clone(), demo).await.browser().await;
-    let mut visitor = stranger.clone();
+    let cookieless = TestPortal::new(store.clone(), demo).await.browser().await;
+    let mut visitor = cookieless.clone();
     visitor.get("/").await.page(200, "Four ways to prove it’s you");
     let before = store.snapshot();
     let mut table = route_table(demo).await;
@@ -153,7 +153,7 @@ async fn check_all_routes(demo: bool) {
     for (path, methods) in &table {
         assert!(!path.contains('{'), "{path}: unreplaced path parameter");
         for method in methods {
-            for (has_session, browser) in [(true, &visitor), (false, &stranger)] {
+            for (has_session, browser) in [(true, &visitor), (false, &cookieless)] {
                 for (case, request, status) in request_cases(browser, method, path) {
                     store.restore_snapshot(&before);
                     let response = browser.clone().send(request).await;
@@ -233,15 +233,15 @@ async fn hsts_is_sent_only_over_https() {
 async fn referenced_assets_exist_and_are_immutable() {
     let portal = TestPortal::new(Arc::new(MemoryStore::default()), true).await;
     let mut browser = portal.browser().await;
-    let mut loaded = BTreeSet::new();
+    let mut asset_paths = BTreeSet::new();
     let pages = ["/", "/email-code", "/totp", "/sign-in", "/not-me", "/outbox", "/phone", "/session-ended", "/nowhere"];
     for path in pages {
         let page = browser.get(path).await;
         for (selector, attribute) in [("link[href]", "href"), ("script", "src")] {
-            loaded.extend(page.attributes(selector, attribute));
+            asset_paths.extend(page.attributes(selector, attribute));
         }
     }
-    for path in &loaded {
+    for path in &asset_paths {
         let response = browser.get(path).await;
         assert_eq!(response.status, 200, "{path}");
         let content_type = response.header("content-type").expect("a type");
@@ -256,5 +256,5 @@ async fn referenced_assets_exist_and_are_immutable() {
     }
     let table = route_table(true).await;
     let served: BTreeSet<String> = table.into_keys().filter(|path| path.starts_with("/assets/")).collect();
-    assert!(served.is_superset(&loaded) && loaded.len() >= 4, "{loaded:?}");
+    assert!(served.is_superset(&asset_paths) && asset_paths.len() >= 4, "{asset_paths:?}");
 }

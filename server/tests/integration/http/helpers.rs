@@ -1,4 +1,4 @@
-//! Shared helpers for tests with a visitor session.
+//! Shared helpers for tests with an anonymous (visitor) session.
 
 use serde_json::json;
 use testkit::app::TestApp;
@@ -11,7 +11,7 @@ pub mod forms {
     pub const SEND: &str = "/forms/email-code/send";
     pub const CHECK: &str = "/forms/email-code/check";
     pub const RESEND: &str = "/forms/email-code/resend";
-    pub const ANOTHER: &str = "/forms/email-code/another";
+    pub const SWITCH_EMAIL: &str = "/forms/email-code/another";
     pub const BEGIN_TOTP: &str = "/forms/totp/begin";
     pub const CHECK_TOTP: &str = "/forms/totp/check";
     pub const RENAME_TOTP: &str = "/forms/totp/rename";
@@ -25,13 +25,13 @@ pub mod forms {
     pub const BEGIN: &str = "/forms/session/begin";
 }
 
-/// Requests a code through the API and reads it from email number `email_number`, counted from 1.
+/// Requests an email code through the API and reads it from the `email_number`th email (1-based).
 pub async fn request_email_code(app: &TestApp, browser: &mut Browser, email_number: usize) -> String {
     browser.api_post("/otp", json!({ "email": ADDRESS })).await.expect(202);
-    app.code_of_email(email_number).await
+    app.wait_for_email_code(email_number).await
 }
 
-/// Verifies [`ADDRESS`] through the API, with the code in email number `email_number`.
+/// Verifies [`ADDRESS`] through the API, using the code from the `email_number`th email (1-based).
 pub async fn verify_address(app: &TestApp, browser: &mut Browser, email_number: usize) {
     let code = request_email_code(app, browser, email_number).await;
     assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200), json!({ "status": true }));
@@ -43,7 +43,7 @@ pub async fn begin_totp(browser: &mut Browser) -> Phone {
     Phone::scan(enrolment["uri"].as_str().expect("a link"))
 }
 
-/// Enrols TOTP through the API. Consumes the code of the current time step.
+/// Enrols TOTP through the API. The code for the current time step is consumed.
 pub async fn enrol_totp(app: &TestApp, browser: &mut Browser) -> Phone {
     let phone = begin_totp(browser).await;
     let verified = verify_totp(browser, &phone.code_at(app.unix_time())).await;

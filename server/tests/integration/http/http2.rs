@@ -36,7 +36,7 @@ impl Portal {
     async fn with(limits: ConnectionLimits, extra_settings: &[(&str, &str)]) -> Self {
         let CertifiedKey { cert, signing_key } =
             generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
-        let files = tempfile::tempdir().expect("a folder");
+        let files = tempfile::tempdir().expect("a directory");
         let path = |name: &str| files.path().join(name).to_str().expect("a path").to_owned();
         std::fs::write(path("certificate.pem"), cert.pem()).expect("a file");
         std::fs::write(path("key.pem"), signing_key.serialize_pem()).expect("a file");
@@ -71,7 +71,7 @@ impl Portal {
     /// Returns a connection that has received one response and then stops responding to the server.
     async fn connect_silent(&self) -> TlsStream<TcpStream> {
         let mut stream = self.tls_handshake().await;
-        // The preface with empty settings, then the header of `GET https://localhost/healthz` (RFC 9113 3.4, RFC 7541 6).
+        // Client preface, empty SETTINGS, then HEADERS for `GET /healthz` (RFC 9113 §3.4, RFC 7541 §6).
         stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0").await.expect("it is sent");
         let request = b"\0\0\x17\x01\x05\0\0\0\x01\x82\x87\x04\x08/healthz\x01\x09localhost";
         stream.write_all(request).await.expect("it is sent");
@@ -137,11 +137,11 @@ async fn stalled_stream_closes_connection_despite_other_active_streams() {
     let write = Duration::from_millis(200);
     let portal = Portal::open(ConnectionLimits { write, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(1024).await;
-    let stuck = get(&mut client, "/api/openapi.json", &[]).await.expect("response headers");
+    let stalled = get(&mut client, "/api/openapi.json", &[]).await.expect("response headers");
     while let Ok(response) = get(&mut client, "/healthz", &[]).await {
         assert_eq!(response.status(), StatusCode::OK);
     }
-    drop(stuck);
+    drop(stalled);
     let metrics = Scrape::fetch(portal.app.metrics.expect("metrics are served")).await;
     assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "write_timeout")]), 1);
 }
@@ -174,14 +174,14 @@ async fn cancelled_request_does_not_keep_its_connection_open() {
     let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
     let portal = Portal::open(ConnectionLimits { idle, header, body: header, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
-    let endless = Body::from_stream(futures::stream::pending::<Result<Bytes, std::io::Error>>());
+    let endless_body = Body::from_stream(futures::stream::pending::<Result<Bytes, std::io::Error>>());
     let request =
         Request::post("https://localhost/api/v1/mfa/api-key").header(header::CONTENT_TYPE, "application/json");
     client.ready().await.expect("a connection");
-    let waiting = client.send_request(request.body(endless).expect("a request"));
+    let in_flight = client.send_request(request.body(endless_body).expect("a request"));
     // This round trip ensures that the server has received the first request.
     get(&mut client, "/healthz", &[]).await.expect("a response");
-    drop(waiting);
+    drop(in_flight);
     while client.ready().await.is_ok() {
         tokio::task::yield_now().await;
     }
@@ -211,13 +211,13 @@ async fn concurrent_streams_per_network_are_capped_at_connection_limit() {
     for _ in 0..8 {
         unread.push(get(&mut client, "/api/openapi.json", &[]).await.expect("response headers"));
     }
-    let refused = get(&mut client, "/healthz", &[]).await.expect("a response");
-    assert_eq!(refused.status(), StatusCode::SERVICE_UNAVAILABLE);
+    let rejected = get(&mut client, "/healthz", &[]).await.expect("a response");
+    assert_eq!(rejected.status(), StatusCode::SERVICE_UNAVAILABLE);
     drop(unread);
     while get(&mut client, "/healthz", &[]).await.expect("a response").status() != StatusCode::OK {}
 }
 
-/// Types of frames (RFC 9113 6).
+/// HTTP/2 frame types (RFC 9113 §6).
 const HEADERS: u8 = 1;
 const RST_STREAM: u8 = 3;
 const SETTINGS: u8 = 4;
@@ -229,18 +229,18 @@ fn frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Vec<u8> {
     [&length[1..], &[kind, flags], &stream.to_be_bytes(), payload].concat()
 }
 
-/// Sends four immediately reset requests and a PING. Returns the type and payload of the reply: PING or GOAWAY.
+/// Opens and resets four streams, then sends a PING. Returns the reply's frame type (PING or GOAWAY) and payload.
 async fn reply_to_resets(resets: usize) -> (u8, Vec<u8>) {
     let portal = Portal::open(ConnectionLimits { resets, ..ConnectionLimits::default() }).await;
     let mut stream = portal.tls_handshake().await;
-    // `GET https://localhost/` in the static table of HPACK (RFC 7541 A).
+    // `GET https://localhost/`, encoded with the HPACK static table (RFC 7541, Appendix A).
     let request = [&[0x82, 0x87, 0x84, 0x01, 9][..], b"localhost"].concat();
-    let mut sent = [&b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"[..], &frame(SETTINGS, 0, 0, &[])].concat();
+    let mut frames = [&b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"[..], &frame(SETTINGS, 0, 0, &[])].concat();
     for id in [1, 3, 5, 7] {
-        sent.extend([frame(HEADERS, 5, id, &request), frame(RST_STREAM, 0, id, &[0, 0, 0, 8])].concat());
+        frames.extend([frame(HEADERS, 5, id, &request), frame(RST_STREAM, 0, id, &[0, 0, 0, 8])].concat());
     }
-    sent.extend(frame(PING, 0, 0, &[7; 8]));
-    stream.write_all(&sent).await.expect("the write succeeds");
+    frames.extend(frame(PING, 0, 0, &[7; 8]));
+    stream.write_all(&frames).await.expect("the write succeeds");
     loop {
         let mut head = [0; 9];
         stream.read_exact(&mut head).await.expect("a frame");
@@ -253,9 +253,9 @@ async fn reply_to_resets(resets: usize) -> (u8, Vec<u8>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_with_too_many_cancelled_requests_ends() {
+async fn too_many_stream_resets_trigger_goaway() {
     assert_eq!(reply_to_resets(8).await, (PING, vec![7; 8]));
     let (kind, payload) = reply_to_resets(2).await;
-    // ENHANCE_YOUR_CALM (RFC 9113 7).
+    // Error code 11 is ENHANCE_YOUR_CALM (RFC 9113 §7).
     assert_eq!((kind, &payload[4..8]), (GOAWAY, &[0, 0, 0, 11][..]));
 }

@@ -21,7 +21,7 @@ async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl 
 }
 
 #[track_caller]
-fn assert_refused(response: &TestResponse, context: &str) {
+fn assert_rejected(response: &TestResponse, context: &str) {
     assert!((400..500).contains(&response.status), "{context}: {response:?}");
     assert!(!response.body.contains(XSS_PAYLOAD), "{context}: {}", response.body);
     if response.path.starts_with("/api/") {
@@ -48,7 +48,7 @@ fn deeply_nested(open: &str, close: &str) -> String {
 }
 
 on_each_store! {
-    async fn json_of_the_wrong_shape_is_malformed(backend: Backend) {
+    async fn invalid_json_body_returns_400(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut browser, before) = enrolled_visitor(&app).await;
         let deep_array = deeply_nested("[", "]");
@@ -67,9 +67,9 @@ on_each_store! {
         for body in [b"{\"otp\":\"\xff\xfe\"}".as_slice(), b"\xff", b"{\"otp\":\"\xed\xa0\x80\"}", b"\x00\x01\x02"] {
             send(&mut browser, "/api/v1/totp/verify", JSON, body).await.problem(400, "malformed");
         }
-        let shape = ["[\"SHA1\",6,30,\"x\"]", "{\"digits\":\"6\"}", "{\"digits\":-1}", "{\"digits\":256}", "{\"interval\":1e99}",
+        let invalid_bodies = ["[\"SHA1\",6,30,\"x\"]", "{\"digits\":\"6\"}", "{\"digits\":-1}", "{\"digits\":256}", "{\"interval\":1e99}",
             "{\"digits\":6.5}", "{\"algorithm\":[\"SHA1\"]}", "{\"account\":{}}", "{\"digits\":6,\"digits\":8}"];
-        for body in shape {
+        for body in invalid_bodies {
             send(&mut browser, "/api/v1/totp", JSON, body).await.problem(400, "malformed");
         }
         for body in ["[\"ada@example.org\"]", "{\"email\":[\"ada@example.org\"]}", "{\"email\":\"a@b.example\",\"email\":\"c@d.example\"}"] {
@@ -90,16 +90,16 @@ on_each_store! {
             let response = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
             let code = response.json()["type"].clone();
             assert_eq!((response.status, code.as_str()), (400, Some("urn:postern:not-a-code")), "{wrong:?}");
-            assert_refused(&response, wrong);
+            assert_rejected(&response, wrong);
             let page = browser.post_form(forms::CHECK, &[("code", wrong)]).await;
             let page = browser.follow(page).await;
             assert!(page.flash_message().is_some() && !page.body.contains(XSS_PAYLOAD), "{wrong:?}");
         }
-        // None of them counted: five tries would have voided it.
+        // Malformed input does not count towards the five-attempt limit, so the code is still valid.
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
     }
 
-    async fn invalid_address_gets_no_email(backend: Backend) {
+    async fn no_email_is_sent_to_invalid_address(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let long = format!("{}@example.org", "a".repeat(60_000));
@@ -107,7 +107,7 @@ on_each_store! {
             "ada@example.org,eve@example.org", "<ada@example.org>", XSS_PAYLOAD, "\"ada\"@example.org", "ada@[127.0.0.1]", &long]
         {
             let response = browser.api_post("/otp", json!({ "email": wrong })).await;
-            assert_refused(&response, wrong);
+            assert_rejected(&response, wrong);
             assert_eq!(response.json()["type"], "urn:postern:not-an-address", "{wrong:?}");
             let page = browser.post_form(forms::SEND, &[("address", wrong)]).await;
             let page = browser.follow(page).await;
@@ -117,7 +117,7 @@ on_each_store! {
         assert_eq!(app.mail.received().len(), 1);
     }
 
-    async fn out_of_range_setting_is_named_in_problem(backend: Backend) {
+    async fn error_detail_identifies_invalid_totp_parameter(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for (settings, field) in [
@@ -154,7 +154,7 @@ on_each_store! {
                 assert!(response.location().is_none());
             }
             for body in [b"code=\xff\xfe".as_slice(), b"\xff=1", b"code=\xed\xa0\x80"] {
-                assert_refused(&send(&mut browser, path, FORM, body).await, path);
+                assert_rejected(&send(&mut browser, path, FORM, body).await, path);
             }
             for body in ["", "&&&", "=", "other=1", "code", "%", "code=%", "code=%zz", "code[]=123456", "code[a][b]=1", "code=%00", "code=1%0d%0aX:%20y"] {
                 let response = send(&mut browser, path, FORM, body).await;
@@ -164,8 +164,8 @@ on_each_store! {
         for content_type in ["application/json", "text/plain", "multipart/form-data; boundary=x", "application/x-www-form-urlencodedx", "", "\u{fc}"] {
             let response = send(&mut browser, forms::CHECK_TOTP, content_type, "code=123456").await;
             assert_eq!(response.status, 415, "{content_type}");
-            assert_refused(&response, content_type);
-            assert_refused(&send(&mut browser, "/api/v1/totp/verify", &format!("x{content_type}"), "{\"otp\":\"123456\"}").await, content_type);
+            assert_rejected(&response, content_type);
+            assert_rejected(&send(&mut browser, "/api/v1/totp/verify", &format!("x{content_type}"), "{\"otp\":\"123456\"}").await, content_type);
         }
         send(&mut browser, "/api/v1/totp/verify", FORM, "otp=123456").await.problem(415, "media-type");
         assert_eq!(browser.api_get("/session").await.body, before);
@@ -190,8 +190,8 @@ on_each_store! {
             let response = raw(app.address, format!("{head}{}0\r\n\r\n", chunk.repeat(20)).as_bytes()).await;
             assert!(response.starts_with("HTTP/1.1 413"), "{path}: {response}");
         }
-        let fits = "1".repeat(60_000);
-        assert_eq!(send(&mut browser, "/api/v1/totp/verify", JSON, json!({ "otp": fits }).to_string()).await.status, 400);
+        let within_limit = "1".repeat(60_000);
+        assert_eq!(send(&mut browser, "/api/v1/totp/verify", JSON, json!({ "otp": within_limit }).to_string()).await.status, 400);
         assert_eq!(browser.api_get("/session").await.body, before);
     }
 
@@ -201,7 +201,7 @@ on_each_store! {
         for path in ["/%00", "/%ff%fe", "/totp%00", "/..%2f..%2fetc/passwd", "/totp;x=1", "/api/v1/totp/x", "/api/v1/factors/AAAA", "/%3Cscript%3Ealert(1)%3C/script%3E", "/api/v1/%3Cscript%3E", "/TOTP"]
         {
             let response = browser.get(path).await;
-            assert_refused(&response, path);
+            assert_rejected(&response, path);
             assert_eq!(response.status, 404, "{path}");
         }
         for query in ["?%ff", "?a=%00", "?code=123456", "?__err=eyJ4IjoxfQ==&__path=/forms/totp/check",
@@ -210,8 +210,8 @@ on_each_store! {
             for path in ["/", "/email-code", "/totp", "/session-ended"] {
                 let plain = browser.get(path).await;
                 let response = browser.get(&format!("{path}{query}")).await;
-                let (answer_body, plain_body) = (response.body_without_token(), plain.body_without_token());
-                assert_eq!((response.status, answer_body), (200, plain_body), "{path}{query}");
+                let (query_body, plain_body) = (response.body_without_token(), plain.body_without_token());
+                assert_eq!((response.status, query_body), (200, plain_body), "{path}{query}");
             }
         }
         for (name, value) in [("accept", "\u{0}".as_bytes().get(1..).unwrap_or(b"\xff")), ("referer", b"\xff\xfe"), ("accept-language", b"\xff"),
@@ -248,8 +248,8 @@ on_each_store! {
             assert!(status.is_empty() || status.starts_with('4'), "{request:?}: {response}");
             assert!(!response.contains("<script>alert"), "{response}");
         }
-        let many = format!("GET / HTTP/1.1\r\nHost: localhost:3000\r\n{}Connection: close\r\n\r\n", "X-Y: z\r\n".repeat(2000));
-        assert!(raw(app.address, many.as_bytes()).await.split(' ').nth(1).is_some_and(|status| status.starts_with('4')));
+        let many_headers = format!("GET / HTTP/1.1\r\nHost: localhost:3000\r\n{}Connection: close\r\n\r\n", "X-Y: z\r\n".repeat(2000));
+        assert!(raw(app.address, many_headers.as_bytes()).await.split(' ').nth(1).is_some_and(|status| status.starts_with('4')));
         let long = format!("GET /{} HTTP/1.1\r\nHost: localhost:3000\r\nConnection: close\r\n\r\n", "a".repeat(1_000_000));
         let response = raw(app.address, long.as_bytes()).await;
         assert!(response.is_empty() || response.split(' ').nth(1).is_some_and(|status| status.starts_with('4')), "{response}");
@@ -267,8 +267,8 @@ on_each_store! {
                         let request = request.header("sec-fetch-site", "same-origin").header(REFERER, referer);
                         let response = browser.send(request.header("accept", accept)).await;
                         assert!([303, 400].contains(&response.status), "{path}: {response:?}");
-                        let to = response.location();
-                        assert!(to.is_none_or(|to| ["/", "/email-code", "/totp"].contains(&to.as_str())), "{path}: {response:?}");
+                        let location = response.location();
+                        assert!(location.is_none_or(|location| ["/", "/email-code", "/totp"].contains(&location.as_str())), "{path}: {response:?}");
                         assert!(!format!("{response:?}").contains("__err"));
                     }
                 }

@@ -1,4 +1,4 @@
-//! Invalid headers on client API routes: authentication comes first, and the error names the header.
+//! Invalid client API headers: credentials are checked first, and errors identify the offending header.
 
 use reqwest::header::HeaderValue;
 use reqwest::{Method, RequestBuilder};
@@ -11,10 +11,10 @@ use crate::http::input_openapi::{Sender, example, headers, name};
 
 /// Returns the routes that require client credentials.
 fn client_routes(sender: &Sender) -> Vec<(Method, String, Value)> {
-    let mut all = sender.operations();
-    all.retain(|(_, _, operation)| operation["security"][0].get("apiSecret").is_some());
-    assert!(all.len() >= 14, "{all:?}");
-    all
+    let mut operations = sender.operations();
+    operations.retain(|(_, _, operation)| operation["security"][0].get("apiSecret").is_some());
+    assert!(operations.len() >= 14, "{operations:?}");
+    operations
 }
 
 /// Builds a request with all required headers except the credentials and `left_out`.
@@ -50,7 +50,7 @@ on_each_store! {
         let wrong_secret = ("x-mfa-apisecret", secret.1.chars().rev().collect());
         let wrong_key = ("x-mfa-apikey", key.1.replace(|c: char| c.is_ascii_digit(), "a"));
         for route in client_routes(&sender) {
-            // No headers of the relying party, and a body that is no object.
+            // The requests also lack the relying party headers and have an invalid body, but the 401 takes precedence.
             for pair in [
                 vec![], vec![key.clone()], vec![secret.clone()], vec![key.clone(), wrong_secret.clone()], vec![wrong_key.clone(), secret.clone()],
                 vec![key.clone(), key.clone(), secret.clone()], vec![key.clone(), secret.clone(), secret.clone()],
@@ -66,20 +66,20 @@ on_each_store! {
         }
     }
 
-    async fn invalid_header_is_named_in_problem(backend: Backend) {
+    async fn error_detail_identifies_invalid_header(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         let mut sent = 0;
         for route in client_routes(&sender) {
             let header_names: Vec<String> = headers(&route.2).filter(|item| item.get("example").is_some()).map(|item| name(item).to_owned()).collect();
             for header in header_names {
-                let needed = headers(&route.2).any(|item| name(item) == header && item["required"] == true);
+                let required = headers(&route.2).any(|item| name(item) == header && item["required"] == true);
                 let long = "1".repeat(256);
                 let longer = "1".repeat(20_000);
                 let mut values: Vec<Vec<&[u8]>> = vec![
                     vec![b"\xff\xfe"], vec![b"a\xc2\x85b"], vec![b"a\tb"], vec![long.as_bytes()], vec![longer.as_bytes()], vec![b"a", b"a"], vec![b"a", b""],
                 ];
-                if needed {
+                if required {
                     values.extend([vec![], vec![b"".as_slice()], vec![b"  "]]);
                 }
                 for value in values {
@@ -95,7 +95,7 @@ on_each_store! {
         sender.assert_unchanged().await;
     }
 
-    async fn invalid_relying_party_header_is_named_in_problem(backend: Backend) {
+    async fn error_detail_identifies_invalid_relying_party_header(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         for route in client_routes(&sender) {

@@ -16,7 +16,7 @@ use crate::http::vault::oversized_len;
 
 const JSON: &str = "application/json";
 
-/// A caller with both a session and client credentials, and a snapshot of its state.
+/// A test client with a session and API credentials, plus a state snapshot for detecting side effects.
 pub struct Sender {
     pub browser: Browser,
     before: String,
@@ -29,7 +29,7 @@ pub struct Sender {
 impl Sender {
     pub async fn new(app: &TestApp) -> Self {
         let (mut browser, before) = enrolled_visitor(app).await;
-        let description = browser.description().await;
+        let description = browser.openapi_document().await;
         let client = client(app, &mut browser).await;
         let mut sender =
             Self { browser, before, description, client, unused_code_request: (String::new(), Value::Null) };
@@ -51,8 +51,8 @@ impl Sender {
 
     /// Returns every operation under `/api/`, with unknown ids as path parameters.
     pub fn operations(&self) -> Vec<(Method, String, Value)> {
-        let all = self.description.operations().filter(|(_, path, _)| path.starts_with("/api/"));
-        all.map(|(method, path, operation)| (method, with_unknown_ids(path), operation.clone())).collect()
+        let operations = self.description.operations().filter(|(_, path, _)| path.starts_with("/api/"));
+        operations.map(|(method, path, operation)| (method, with_unknown_ids(path), operation.clone())).collect()
     }
 
     /// Returns the operations that take JSON, with their request schemas.
@@ -86,15 +86,15 @@ impl Sender {
         let schemes = operation["security"].as_array().expect("schemes").iter();
         for (scheme, _) in schemes.flat_map(|item| item.as_object().expect("one")) {
             request = match scheme.as_str() {
-                // There is no gateway here.
+                // The session cookie is already set, and no gateway key is configured.
                 "session" | "gateway" => request,
                 "apiKey" => request.header("x-mfa-apikey", &self.client[0].1),
                 "apiSecret" => request.header("x-mfa-apisecret", &self.client[1].1),
                 other => panic!("unknown security scheme {other}: add its headers here"),
             };
         }
-        let needed = headers(operation).filter(|header| header["required"] == true);
-        needed.fold(request, |request, header| request.header(name(header), example(header)))
+        let required = headers(operation).filter(|header| header["required"] == true);
+        required.fold(request, |request, header| request.header(name(header), example(header)))
     }
 
     pub async fn assert_unchanged(mut self) {
@@ -116,7 +116,7 @@ async fn client(app: &TestApp, browser: &mut Browser) -> Vec<(&'static str, Stri
     vec![("x-mfa-apikey", key), ("x-mfa-apisecret", secret)]
 }
 
-/// Returns the header parameters of an operation, which exclude credentials.
+/// Returns an OpenAPI operation's header parameters. Credential headers are not included.
 pub fn headers(operation: &Value) -> impl Iterator<Item = &Value> {
     operation["parameters"].as_array().into_iter().flatten().filter(|item| item["in"] == "header")
 }
@@ -132,7 +132,7 @@ pub fn example(header: &Value) -> &str {
 /// Builds a body from the schema's examples.
 fn sample(description: &OpenApi, schema: &Value) -> Value {
     let schema = description.schema(schema);
-    let members = description.members(schema);
+    let members = description.properties(schema);
     if !members.is_empty() {
         return members.into_iter().map(|(name, item)| (name.to_owned(), sample(description, item))).collect();
     }
@@ -156,16 +156,16 @@ fn types(description: &OpenApi, schema: &Value) -> Vec<String> {
     variants.chain(direct_types).collect()
 }
 
-/// Returns the JSON pointer and schema of every member, recursively.
+/// Returns the JSON pointer and schema of every property, recursively.
 fn members(description: &OpenApi, schema: &Value, pointer: &str) -> Vec<(String, Value)> {
     let mut found = Vec::new();
-    let is_choice = description.schema(schema)["oneOf"].is_array();
-    for (name, member) in description.members(schema) {
+    let is_one_of = description.schema(schema)["oneOf"].is_array();
+    for (name, member) in description.properties(schema) {
         let member_pointer = format!("{pointer}/{name}");
         found.extend(members(description, member, &member_pointer));
         let mut member = member.clone();
-        if is_choice {
-            // A `oneOf` member may be null if another one is set.
+        if is_one_of {
+            // A `oneOf` property may be null when an alternative property is set.
             member["type"] = json!([member["type"], "null"]);
         }
         found.push((member_pointer, member));
@@ -180,7 +180,7 @@ fn replace_member(body: &Value, pointer: &str, value: Value) -> String {
 }
 
 on_each_store! {
-    async fn members_of_the_wrong_type_are_malformed_on_every_route(backend: Backend) {
+    async fn wrong_json_field_type_returns_400_on_every_route(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         let wrong = [
@@ -203,15 +203,15 @@ on_each_store! {
         sender.assert_unchanged().await;
     }
 
-    async fn repeated_members_are_malformed_on_every_route(backend: Backend) {
+    async fn duplicate_json_keys_return_400_on_every_route(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         for (method, path, operation, schema) in sender.json_operations() {
             let body = sample(&sender.description, &schema).to_string();
-            for name in sender.description.clone().members(&schema).into_keys() {
-                let value = sample(&sender.description, sender.description.members(&schema)[name]);
-                let twice = format!("{{\"{name}\":{value},{}", &body[1..]);
-                sender.send(&method, &path, &operation, JSON, twice).await.problem(400, "malformed");
+            for name in sender.description.clone().properties(&schema).into_keys() {
+                let value = sample(&sender.description, sender.description.properties(&schema)[name]);
+                let duplicated = format!("{{\"{name}\":{value},{}", &body[1..]);
+                sender.send(&method, &path, &operation, JSON, duplicated).await.problem(400, "malformed");
             }
         }
         sender.assert_unchanged().await;
@@ -239,22 +239,22 @@ on_each_store! {
         let long = "1".repeat(60_000);
         for (method, path, operation, schema) in sender.json_operations() {
             let body = sample(&sender.description, &schema);
-            let mut texts = members(&sender.description, &schema, "");
-            texts.retain(|(_, item)| types(&sender.description, item).iter().any(|item| item == "string"));
-            for (pointer, _) in texts {
+            let mut string_fields = members(&sender.description, &schema, "");
+            string_fields.retain(|(_, item)| types(&sender.description, item).iter().any(|item| item == "string"));
+            for (pointer, _) in string_fields {
                 for invalid in ["\0", "a\0b", "", &long, "a\r\nb: c", "\u{202e}\u{0}", "\u{85}"] {
                     let body = replace_member(&body, &pointer, json!(invalid));
                     let response = sender.send(&method, &path, &operation, JSON, body).await;
                     let limited = response.status == 429 && response.body.contains("urn:postern:too-many-refusals");
-                    let refused = [400, 401, 404, 409, 422].contains(&response.status) || limited;
-                    assert!(refused, "{method} {path} {pointer} {invalid:?}: {response:?}");
+                    let rejected = [400, 401, 404, 409, 422].contains(&response.status) || limited;
+                    assert!(rejected, "{method} {path} {pointer} {invalid:?}: {response:?}");
                 }
             }
         }
         sender.assert_unchanged().await;
     }
 
-    async fn bodies_that_are_too_large_are_refused_on_every_route(backend: Backend) {
+    async fn oversized_body_returns_413_on_every_route(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         let long = |path: &str| json!("1".repeat(oversized_len(path).max(1_000_000)));
@@ -290,18 +290,18 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
         for (_, path, operation) in sender.operations() {
-            let described: Vec<Method> = sender.operations().into_iter().filter(|item| item.1 == path).map(|item| item.0).collect();
+            let documented: Vec<Method> = sender.operations().into_iter().filter(|item| item.1 == path).map(|item| item.0).collect();
             for name in ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "PURGE"] {
                 let method: Method = name.parse().expect("a method");
                 // The health routes support OPTIONS without documenting it.
                 let is_health_options = method == Method::OPTIONS && ["/healthz", "/readyz"].contains(&path.as_str());
-                if described.contains(&method) || is_health_options {
+                if documented.contains(&method) || is_health_options {
                     continue;
                 }
                 let response = sender.send(&method, &path, &operation, JSON, "{}").await;
                 response.problem(405, "method");
                 let allowed = response.header("allow").expect("Allow");
-                assert!(described.iter().all(|method| allowed.contains(method.as_str())), "{name} {path}: {allowed}");
+                assert!(documented.iter().all(|method| allowed.contains(method.as_str())), "{name} {path}: {allowed}");
             }
         }
         sender.assert_unchanged().await;

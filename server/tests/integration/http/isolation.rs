@@ -26,9 +26,9 @@ async fn reload(mut browser: Browser, path: &str, expected: String) -> Vec<Strin
     tokens
 }
 
-/// Runs on one thread, so that all requests share the thread-local state of Leptos.
+/// Runs on a single thread so that all requests share Leptos's thread-local state.
 #[tokio::test]
-async fn concurrent_responses_contain_no_foreign_language_name_token_or_message() {
+async fn concurrent_requests_do_not_leak_state_between_sessions() {
     fastrand::seed(1);
     let app = TestApp::open(Backend::Embedded).await;
     let mut clients = Vec::new();
@@ -38,15 +38,15 @@ async fn concurrent_responses_contain_no_foreign_language_name_token_or_message(
             browser.post_form("/forms/language", &[("language", language), ("page", "/")]).await;
         }
         let page = guest.open("/email-code").await;
-        let refused = guest.submit(&page, forms::SEND, &[("address", &format!("invalid-{language}"))]).await;
-        assert!(refused.flash_message().is_some());
+        let rejected = guest.submit(&page, forms::SEND, &[("address", &format!("invalid-{language}"))]).await;
+        assert!(rejected.flash_message().is_some());
         for (browser, paths) in
             [(owner, ["/account", "/missing", "/quorum"]), (guest, ["/email-code", "/missing", "/"])]
         {
             for path in paths {
-                let alone = browser.clone().get(path).await;
-                assert_eq!(alone.attribute("html", "lang").as_deref(), Some(language), "{path}");
-                clients.push(reload(browser.clone(), path, alone.body_without_token()));
+                let baseline = browser.clone().get(path).await;
+                assert_eq!(baseline.attribute("html", "lang").as_deref(), Some(language), "{path}");
+                clients.push(reload(browser.clone(), path, baseline.body_without_token()));
             }
         }
     }

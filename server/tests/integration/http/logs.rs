@@ -1,4 +1,4 @@
-//! The log of the real process at `trace` contains requests and events, but no secrets.
+//! At `trace` level, the server binary logs requests and auth events but no secrets.
 
 use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
@@ -66,14 +66,14 @@ on_each_store! {
         let wrong = phone.wrong_code_at(now());
         tracker.add_secret(&wrong);
         verify_totp(&mut tracker.browser, &wrong).await.expect(200);
-        let right = phone.code_at(now());
-        tracker.add_secret(&right);
-        assert_eq!(verify_totp(&mut tracker.browser, &right).await.expect(200)["status"], true);
+        let valid_code = phone.code_at(now());
+        tracker.add_secret(&valid_code);
+        assert_eq!(verify_totp(&mut tracker.browser, &valid_code).await.expect(200)["status"], true);
         tracker.add_session_id();
-        assert_eq!(verify_totp(&mut tracker.browser, &right).await.expect(200)["status"], false);
-        let twice = [("code", right.as_str()), ("code", right.as_str())];
-        tracker.browser.post_form(forms::CHECK_TOTP, &twice).await.page(400, "We could not read this form");
-        tracker.browser.get(&format!("/totp?code={right}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
+        assert_eq!(verify_totp(&mut tracker.browser, &valid_code).await.expect(200)["status"], false);
+        let duplicate_fields = [("code", valid_code.as_str()), ("code", valid_code.as_str())];
+        tracker.browser.post_form(forms::CHECK_TOTP, &duplicate_fields).await.page(400, "We could not read this form");
+        tracker.browser.get(&format!("/totp?code={valid_code}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
 
         let mut stranger = tracker.browser.clone();
         stranger.set_session_id("c2Vzc2lvbi1vZi1vdGhlcnM");
@@ -83,10 +83,10 @@ on_each_store! {
         tracker.add_secret("malformed-session-cookie");
         assert_eq!(stranger.get("/account").await.status, 401);
         let cross_origin = tracker.browser.request(Method::POST, forms::CHECK_TOTP).header("origin", "https://evil.example");
-        stranger.send(cross_origin.form(&[("code", &right)])).await.page(403, "This request did not come from this portal");
+        stranger.send(cross_origin.form(&[("code", &valid_code)])).await.page(403, "This request did not come from this portal");
         tracker.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);
 
-        let mut client = VaultClient { program: Browser::api_client(process.address, &process.origin()), hash: HASH.to_owned() };
+        let mut client = VaultClient { http: Browser::api_client(process.address, &process.origin()), hash: HASH.to_owned() };
         client.add(json!([{ "enc_secret": BLOB, "name": "Shop of Ada" }])).await.expect(200);
         client.replace(BLOB, "5fXrK1w4kD2mYdB3aPzQ7c").await.expect(200);
         client.replace(BLOB, "3vQB7B6MrGQZaxCuFg4oh").await.problem(409, "entry-gone");
@@ -100,8 +100,8 @@ on_each_store! {
 
         let probe = tracker.browser.get(&format!("/quorum/AAAAAAAAAAAAAAAAAAAAAA?{}", "x".repeat(7_000))).await;
         let request_id = probe.header("x-request-id").expect("an id").to_owned();
-        let claimed = tracker.browser.request(Method::GET, "/healthz").header("x-request-id", "0000000000000000");
-        assert_ne!(tracker.browser.send(claimed).await.header("x-request-id"), Some("0000000000000000"));
+        let spoofed = tracker.browser.request(Method::GET, "/healthz").header("x-request-id", "0000000000000000");
+        assert_ne!(tracker.browser.send(spoofed).await.header("x-request-id"), Some("0000000000000000"));
 
         let log = process.stop();
         assert_requests_are_logged(&log, &request_id);
@@ -118,7 +118,7 @@ on_each_store! {
     }
 }
 
-/// Asserts one short line per request, with the route template and a request id that its events share.
+/// Asserts that each request is logged once, with its route template and the same request id as its auth events.
 fn assert_requests_are_logged(log: &[String], request_id: &str) {
     let lines: Vec<Value> = log.iter().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     let with_target = |target: &str| lines.iter().filter(move |line| line["target"] == target).collect::<Vec<_>>();
@@ -137,9 +137,9 @@ fn assert_requests_are_logged(log: &[String], request_id: &str) {
         assert_eq!(request_lines, 1, "{event}");
         assert!(!event["result"].as_str().is_some_and(|result| result.contains('{')), "{event}");
     }
-    let refused =
+    let rejected =
         with_target("postern::auth").into_iter().find(|event| event["result"] == "replayed").expect("a refusal");
-    assert_eq!(refused["problem"], "wrong");
+    assert_eq!(rejected["problem"], "wrong");
     assert!(log.iter().filter(|line| line.contains("postern")).all(|line| line.len() < 1_000));
 }
 
@@ -147,9 +147,9 @@ fn assert_requests_are_logged(log: &[String], request_id: &str) {
 fn contains_secret(line: &str, secret: &str) -> bool {
     let is_code = secret.bytes().all(|b| b.is_ascii_digit());
     line.match_indices(secret).any(|(index, _)| {
-        let around = [line[..index].bytes().next_back(), line[index + secret.len()..].bytes().next()];
+        let adjacent_bytes = [line[..index].bytes().next_back(), line[index + secret.len()..].bytes().next()];
         !is_code
-            || around.into_iter().flatten().all(|b| !b.is_ascii_digit() && b != b'.' && b != b':')
+            || adjacent_bytes.into_iter().flatten().all(|b| !b.is_ascii_digit() && b != b'.' && b != b':')
             || line[..index].ends_with("code=")
     })
 }

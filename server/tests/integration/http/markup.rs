@@ -1,4 +1,4 @@
-//! HTML injection: markup in any form field is echoed as unchanged text.
+//! HTML injection: markup in any form field is escaped when echoed.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use crate::http::helpers::{begin_totp, enrol_totp, request_email_code, verify_ad
 
 const OWNER: &str = "owner@example.org";
 
-/// Each renders differently unless it is escaped. All fit into the shortest field.
+/// HTML injection payloads, short enough to fit every field.
 const PAYLOADS: [&str; 5] = [
     "</textarea><b id=planted>",
     "</title></script><b id=planted>",
@@ -24,7 +24,7 @@ const PAYLOADS: [&str; 5] = [
     "\n\n</textarea><b id=planted>",
 ];
 
-/// Forms that are on none of the crawled pages and are posted directly, with their fields.
+/// Actions and field names of forms that the crawler cannot reach. These are posted directly.
 const UNLINKED_FORMS: [(&str, &[&str]); 14] = [
     ("/forms/account/app-password", &["name", "host", "lasts"]),
     ("/forms/step-up/totp", &["code"]),
@@ -42,7 +42,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 14] = [
     ("/forms/clients/disable/check", &["code", "client"]),
 ];
 
-/// Forms without a field of their own to fill in.
+/// Forms without user-editable fields.
 const BUTTON_ONLY_FORMS: [&str; 16] = [
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
@@ -69,7 +69,7 @@ struct Crawler {
     echoed_fields: BTreeSet<String>,
 }
 
-fn forms_of(page: &TestResponse) -> BTreeSet<String> {
+fn form_actions(page: &TestResponse) -> BTreeSet<String> {
     page.attributes("form[method='post']", "action").into_iter().collect()
 }
 
@@ -82,11 +82,11 @@ fn assert_no_live_markup(response: &TestResponse, context: &str) {
 }
 
 impl Crawler {
-    /// Posts each payload in each field of each form of a page.
+    /// Submits every payload in every form field on the page at `path`.
     async fn page(&mut self, browser: &mut Browser, path: &str) {
         let page = browser.open(path).await;
         assert_eq!(page.status, 200, "{path}: {}", page.text());
-        for action in forms_of(&page) {
+        for action in form_actions(&page) {
             self.actions.insert(action.clone());
             let fields: BTreeSet<String> = page.form(&action).into_iter().map(|(name, _)| name).collect();
             for field in fields {
@@ -98,13 +98,13 @@ impl Crawler {
         }
     }
 
-    /// Posts each payload in all fields of each of the [`UNLINKED_FORMS`].
+    /// Submits every payload to each form in [`UNLINKED_FORMS`].
     async fn post_unlinked_forms(&mut self, browser: &mut Browser) {
         for (action, fields) in UNLINKED_FORMS {
             self.actions.insert(action.to_owned());
             for payload in PAYLOADS {
-                let typed: Vec<(&str, &str)> = fields.iter().map(|field| (*field, payload)).collect();
-                let response = browser.post_form(action, &typed).await;
+                let inputs: Vec<(&str, &str)> = fields.iter().map(|field| (*field, payload)).collect();
+                let response = browser.post_form(action, &inputs).await;
                 self.assert_escaped(browser, response, (action, ""), payload).await;
             }
         }
@@ -121,7 +121,7 @@ impl Crawler {
         assert_no_live_markup(&response, &context);
         let page = browser.follow(response).await;
         assert_no_live_markup(&page, &context);
-        if !forms_of(&page).contains(action) {
+        if !form_actions(&page).contains(action) {
             return;
         }
         let echoed = page.form(action).into_iter().find(|(name, _)| name == field);
@@ -130,7 +130,7 @@ impl Crawler {
         else {
             return;
         };
-        // A field of one line is sent without its line breaks.
+        // Single-line inputs strip line breaks, so ignore leading newlines.
         assert_eq!(text.replace("\r\n", "\n").trim_start_matches('\n'), payload.trim_start_matches('\n'), "{context}");
         if page.texts(&format!("form[action='{action}'] textarea[name='{field}']")).len() == 1 {
             assert_eq!(text, payload, "{context}: nothing of it is lost");
@@ -148,31 +148,31 @@ on_each_store! {
         for path in ["/quorum", "/quorum/ask", "/quorum/redeal"] {
             crawler.page(&mut stranger, path).await;
         }
-        let typed = [("key", crate::http::quorum::KEY), ("size", "3"), ("threshold", "2")];
-        let dealt = stranger.post_form("/quorum", &typed).await;
-        dealt.page(200, "Give out these shares now");
-        let share = dealt.texts("article code[role=group]")[0].trim().to_owned();
+        let inputs = [("key", crate::http::quorum::KEY), ("size", "3"), ("threshold", "2")];
+        let split = stranger.post_form("/quorum", &inputs).await;
+        split.page(200, "Give out these shares now");
+        let share = split.texts("article code[role=group]")[0].trim().to_owned();
         let reason = "<b id=planted>";
         let created = stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lasts", "600")]).await;
         let session = created.location().expect("a session");
         crawler.page(&mut app.browser(), &session).await;
         assert_no_live_markup(&stranger.get(&session).await, "the reason");
 
-        let mut visit = visitor(&app).await;
+        let mut guest = visitor(&app).await;
         for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/security-keys", "/clients"] {
-            crawler.page(&mut visit, path).await;
+            crawler.page(&mut guest, path).await;
         }
-        crawler.page(&mut visit, "/clients/disable-by-secret").await;
-        request_email_code(&app, &mut visit, 1).await;
-        begin_totp(&mut visit).await;
-        visit.api_post("/hotp", json!({})).await.expect(201);
+        crawler.page(&mut guest, "/clients/disable-by-secret").await;
+        request_email_code(&app, &mut guest, 1).await;
+        begin_totp(&mut guest).await;
+        guest.api_post("/hotp", json!({})).await.expect(201);
         for path in ["/email-code", "/totp", "/hotp"] {
-            crawler.page(&mut visit, path).await;
+            crawler.page(&mut guest, path).await;
         }
 
-        let mut asker = visitor(&app).await;
-        request_sign_in_code(&app, &mut asker, GRACE).await;
-        crawler.page(&mut asker, "/sign-in").await;
+        let mut sign_in_browser = visitor(&app).await;
+        request_sign_in_code(&app, &mut sign_in_browser, GRACE).await;
+        crawler.page(&mut sign_in_browser, "/sign-in").await;
 
         let mut enrolled = visitor(&app).await;
         app.advance(61);
@@ -218,8 +218,8 @@ on_each_store! {
         crawler.page(&mut service, "/clients/rotate").await;
         crawler.page(&mut signed_in(&app, "third@example.org").await, "/account").await;
 
-        let known = crate::http::test_portal::session_forms().await;
-        let uncovered: Vec<&String> = known
+        let all_forms = crate::http::test_portal::session_forms().await;
+        let uncovered: Vec<&String> = all_forms
             .iter()
             .filter(|path| !crawler.actions.contains(*path) && !BUTTON_ONLY_FORMS.contains(&path.as_str()))
             .filter(|path| !path.starts_with("/forms/phone/"))

@@ -1,4 +1,4 @@
-//! Flash messages, which stay on their page until the next submission, and forms from stale tabs.
+//! Flash message lifetime, and form submissions from stale tabs.
 
 use testkit::app::TestApp;
 use testkit::on_each_store;
@@ -7,14 +7,14 @@ use crate::http::accounts::{ADA, GRACE, Owner, forms, pending_sign_in, signed_in
 use crate::http::helpers::{begin_totp, visitor};
 
 on_each_store! {
-    async fn message_is_shown_again_until_the_next_form(backend: Backend) {
+    async fn flash_message_persists_until_next_form_submission(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let wrong = phone.wrong_code_at(app.unix_time());
-        let refused = browser.submit(&page, "/forms/totp/check", &[("code", &wrong)]).await;
-        let note = refused.flash_message().expect("a refusal");
+        let rejected = browser.submit(&page, "/forms/totp/check", &[("code", &wrong)]).await;
+        let note = rejected.flash_message().expect("a refusal");
         assert_eq!(browser.open("/totp").await.flash_message(), Some(note.clone()), "loaded again");
         browser.post_form("/forms/language", &[("language", "de"), ("page", "/totp")]).await;
         let german = browser.open("/totp").await.flash_message().expect("in the other language, too");
@@ -25,7 +25,7 @@ on_each_store! {
         assert_ne!(browser.open("/totp").await.flash_message(), Some(german));
     }
 
-    async fn message_is_gone_after_two_minutes(backend: Backend) {
+    async fn flash_message_expires_after_two_minutes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
@@ -38,17 +38,17 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
         let tab = browser.open("/account").await;
-        browser.submit(&tab, forms::OUT, &[]).await;
+        browser.submit(&tab, forms::SIGN_OUT, &[]).await;
         let response = browser.submit(&tab, forms::EXPORT, &[]).await;
         response.page(200, "Sign in");
         assert!(response.text().contains("Your session has ended."), "{}", response.text());
     }
 
-    async fn sign_in_form_from_stale_tab_is_handled(backend: Backend) {
+    async fn stale_sign_in_form_restarts_sign_in_unless_already_signed_in(backend: Backend) {
         let app = TestApp::open(backend).await;
         Owner::sign_up(&app, ADA).await;
         let tab = app.browser().open("/sign-in").await;
-        // The code of one address was right, and the old tab names another one.
+        // While Ada's second factor is pending, the stale tab starts a sign-in for Grace.
         let mut browser = pending_sign_in(&app, ADA).await;
         app.advance(60);
         let response = browser.submit(&tab, forms::SEND, &[("address", GRACE)]).await;
@@ -60,7 +60,7 @@ on_each_store! {
         assert!(response.text().contains("You are already signed in to this account."), "{}", response.text());
     }
 
-    async fn result_of_a_report_stays_when_its_page_is_loaded_again(backend: Backend) {
+    async fn not_me_confirmation_survives_page_reload(backend: Backend) {
         let app = TestApp::open(backend).await;
         signed_in(&app, ADA).await;
         let emails = app.mail.wait_for(2).await;

@@ -43,7 +43,7 @@ on_each_store! {
         ada.api_delete("/session").await.expect(204);
 
         let mut scrape = Scrape::fetch(address(&app)).await;
-        // The email is counted after its delivery.
+        // Poll, because the email counter is incremented only after delivery.
         while scrape.sum(EMAILS, &[]) < 1 {
             scrape = Scrape::fetch(address(&app)).await;
         }
@@ -85,7 +85,7 @@ on_each_store! {
         let mut ada = visitor(&app).await;
         let page = ada.open("/email-code").await;
         let page = ada.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        let code = app.code_of_email(1).await;
+        let code = app.wait_for_email_code(1).await;
         ada.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
         let scrape = Scrape::fetch(address(&app)).await;
         assert_eq!(scrape.sum(ATTEMPTS, &[("factor", "email"), ("result", "passed")]), 1);
@@ -146,12 +146,12 @@ async fn metrics_and_portal_use_separate_listeners() {
 async fn store_outage_appears_in_metrics() {
     testkit::own_process!();
     let mut app = app_with_metrics(Backend::redis()).await;
-    let faults = async |address| Scrape::fetch(address).await.sum("postern_store_errors_total", &[]);
+    let error_count = async |address| Scrape::fetch(address).await.sum("postern_store_errors_total", &[]);
     let metrics = address(&app);
-    assert_eq!(faults(metrics).await, 0);
+    assert_eq!(error_count(metrics).await, 0);
     app.redis().stop();
     app.api_client().api_get("/session").await.problem(503, "store-away");
-    assert!(faults(metrics).await >= 1);
+    assert!(error_count(metrics).await >= 1);
     let scrape = Scrape::fetch(metrics).await;
     assert_eq!(scrape.sum(REQUESTS, &[("route", "/api/v1/session"), ("status", "503")]), 1);
 }
@@ -163,7 +163,7 @@ async fn smtp_outage_appears_in_metrics() {
         Backend::Embedded,
         &[
             ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
-            // Nobody listens there.
+            // Nothing listens on port 1, so delivery fails.
             ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
         ],
     )
@@ -188,7 +188,7 @@ async fn process_serves_metrics_at_the_logged_address() {
 }
 
 #[test]
-fn documents_alerts_and_dashboard_name_the_registered_metrics() {
+fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
     let is_metric = |word: &&str| {
         (word.starts_with("postern_") || word.starts_with("process_"))
             && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_')

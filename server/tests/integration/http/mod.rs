@@ -1,4 +1,4 @@
-//! Black-box HTTP tests of pages and APIs, on both stores.
+//! Black-box HTTP tests for pages and APIs, run against the embedded store and Redis.
 
 mod accounts;
 mod accounts_devices;

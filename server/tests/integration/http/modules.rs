@@ -1,4 +1,4 @@
-//! The modules of `public/` that import one another: in one folder, under one fingerprint.
+//! JavaScript modules from `public/`, which are served from one content-hashed directory.
 
 use std::fs;
 use std::path::Path;
@@ -16,12 +16,12 @@ use crate::http::test_portal::TestPortal;
 async fn every_module_import_is_served() {
     let (_, assets) = assets::routes::<()>();
     let modules = || assets.scripts.iter().filter(|script| script.path.starts_with("/assets/modules."));
-    let folder = modules().find_map(|script| script.path.strip_suffix(script.name)).expect("there are modules");
-    assert_eq!(folder.len(), "/assets/modules.0123456789ab/".len(), "{folder}");
+    let dir = modules().find_map(|script| script.path.strip_suffix(script.name)).expect("there are modules");
+    assert_eq!(dir.len(), "/assets/modules.0123456789ab/".len(), "{dir}");
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), true).await.browser().await;
     let mut imports = 0;
     for Script { name, path, .. } in modules() {
-        assert_eq!(*path, format!("{folder}{name}"));
+        assert_eq!(*path, format!("{dir}{name}"));
         let response = browser.get(path).await;
         assert_eq!(response.status, 200, "{path}");
         assert_eq!(response.header("content-type"), Some("text/javascript; charset=utf-8"), "{path}");
@@ -29,8 +29,8 @@ async fn every_module_import_is_served() {
         let base_url = Url::parse("http://localhost/").and_then(|root| root.join(path)).expect("a path");
         let is_relative = |text: &&str| text.starts_with("./") || text.starts_with("../");
         for import in response.body.split(['"', '\'']).filter(is_relative) {
-            let to = base_url.join(import).expect("a relative path");
-            assert!(modules().any(|script| script.path == to.path()), "{name} imports {import}");
+            let target = base_url.join(import).expect("a relative path");
+            assert!(modules().any(|script| script.path == target.path()), "{name} imports {import}");
             imports += 1;
         }
     }
@@ -38,7 +38,7 @@ async fn every_module_import_is_served() {
 }
 
 #[tokio::test]
-async fn modules_are_served_as_they_are_in_the_repository() {
+async fn javascript_modules_are_served_unmodified() {
     let (_, assets) = assets::routes::<()>();
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), true).await.browser().await;
     let public = Path::new(env!("CARGO_MANIFEST_DIR")).join("../public");

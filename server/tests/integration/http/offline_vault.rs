@@ -1,4 +1,4 @@
-//! The offline cache of the vault page has all its files and no session data.
+//! The vault's offline cache contains all required assets and no session data.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::http::test_portal::TestPortal;
 
 const WORKER: &str = "/vault-worker.js";
 
-/// Returns what the worker stores, from the first line of its script.
+/// Parses the cache manifest from the first line of the service worker script.
 async fn cache_manifest(browser: &mut Browser) -> Value {
     let script = browser.get(WORKER).await;
     assert_eq!((script.status, script.header("content-type")), (200, Some("text/javascript; charset=utf-8")));
@@ -23,7 +23,7 @@ async fn cache_manifest(browser: &mut Browser) -> Value {
 }
 
 #[tokio::test]
-async fn service_worker_caches_all_files_and_is_versioned_by_page() {
+async fn service_worker_caches_all_assets_and_version_changes_with_page_content() {
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
     let cache = cache_manifest(&mut browser).await;
     let files: Vec<&str> = cache["files"].as_array().expect("a list").iter().filter_map(Value::as_str).collect();
@@ -54,7 +54,7 @@ async fn service_worker_caches_all_files_and_is_versioned_by_page() {
 }
 
 on_each_store! {
-    async fn offline_page_has_no_session_data_and_sign_out_clears_it(backend: Backend) {
+    async fn offline_page_has_no_session_data_and_sign_out_clears_site_storage(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = signed_in(&app, ADA).await;
         let page = owner.get("/vault/offline").await;

@@ -68,12 +68,12 @@ async fn undocumented_route_is_detected() {
 }
 
 #[tokio::test]
-async fn response_with_wrong_type_range_format_or_extra_member_fails_validation() {
+async fn schema_validation_rejects_invalid_responses() {
     let description = description().await;
     let schema = &description.0["components"]["schemas"]["Session"];
     let factor = json!({ "kind": "totp", "id": "A".repeat(22), "name": "App", "created_at": "2001-09-09T01:46:40Z", "last_used_at": null });
-    let right = json!({ "created_at": "2001-09-09T01:46:40Z", "expires_at": "2001-09-09T01:46:40Z", "level": 2, "factors": [factor] });
-    assert_eq!(description.schema_violation(schema, &right), None);
+    let valid = json!({ "created_at": "2001-09-09T01:46:40Z", "expires_at": "2001-09-09T01:46:40Z", "level": 2, "factors": [factor] });
+    assert_eq!(description.schema_violation(schema, &valid), None);
     for (pointer, value) in [
         ("/level", json!("2")),
         ("/level", json!(null)),
@@ -88,11 +88,11 @@ async fn response_with_wrong_type_range_format_or_extra_member_fails_validation(
         ("/factors/0/kind", json!("password")),
         ("/factors/0/last_used_at", json!(7)),
     ] {
-        let mut wrong = right.clone();
+        let mut wrong = valid.clone();
         *wrong.pointer_mut(pointer).expect(pointer) = value;
         assert!(description.schema_violation(schema, &wrong).is_some(), "{wrong}");
     }
-    let mut extended = right.clone();
+    let mut extended = valid.clone();
     extended["factors"][0]["secret"] = json!("told");
     assert!(description.schema_violation(schema, &extended).is_some_and(|reason| reason.contains("secret")));
 }
@@ -102,7 +102,7 @@ async fn every_operation_has_id_summary_tag_and_responses() {
     let description = description().await;
     let tags: Vec<&Value> = description.0["tags"].as_array().expect("tags").iter().map(|tag| &tag["name"]).collect();
     let schemes = description.0["components"]["securitySchemes"].as_object().expect("schemes");
-    let (mut ids, mut used) = (BTreeSet::new(), BTreeSet::new());
+    let (mut ids, mut used_tags) = (BTreeSet::new(), BTreeSet::new());
     for (method, path, operation) in description.operations() {
         let context = format!("{method} {path}");
         let id = operation["operationId"].as_str().expect(&context);
@@ -111,7 +111,7 @@ async fn every_operation_has_id_summary_tag_and_responses() {
         assert!(!summary.is_empty() && !summary.ends_with('.'), "{context}: {summary}");
         let tag = operation["tags"].as_array().expect(&context);
         assert!(tag.len() == 1 && tags.contains(&&tag[0]), "{context}: {tag:?}");
-        used.insert(tag[0].as_str());
+        used_tags.insert(tag[0].as_str());
         for scheme in operation["security"]
             .as_array()
             .expect(&context)
@@ -137,7 +137,7 @@ async fn every_operation_has_id_summary_tag_and_responses() {
             assert!(problem.is_null() || types["enum"][0].is_string(), "{context}: {status}");
         }
     }
-    assert_eq!(used.len(), tags.len(), "unused tag in {tags:?}");
+    assert_eq!(used_tags.len(), tags.len(), "unused tag in {tags:?}");
 }
 
 #[tokio::test]
@@ -148,7 +148,7 @@ async fn all_refs_resolve_and_all_schemas_are_used() {
     let schemas = description.0["components"]["schemas"].as_object().expect("schemas");
     for (name, schema) in schemas {
         assert!(referenced.contains(&format!("#/components/schemas/{name}")), "unused schema {name}");
-        let members = description.members(schema);
+        let members = description.properties(schema);
         assert!(members.is_empty() || schema["description"].is_string(), "{name} has no description");
     }
 }
@@ -156,8 +156,8 @@ async fn all_refs_resolve_and_all_schemas_are_used() {
 fn collect_refs(description: &OpenApi, value: &Value, referenced: &mut BTreeSet<String>) {
     match value {
         Value::Object(members) => {
-            if let Some(to) = members.get("$ref").and_then(Value::as_str)
-                && referenced.insert(to.to_owned())
+            if let Some(target) = members.get("$ref").and_then(Value::as_str)
+                && referenced.insert(target.to_owned())
             {
                 collect_refs(description, description.schema(value), referenced);
             }
@@ -169,7 +169,7 @@ fn collect_refs(description: &OpenApi, value: &Value, referenced: &mut BTreeSet<
 }
 
 #[tokio::test]
-async fn reference_shows_every_operation_and_every_problem() {
+async fn api_docs_page_lists_every_operation_without_broken_anchors() {
     let (portal, description) = (new_portal().await, description().await);
     let page = portal.browser().await.get("/api/docs").await;
     let ids = page.attributes("details.operation", "id");
@@ -179,21 +179,21 @@ async fn reference_shows_every_operation_and_every_problem() {
     }
     // Every fragment link has a target.
     let anchors = page.attributes("[id]", "id");
-    for to in page.attributes("main a[href^='#']", "href") {
-        assert!(anchors.iter().any(|id| format!("#{id}") == to), "{to}");
+    for target in page.attributes("main a[href^='#']", "href") {
+        assert!(anchors.iter().any(|id| format!("#{id}") == target), "{target}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn document_is_public_and_names_version_licence_origin_and_cookie() {
+async fn openapi_document_is_public_and_has_correct_metadata() {
     let origin_and_cookie = |document: &Value| {
         let scheme = &document["components"]["securitySchemes"]["session"];
         (document["servers"][0]["url"].clone(), scheme["name"].clone(), scheme["in"].clone())
     };
     let (plain, https) = (TestApp::open(Backend::Embedded).await, TestApp::https(Backend::Embedded).await);
     for (app, cookie) in [(&plain, "postern"), (&https, "__Host-postern")] {
-        let mut program = app.api_client();
-        let response = program.get("/api/openapi.json").await;
+        let mut client = app.api_client();
+        let response = client.get("/api/openapi.json").await;
         let document = response.expect(200);
         assert_eq!(response.header("content-type"), Some("application/json"));
         assert_eq!(origin_and_cookie(&document), (app.origin.as_str().into(), cookie.into(), "cookie".into()));
@@ -205,15 +205,15 @@ async fn document_is_public_and_names_version_licence_origin_and_cookie() {
             let limit = document.pointer(&format!("/components/schemas/{pointer}"));
             assert_eq!(limit.and_then(Value::as_f64), Some(32.0), "{pointer}");
         }
-        let page = program.get("/api/docs").await;
+        let page = client.get("/api/docs").await;
         assert_eq!(page.status, 200);
-        assert!(program.cookies.is_empty(), "no session begins");
+        assert!(client.cookies.is_empty(), "no session begins");
         // All subresources exist and are same-origin.
         let mut loaded = page.attributes("link[href]", "href");
         loaded.extend(page.attributes("script", "src"));
         assert!(loaded.len() == 4 && loaded.iter().all(|path| path.starts_with("/assets/")), "{loaded:?}");
         for path in loaded {
-            let file = program.get(&path).await;
+            let file = client.get(&path).await;
             assert!(file.status == 200 && file.body.len() > 100, "{path}");
         }
     }

@@ -33,7 +33,7 @@ async fn assert_unavailable(browser: &mut Browser, totp: &str, mail: &str) {
     page.page(503, "The service is temporarily unavailable");
     assert!(page.cookies().is_empty());
     for path in page.attributes("link[href]", "href") {
-        assert_eq!(browser.get(&path).await.status, 200, "the page can still be shown as it should");
+        assert_eq!(browser.get(&path).await.status, 200, "assets are still served");
     }
     assert_eq!(browser.get("/healthz").await.status, 200);
     assert_eq!(browser.get("/readyz").await.expect(503)["store"], "down");
@@ -82,7 +82,7 @@ on_each_store! {
         assert_eq!(sent, json!({ "sent_to": "a…@example.org", "expires_in": 300, "retry_after": 30 }));
         let page = browser.open("/email-code").await;
         assert!(page.text().contains(ADDRESS));
-        until("somebody noticed", async || {
+        until("the SMTP outage is detected", async || {
             let ready = browser.get("/readyz").await.expect(200);
             assert_eq!(ready["store"], "up");
             ready["mail"] == "down"
@@ -90,7 +90,7 @@ on_each_store! {
         .await;
         app.mail.start_again().await;
         app.advance(20);
-        let code = app.code_of_email(1).await;
+        let code = app.wait_for_email_code(1).await;
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
     }
 }
@@ -105,8 +105,8 @@ async fn full_blocking_pool_is_reported_as_busy() {
         let portal =
             TestPortal::with_pool(Arc::new(MemoryStore::default()), true, Arc::new(BusyQueue::new(error))).await;
         let mut browser = portal.browser().await;
-        let deal = json!({ "secret_key": secret, "shares": 3, "threshold": 2 });
-        browser.api_post("/quorum/shares", deal).await.problem(status, kind);
+        let split_body = json!({ "secret_key": secret, "shares": 3, "threshold": 2 });
+        browser.api_post("/quorum/shares", split_body).await.problem(status, kind);
         let form = browser.get("/quorum").await;
         let page = browser.post(&form, "/quorum", &[("key", secret), ("size", "3"), ("threshold", "2")]).await;
         page.page(status, heading);

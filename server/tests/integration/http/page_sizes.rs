@@ -1,5 +1,5 @@
-//! How many bytes a browser receives for a page with everything that it loads, compressed where the portal compresses.
-//! The table is a budget. Modules that a script loads later, such as the reader of QR codes, are not included.
+//! Page weight budgets: the transfer size of each page and its subresources. Lazily loaded modules, such as the QR code
+//! decoder, are excluded.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -50,9 +50,9 @@ async fn no_page_exceeds_its_size_budget() {
     assert_eq!(over_budget, [], "pages, their bytes and files");
 }
 
-/// The compressed length would leak the token to an attacker who controls part of the URL (BREACH).
+/// Compressing a page that contains a secret token would enable a BREACH attack.
 #[tokio::test]
-async fn pages_that_are_compressed_contain_no_submission_token() {
+async fn compressed_pages_contain_no_submission_token() {
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
     browser.open("/").await;
     let mut compressed = Vec::new();
@@ -67,7 +67,7 @@ async fn pages_that_are_compressed_contain_no_submission_token() {
     assert_eq!(compressed, ["/vault", "/api/docs"]);
 }
 
-/// Returns the files that the markup of a page names.
+/// Returns the URLs of the page's stylesheets, icons and scripts.
 fn subresources(page: &TestResponse) -> Vec<String> {
     let files = [("link[rel=stylesheet], link[rel=icon], link[rel=modulepreload]", "href"), ("script[src]", "src")];
     files.into_iter().flat_map(|(selector, name)| page.attributes(selector, name)).collect()

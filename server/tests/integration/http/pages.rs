@@ -8,7 +8,7 @@ use testkit::phone::Phone;
 
 use crate::http::helpers::{ADDRESS, begin_totp, enrol_totp, forms, verify_address, visitor};
 
-/// Attributes that would run as a script.
+/// Inline event handler attributes.
 const HANDLERS: [&str; 6] = ["onclick", "onload", "onerror", "onsubmit", "onfocus", "onchange"];
 
 #[track_caller]
@@ -51,7 +51,7 @@ on_each_store! {
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
         pages.push(browser.submit(&page, forms::CHECK_TOTP, &[("code", "000000")]).await);
-        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
+        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         pages.push(browser.open("/phone").await);
         let waiting = browser.open("/phone").await;
         pages.push(browser.submit(&waiting, "/forms/phone/scan", &[]).await);
@@ -95,7 +95,7 @@ on_each_store! {
         browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
         assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
 
-        // Another browser sees nothing of it.
+        // The demo outbox and the simulated phone are private to the session.
         let mut other = visitor(&app).await;
         assert!(other.open("/outbox").await.texts("article").is_empty());
         assert!(other.open("/phone").await.texts(".digits").is_empty());
@@ -120,12 +120,12 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
-        let refused = browser.post(&page, forms::SEND, &[("address", "\"><b>no</b>")]).await;
-        assert_eq!(refused.location().as_deref(), Some("/email-code"));
+        let rejected = browser.post(&page, forms::SEND, &[("address", "\"><b>no</b>")]).await;
+        assert_eq!(rejected.location().as_deref(), Some("/email-code"));
         assert!(browser.open("/totp").await.flash_message().is_none(), "another page leaves it alone");
         let with_error = browser.open("/email-code").await;
         assert!(with_error.flash_message().is_some());
-        assert_eq!(with_error.attribute("input[name='address']", "value").as_deref(), Some("\"><b>no</b>"), "typed again");
+        assert_eq!(with_error.attribute("input[name='address']", "value").as_deref(), Some("\"><b>no</b>"), "input is kept");
         assert!(!with_error.body.contains("<b>no</b>"));
 
         let mut other = visitor(&app).await;
@@ -165,13 +165,13 @@ on_each_store! {
         assert_eq!(session.json()["level"], json!(2));
     }
 
-    async fn overview_shows_level_and_next_step(backend: Backend) {
+    async fn overview_shows_assurance_level_and_next_step(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let next = |page: &TestResponse| page.attributes("main a.button", "href");
         assert_eq!(next(&browser.open("/").await), ["/email-code"]);
         verify_address(&app, &mut browser, 1).await;
-        assert_eq!(next(&browser.open("/").await), ["/totp", "/account/keep"], "and an account may be made of it");
+        assert_eq!(next(&browser.open("/").await), ["/totp", "/account/keep"], "sign-up is offered");
         enrol_totp(&app, &mut browser).await;
         let page = browser.open("/").await;
         assert!(page.text().contains("Level 2 of 3"), "{}", page.text());

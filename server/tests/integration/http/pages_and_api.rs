@@ -1,4 +1,4 @@
-//! Pages and API share one engine, so a flow can start in one and finish in the other.
+//! Pages and the API share their state, so a flow can switch between them.
 
 use reqwest::Method;
 use serde_json::json;
@@ -16,13 +16,13 @@ on_each_store! {
         let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
         page.page(200, "Enter the code from the email");
         assert!(page.text().contains(ADDRESS), "{}", page.text());
-        let code = app.code_of_email(1).await;
+        let code = app.wait_for_email_code(1).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         assert!(page.text().contains(ADDRESS), "{}", page.text());
 
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
-        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
+        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         let shown_key = page.texts("#key").concat().replace(' ', "");
         assert_eq!(shown_key, phone.secret(), "the key shown is the key in the link");
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
@@ -42,12 +42,12 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let code = request_email_code(&app, &mut browser, 1).await;
         let page = browser.open("/email-code").await;
-        let page = browser.submit(&page, forms::ANOTHER, &[]).await;
+        let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         assert!(page.has_form(forms::SEND));
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
         app.advance(30);
         let page = browser.submit(&page, forms::SEND, &[("address", "grace@example.org")]).await;
-        let code = app.code_of_email(2).await;
+        let code = app.wait_for_email_code(2).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         assert!(page.text().contains("grace@example.org"), "{}", page.text());
         assert_eq!(browser.api_get("/session").await.expect(200)["factors"][0]["name"], "grace@example.org");
@@ -58,19 +58,19 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
         browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        let code = app.code_of_email(1).await;
+        let code = app.wait_for_email_code(1).await;
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
         let page = browser.open("/email-code").await;
         page.page(200, "Email address confirmed");
 
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
-        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
+        let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         let code = phone.code_at(app.unix_time());
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
         browser.open("/totp").await.page(200, "Your authenticator app is set up");
-        let refused = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
-        let page = browser.follow(refused).await;
+        let rejected = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
+        let page = browser.follow(rejected).await;
         assert!(page.flash_message().expect("a message").contains("That code has already been used."), "consumed through the API");
     }
 

@@ -42,7 +42,7 @@ on_each_store! {
         browser.api_post(AUTHENTICATION, json!({})).await.problem(409, "signed-in");
     }
 
-    async fn sign_in_page_accepts_known_passkey_and_explains_unknown_one(backend: Backend) {
+    async fn sign_in_page_accepts_registered_passkey_and_rejects_unknown_passkey(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
         let page = owner.browser.open("/account").await;
@@ -57,13 +57,13 @@ on_each_store! {
         assert_eq!(page.attribute("#address", "autocomplete").as_deref(), Some("username webauthn"));
         let unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
         let response = get_assertion(&mut browser, &mut unknown.clone()).await.to_string();
-        let refused = browser.submit(&page, FORM, &[("answer", &response)]).await;
-        assert!(refused.text().contains("No account has this passkey."), "{}", refused.text());
-        assert_eq!(refused.texts("template[data-unknown-passkey]").len(), 1);
-        let refused = browser.submit(&refused, FORM, &[("answer", "")]).await;
-        assert!(refused.flash_message().is_some() && refused.texts("template[data-unknown-passkey]").is_empty());
+        let rejected = browser.submit(&page, FORM, &[("answer", &response)]).await;
+        assert!(rejected.text().contains("No account has this passkey."), "{}", rejected.text());
+        assert_eq!(rejected.texts("template[data-unknown-passkey]").len(), 1);
+        let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;
+        assert!(rejected.flash_message().is_some() && rejected.texts("template[data-unknown-passkey]").is_empty());
         let response = get_assertion(&mut browser, &mut key).await.to_string();
-        browser.submit(&refused, FORM, &[("answer", &response)]).await.page(200, "Your account");
+        browser.submit(&rejected, FORM, &[("answer", &response)]).await.page(200, "Your account");
     }
 
     async fn trusted_browser_skips_second_factor_until_revoked(backend: Backend) {
@@ -80,21 +80,21 @@ on_each_store! {
         let account = browser.follow(account).await;
         account.page(200, "Your account");
         assert!(account.text().contains("Trusted browsers"));
-        browser.submit(&account, forms::OUT, &[]).await;
+        browser.submit(&account, forms::SIGN_OUT, &[]).await;
         app.advance(721);
         let account = crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await;
         account.page(200, "Your account");
         assert_eq!(level(&mut browser).await, 2);
         let account = browser.submit(&account, "/forms/account/distrust", &[]).await;
         assert!(account.text().contains("Trust ended.") && !account.text().contains("Trusted browsers"));
-        browser.submit(&account, forms::OUT, &[]).await;
+        browser.submit(&account, forms::SIGN_OUT, &[]).await;
         app.advance(721);
         crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
     }
 }
 
 #[tokio::test]
-async fn well_known_addresses_lead_to_the_account_page() {
+async fn well_known_urls_point_to_account_page() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
     let body: Value = serde_json::from_str(&browser.get("/.well-known/passkey-endpoints").await.body).expect("JSON");

@@ -1,4 +1,4 @@
-//! Pasted codes, keys, shares and addresses are normalized at every entry point.
+//! Normalisation of pasted input: one-time codes, API keys, secret shares and email addresses.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use crate::http::clients::{begin_totp as begin_client_totp, service, validate_pa
 use crate::http::helpers::{begin_totp, forms as visit_forms, request_email_code, verify_totp, visitor};
 use crate::http::quorum::{Custodian, KEY};
 
-/// Rewrites a code in the Unicode digits that start at `zero`, and adds a dash and invisible characters.
+/// Converts `code` to the numeral system whose zero digit is `zero`, and inserts a dash and invisible characters.
 fn localize_digits(zero: char, code: &str) -> String {
     let digit = |c: char| match c.to_digit(10) {
         Some(value) => char::from_u32(u32::from(zero) + value).expect("a digit"),
@@ -34,8 +34,8 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let code = request_email_code(&app, &mut browser, 1).await;
-        let proved = browser.api_post("/otp/verify", json!({ "otp": localize_digits(PERSIAN, &code) })).await;
-        assert_eq!(proved.expect(200)["status"], true);
+        let response = browser.api_post("/otp/verify", json!({ "otp": localize_digits(PERSIAN, &code) })).await;
+        assert_eq!(response.expect(200)["status"], true);
 
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
@@ -44,7 +44,7 @@ on_each_store! {
         app.advance(30);
         let code = localize_digits(DEVANAGARI, &phone.code_at(app.unix_time()));
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
-        // The same digits in another script are the same code.
+        // Resending the code in a different numeral system counts as a replay.
         let repeated = localize_digits(FULL_WIDTH, &phone.code_at(app.unix_time()));
         assert_eq!(verify_totp(&mut browser, &repeated).await.expect(200)["status"], false);
 
@@ -76,23 +76,23 @@ on_each_store! {
         let mut second_browser = pending_sign_in(&app, ADA).await;
         let page = second_browser.open("/sign-in?with=recovery").await;
         let pasted = |c: char| if c == '-' { "\u{ad}\u{2011}".to_owned() } else { c.to_uppercase().to_string() };
-        let typed = format!("\u{feff}{}", codes[0].chars().map(pasted).collect::<String>());
-        second_browser.submit(&page, forms::RECOVERY, &[("code", &typed)]).await.page(200, "Your account");
+        let input = format!("\u{feff}{}", codes[0].chars().map(pasted).collect::<String>());
+        second_browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await.page(200, "Your account");
 
-        for (typed, is_new) in [("grace@b\u{fc}cher.example", true), ("\u{200b} Grace@XN--bcher-kva.example\u{feff}", false)] {
+        for (input, is_new) in [("grace@b\u{fc}cher.example", true), ("\u{200b} Grace@XN--bcher-kva.example\u{feff}", false)] {
             app.advance(61);
             let mut browser = app.browser();
             let before = codes_sent_to(&app, PUNYCODE_DOMAIN).len();
             let page = browser.open("/sign-in").await;
-            let page = browser.submit(&page, forms::SEND, &[("address", typed)]).await;
+            let page = browser.submit(&page, forms::SEND, &[("address", input)]).await;
             let code = crate::http::accounts::wait_for_code(&app, PUNYCODE_DOMAIN, before).await;
             let signed_in = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
             signed_in.page(200, "Your account");
-            assert_eq!(signed_in.flash_message().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{typed}");
+            assert_eq!(signed_in.flash_message().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{input}");
         }
     }
 
-    async fn email_factor_cannot_be_renamed_on_the_page_either(backend: Backend) {
+    async fn rename_form_rejects_email_factor(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let email = crate::http::accounts::factor_id(&mut owner.browser, "email").await;
@@ -107,9 +107,9 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut custodian = Custodian::new(&app);
         let uri = format!("OTPAUTH://TOTP/Cloud:root?SECRET={KEY}&amp;issuer=&amp;algorithm=SHA-1&amp;digits=8&amp;per\r\niod=60");
-        let deal = json!({ "secret_key": uri, "shares": 2, "threshold": 2 });
-        let dealt = custodian.send(Method::POST, "/shares", &deal).await.expect(200);
-        let shares: Vec<String> = dealt["shares"].as_array().expect("shares").iter().map(|share| {
+        let split_body = json!({ "secret_key": uri, "shares": 2, "threshold": 2 });
+        let split = custodian.send(Method::POST, "/shares", &split_body).await.expect(200);
+        let shares: Vec<String> = split["shares"].as_array().expect("shares").iter().map(|share| {
             share.as_str().or_else(|| share["share"].as_str()).expect("a share").to_owned()
         }).collect();
         let (first, second) = (&shares[0], &shares[1]);
@@ -133,9 +133,9 @@ on_each_store! {
             ("otpauth-migration://offline?data=CjEKCkhlbGxvId6tvu8".to_owned(), "several keys"),
             (format!("otpauth://totp/A?secret={KEY}&algorithm=MD5"), "algorithm"),
         ] {
-            let deal = json!({ "secret_key": key, "shares": 2, "threshold": 2 });
-            let refused = custodian.send(Method::POST, "/shares", &deal).await.problem(400, "not-a-secret");
-            assert!(refused["detail"].as_str().expect("a string").contains(reason), "{refused}");
+            let split_body = json!({ "secret_key": key, "shares": 2, "threshold": 2 });
+            let rejected = custodian.send(Method::POST, "/shares", &split_body).await.problem(400, "not-a-secret");
+            assert!(rejected["detail"].as_str().expect("a string").contains(reason), "{rejected}");
         }
     }
 }

@@ -18,7 +18,7 @@ async fn detail(browser: &mut Browser, path: &str, body: &str) -> String {
 }
 
 on_each_store! {
-    async fn options_of_a_health_route_names_its_methods_under_any_host(backend: Backend) {
+    async fn options_request_to_health_route_lists_methods_for_any_host(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         "http://10.0.0.7:3000".clone_into(&mut browser.origin);
@@ -28,12 +28,12 @@ on_each_store! {
             assert_eq!(response.header("allow"), Some("GET, HEAD, OPTIONS"));
             assert_headers(&response, path);
             assert!(response.cookies().is_empty());
-            let refused = browser.send(browser.request(Method::POST, path)).await;
-            assert_eq!((refused.status, refused.header("allow").is_some()), (405, true), "{refused:?}");
+            let rejected = browser.send(browser.request(Method::POST, path)).await;
+            assert_eq!((rejected.status, rejected.header("allow").is_some()), (405, true), "{rejected:?}");
         }
     }
 
-    async fn trailing_slash_redirects_to_path_without_it(backend: Backend) {
+    async fn trailing_slash_is_removed_by_308_redirect(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for (path, target) in [
@@ -62,7 +62,7 @@ on_each_store! {
         assert_eq!(browser.send(request).await.status, 403);
     }
 
-    async fn problem_detail_names_the_request_field(backend: Backend) {
+    async fn error_detail_identifies_invalid_field(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for (path, body, prefix) in [

@@ -1,4 +1,4 @@
-//! `/api/v1/quorum`: dealing shares, collecting them and generating codes, with no plaintext in the store.
+//! `/api/v1/quorum`: splitting a TOTP secret, collecting shares and generating codes without storing plaintext.
 
 use std::io::Write as _;
 use std::net::SocketAddr;
@@ -19,7 +19,7 @@ use crate::http::test_portal::TestPortal;
 pub const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 pub const URI: &str = "otpauth://totp/Cloud:root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Cloud&algorithm=SHA256&digits=8&period=60";
 
-/// Computes the reference code for [`KEY`].
+/// Computes the expected one-time code for [`KEY`] with `oathtool`.
 pub fn oathtool(args: &[&str], unix_time: u64) -> String {
     let now = format!("@{unix_time}");
     let output = Command::new("oathtool").arg("-b").args(args).args(["--now", &now, KEY]).output();
@@ -27,8 +27,8 @@ pub fn oathtool(args: &[&str], unix_time: u64) -> String {
     String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }
 
-/// The code of [`URI`].
-pub fn code_of_uri(unix_time: u64) -> String {
+/// Returns the expected TOTP code for [`URI`] at `unix_time`.
+pub fn expected_totp(unix_time: u64) -> String {
     oathtool(&["--totp=SHA256", "-d", "8", "-s", "60s"], unix_time)
 }
 
@@ -47,13 +47,13 @@ pub fn age_encrypt(text: &str, tek: &str) -> String {
 /// A client of the quorum API, which sends JSON or forms.
 #[derive(Clone)]
 pub struct Custodian {
-    pub program: Browser,
+    pub http: Browser,
     pub forms: bool,
     /// The value of `X-Forwarded-For`.
     pub network: Option<String>,
 }
 
-/// The requester's view of a quorum session.
+/// The id and key pair returned when a quorum session is created.
 #[derive(Clone)]
 pub struct Session {
     pub id: String,
@@ -63,25 +63,25 @@ pub struct Session {
 
 impl Custodian {
     pub fn new(app: &TestApp) -> Self {
-        Self { program: app.api_client(), forms: false, network: None }
+        Self { http: app.api_client(), forms: false, network: None }
     }
 
     fn at(&self, address: SocketAddr) -> Self {
-        Self { program: self.program.at(address), ..self.clone() }
+        Self { http: self.http.at(address), ..self.clone() }
     }
 
     pub async fn send(&mut self, method: Method, route: &str, body: &Value) -> TestResponse {
         let path = format!("/api/v1/quorum{route}");
-        let request = self.program.request(method.clone(), &path);
+        let request = self.http.request(method.clone(), &path);
         let request = match body {
             Value::Null => request,
             body if self.forms => request.form(&fields(body)),
             body => request.json(body),
         };
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
-        let response = self.program.send(request).await;
-        assert!(response.cookies().is_empty(), "programs get no cookies: {response:?}");
-        self.program.description().await.check(&method, &path, &response);
+        let response = self.http.send(request).await;
+        assert!(response.cookies().is_empty(), "unexpected cookie: {response:?}");
+        self.http.openapi_document().await.check(&method, &path, &response);
         response
     }
 
@@ -90,10 +90,10 @@ impl Custodian {
     }
 
     pub async fn deal(&mut self, threshold: u64, size: u64) -> Vec<String> {
-        let dealt = self.post("/shares", json!({ "secret_key": URI, "shares": size, "threshold": threshold })).await;
-        let dealt = dealt.expect(200);
-        let shares: Vec<String> = serde_json::from_value(dealt["shares"].clone()).expect("lines");
-        let prefix = dealt["prefix"].as_str().expect("a prefix");
+        let split = self.post("/shares", json!({ "secret_key": URI, "shares": size, "threshold": threshold })).await;
+        let split = split.expect(200);
+        let shares: Vec<String> = serde_json::from_value(split["shares"].clone()).expect("lines");
+        let prefix = split["prefix"].as_str().expect("a prefix");
         for (index, share) in shares.iter().enumerate() {
             assert!(share.starts_with(&format!("{prefix}${}$", index + 1)), "{share}");
         }
@@ -177,8 +177,8 @@ async fn run_quorum(app: &TestApp, forms: bool) {
     let text = |name: &str| creation[name].as_str().expect("text").to_owned();
     let session = Session { id: text("id"), private: text("private"), tek: text("tek") };
     assert_not_stored(app, &shares, Some(&session), "the session creation");
-    let refused = ada.code(&session).await.problem(409, "incomplete");
-    assert_eq!(refused["detail"], "1 of 3 custodians have approved.");
+    let rejected = ada.code(&session).await.problem(409, "incomplete");
+    assert_eq!(rejected["detail"], "1 of 3 custodians have approved.");
     assert_joined(&ada.join(&session, &shares[0]).await);
     assert_not_stored(app, &shares, Some(&session), "a share");
     assert_queued(&ada.join_encrypted(&session, &shares[2]).await);
@@ -190,12 +190,12 @@ async fn run_quorum(app: &TestApp, forms: bool) {
     });
     assert_eq!(progress, expected);
     let code = ada.code(&session).await.expect(200);
-    assert_eq!(code["totp"], code_of_uri(app.unix_time()));
+    assert_eq!(code["totp"], expected_totp(app.unix_time()));
     assert_eq!(code["expires_in"], 60 - app.unix_time() % 60);
     assert_not_stored(app, &shares, Some(&session), "the code");
     assert_eq!(ada.progress(&session).await.expect(200)["complete"], true);
     app.advance(60);
-    assert_eq!(ada.code(&session).await.expect(200)["totp"], code_of_uri(app.unix_time()), "a fresh one");
+    assert_eq!(ada.code(&session).await.expect(200)["totp"], expected_totp(app.unix_time()), "a fresh one");
     ada.end(&session).await.expect(204);
     assert_not_stored(app, &shares, Some(&session), "the end");
     ada.code(&session).await.problem(410, "quorum-over");
@@ -206,11 +206,11 @@ async fn run_quorum(app: &TestApp, forms: bool) {
 }
 
 on_each_store! {
-    async fn json_quorum_generates_codes_without_storing_plaintext_secrets(backend: Backend) {
+    async fn quorum_flow_with_json_bodies_stores_no_plaintext_secrets(backend: Backend) {
         run_quorum(&TestApp::open(backend).await, false).await;
     }
 
-    async fn form_quorum_generates_codes_without_storing_plaintext_secrets(backend: Backend) {
+    async fn quorum_flow_with_form_bodies_stores_no_plaintext_secrets(backend: Backend) {
         run_quorum(&TestApp::open(backend).await, true).await;
     }
 
@@ -219,7 +219,7 @@ on_each_store! {
         let mut ada = Custodian::new(&app);
         let (shares, others) = (ada.deal(2, 3).await, ada.deal(2, 3).await);
         let session = ada.open_session(&shares[0]).await;
-        // Not the last character, which has bits that must be zero.
+        // Corrupt an inner character. Changing the last one could produce invalid base64 instead.
         let (start, end) = shares[1].split_at(shares[1].len() - 8);
         let damaged = format!("{start}{}{}", if end.starts_with('A') { 'B' } else { 'A' }, &end[1..]);
         for (bad, status, code, message) in [
@@ -232,8 +232,8 @@ on_each_store! {
             (&others[1], 409, "other-group", "another group"),
         ] {
             for forms in [false, true] {
-                let refused = Custodian { forms, ..ada.clone() }.join(&session, bad).await.problem(status, code);
-                assert!(refused["detail"].as_str().expect("a string").contains(message), "{bad}: {refused}");
+                let rejected = Custodian { forms, ..ada.clone() }.join(&session, bad).await.problem(status, code);
+                assert!(rejected["detail"].as_str().expect("a string").contains(message), "{bad}: {rejected}");
             }
         }
         let route = format!("/sessions/{}/shares", session.id);
@@ -252,10 +252,10 @@ on_each_store! {
         let progress = ada.progress(&session).await.expect(200);
         assert_eq!((&progress["provided"], &progress["waiting"]), (&json!(1), &json!(0)));
         assert_joined(&ada.join(&session, &shares[2]).await);
-        assert_eq!(ada.code(&session).await.expect(200)["totp"], code_of_uri(app.unix_time()));
+        assert_eq!(ada.code(&session).await.expect(200)["totp"], expected_totp(app.unix_time()));
     }
 
-    async fn invalid_deal_or_session_parameters_are_rejected(backend: Backend) {
+    async fn invalid_split_or_session_parameters_are_rejected(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = Custodian::new(&app);
         let key = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
@@ -283,11 +283,11 @@ on_each_store! {
             ada.post("/sessions", json!({ "first_share": shares[0], "ttl": ttl })).await.problem(400, "bad-setting");
         }
         let other = json!({ "first_share": shares[0], "shares": 5, "threshold": 2 });
-        let refused = ada.post("/sessions", other).await.problem(422, "other-numbers");
-        assert_eq!(refused["detail"], "The share belongs to a group of 3 with a threshold of 2.");
+        let rejected = ada.post("/sessions", other).await.problem(422, "other-numbers");
+        assert_eq!(rejected["detail"], "The share belongs to a group of 3 with a threshold of 2.");
     }
 
-    async fn forms_are_read_as_strictly_as_json(backend: Backend) {
+    async fn form_bodies_are_validated_as_strictly_as_json(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = Custodian::new(&app);
         let session = ada.open_session(&ada.clone().deal(2, 2).await[0]).await;
@@ -310,14 +310,14 @@ on_each_store! {
             (&code, "private=a&private=a", "malformed"),
             (&code, "other=a", "malformed"),
         ] {
-            let request = ada.program.request(Method::POST, &format!("/api/v1/quorum{route}")).body(body);
-            let response = ada.program.send(request.header("content-type", "application/x-www-form-urlencoded")).await;
+            let request = ada.http.request(Method::POST, &format!("/api/v1/quorum{route}")).body(body);
+            let response = ada.http.send(request.header("content-type", "application/x-www-form-urlencoded")).await;
             response.problem(400, code);
         }
-        let request = ada.program.request(Method::POST, "/api/v1/quorum/shares").body("secret_key=A");
-        let refused = ada.program.send(request.header("content-type", "multipart/form-data; boundary=x")).await;
-        let refused = refused.problem(415, "media-type");
-        assert!(refused["detail"].as_str().expect("a string").contains("x-www-form-urlencoded"), "{refused}");
+        let request = ada.http.request(Method::POST, "/api/v1/quorum/shares").body("secret_key=A");
+        let rejected = ada.http.send(request.header("content-type", "multipart/form-data; boundary=x")).await;
+        let rejected = rejected.problem(415, "media-type");
+        assert!(rejected["detail"].as_str().expect("a string").contains("x-www-form-urlencoded"), "{rejected}");
         assert_eq!(ada.progress(&session).await.expect(200)["provided"], 1);
     }
 }
@@ -341,7 +341,7 @@ async fn shares_sent_concurrently_to_two_processes_count_once_each() {
     }
     tasks.join_all().await;
     assert_eq!(ada.progress(&session).await.expect(200)["provided"], 20);
-    let expected = code_of_uri(app.unix_time());
+    let expected = expected_totp(app.unix_time());
     for custodian in [ada.clone(), ada.at(second)] {
         assert_eq!(custodian.clone().code(&session).await.expect(200)["totp"], expected);
     }
@@ -350,13 +350,13 @@ async fn shares_sent_concurrently_to_two_processes_count_once_each() {
 }
 
 #[tokio::test]
-async fn slow_share_counts_once_after_a_store_failure_at_any_call() {
+async fn slow_retried_share_is_counted_once_after_store_failure() {
     for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());
             let portal = TestPortal::new(store.clone(), false).await;
-            let program = portal.browser().await;
-            let mut ada = Custodian { program, forms: false, network: None };
+            let http = portal.browser().await;
+            let mut ada = Custodian { http, forms: false, network: None };
             let shares = ada.deal(3, 3).await;
             let session = ada.open_session(&shares[0]).await;
             assert_queued(&ada.join_encrypted(&session, &shares[1]).await);
@@ -369,7 +369,7 @@ async fn slow_share_counts_once_after_a_store_failure_at_any_call() {
             assert_eq!(triggered, joined.status == 503 || code.status == 503, "{mode:?} at {call}");
             let repeated = ada.join(&session, &shares[2]).await;
             assert!(repeated.status == 200 || repeated.body.contains("share-twice"), "{repeated:?}");
-            let expected = code_of_uri(portal.now());
+            let expected = expected_totp(portal.now());
             assert_eq!(ada.code(&session).await.expect(200)["totp"], expected, "{mode:?} at {call}");
             assert_eq!(ada.progress(&session).await.expect(200)["provided"], 3);
             if !triggered {

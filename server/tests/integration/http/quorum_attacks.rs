@@ -1,11 +1,11 @@
-//! Floods and guesses by attackers without a share do not affect the custodians.
+//! Flooding and brute-force attacks on a quorum session do not lock out legitimate share holders.
 
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
-use crate::http::quorum::{Custodian, age_encrypt, assert_joined, assert_queued, code_of_uri};
+use crate::http::quorum::{Custodian, age_encrypt, assert_joined, assert_queued, expected_totp};
 use crate::http::test_portal::UNKNOWN_ID;
 
 async fn behind_a_proxy(backend: testkit::app::Backend) -> TestApp {
@@ -41,9 +41,9 @@ on_each_store! {
         }
         assert_eq!((waiting, throttled), (4, 195), "at most 5 are queued, and 60 processed per network");
         assert_eq!(full, 176);
-        // Plaintext shares are still accepted. Requesting the code drains the queue of encrypted ones.
+        // Plaintext shares are still accepted. Requesting the TOTP code drains the encrypted share queue.
         assert_joined(&with_ip(&ada, 3).join(&session, &shares[2]).await);
-        assert_eq!(ada.code(&session).await.expect(200)["totp"], code_of_uri(app.unix_time()));
+        assert_eq!(ada.code(&session).await.expect(200)["totp"], expected_totp(app.unix_time()));
         let progress = ada.progress(&session).await.expect(200);
         assert_eq!((&progress["provided"], &progress["waiting"]), (&json!(3), &json!(0)));
     }
@@ -71,8 +71,8 @@ on_each_store! {
         let throttled = eve.post(&route, json!({ "private": "x" })).await;
         throttled.problem(429, "too-many-refusals");
         assert!((1..=600).contains(&throttled.retry_after()));
-        // The correct key works even from the rate-limited network.
-        let expected = code_of_uri(app.unix_time());
+        // The correct private key is accepted even from the rate-limited network.
+        let expected = expected_totp(app.unix_time());
         for mut caller in [ada.clone(), eve.clone()] {
             let code = caller.post(&route, json!({ "private": session.private })).await.expect(200);
             assert_eq!(code["totp"], expected);
@@ -81,18 +81,18 @@ on_each_store! {
         eve.post(&route, json!({ "private": "x" })).await.problem(401, "wrong");
     }
 
-    async fn deals_and_sessions_are_rate_limited_per_network(backend: Backend) {
+    async fn secret_splitting_and_session_creation_are_rate_limited_per_network(backend: Backend) {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
         let shares = ada.deal(2, 2).await;
-        let (deal, session_body) = (json!({ "secret_key": "x", "shares": 2, "threshold": 2 }), json!({ "first_share": shares[0] }));
+        let (split_body, session_body) = (json!({ "secret_key": "x", "shares": 2, "threshold": 2 }), json!({ "first_share": shares[0] }));
         for _ in 1..60 {
-            ada.post("/shares", deal.clone()).await.problem(400, "not-a-secret");
+            ada.post("/shares", split_body.clone()).await.problem(400, "not-a-secret");
         }
         for _ in 0..60 {
             ada.post("/sessions", session_body.clone()).await.expect(200);
         }
-        for (route, body) in [("/shares", &deal), ("/sessions", &session_body)] {
+        for (route, body) in [("/shares", &split_body), ("/sessions", &session_body)] {
             let throttled = ada.post(route, body.clone()).await;
             throttled.problem(429, "too-many-requests");
             assert!(throttled.retry_after() > 0);

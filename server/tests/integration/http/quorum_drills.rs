@@ -1,4 +1,4 @@
-//! Drills of a quorum: custodians sign a challenge with a key of their share, and everybody with the link sees who did.
+//! Quorum drills: custodians prove that they still have their share by signing a challenge with a key derived from it.
 
 use postern_app::quorum::{DrillKey, Share};
 use serde_json::json;
@@ -8,17 +8,17 @@ use testkit::on_each_store;
 
 use crate::http::quorum::KEY;
 
-/// Signs the challenge on `page`, as its script does, and submits the form on `from`.
+/// Signs the drill challenge shown on `page` and submits the signature through the form on `form_page`.
 async fn answer_drill(
     browser: &mut Browser,
-    (page, from): (&TestResponse, &TestResponse),
+    (page, form_page): (&TestResponse, &TestResponse),
     share: &str,
 ) -> TestResponse {
     let data = |name| page.attribute("[data-stage=drill]", name).expect("the page of a drill");
     let key = DrillKey::from_share(&share.parse::<Share>().expect("a share"));
     let signature = key.sign(&data("data-id").parse().expect("an id"), &data("data-challenge"));
-    let typed = [("public_key", &*key.public_key()), ("signature", &*signature)];
-    browser.post(from, &format!("{}/answers", from.path), &typed).await
+    let inputs = [("public_key", &*key.public_key()), ("signature", &*signature)];
+    browser.post(form_page, &format!("{}/answers", form_page.path), &inputs).await
 }
 
 fn custodian_statuses(page: &TestResponse) -> Vec<String> {
@@ -26,14 +26,14 @@ fn custodian_statuses(page: &TestResponse) -> Vec<String> {
 }
 
 on_each_store! {
-    async fn custodians_answer_drills_and_the_page_shows_who_did(backend: Backend) {
+    async fn drill_page_shows_which_custodians_have_responded(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut ada, mut byron) = (app.browser(), app.browser());
         let page = ada.get("/quorum").await;
-        let typed = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", "Ada\nByron")];
-        let dealt = ada.post(&page, "/quorum", &typed).await;
-        let shares = dealt.texts("article code[role=group]");
-        let drill_page = ada.submit(&dealt, "/quorum/drills", &[]).await;
+        let inputs = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", "Ada\nByron")];
+        let split = ada.post(&page, "/quorum", &inputs).await;
+        let shares = split.texts("article code[role=group]");
+        let drill_page = ada.submit(&split, "/quorum/drills", &[]).await;
         drill_page.page(200, "Do you still have your share?");
         assert_eq!(custodian_statuses(&drill_page), ["Not yet"; 3]);
         assert_eq!(drill_page.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Custodian 3"]);
@@ -48,29 +48,29 @@ on_each_store! {
         let part = &shares[1].trim().as_bytes()[90..];
         assert!(!stored.windows(part.len()).any(|window| window == part));
 
-        // A signature is good for one drill and one custodian.
+        // Restarting the drill invalidates signatures over the old challenge.
         let restarted = ada.submit(&reloaded, &drill_page.path, &[]).await;
         assert_eq!(custodian_statuses(&restarted)[0], "Not yet");
         assert!(custodian_statuses(&restarted)[1].starts_with("Not yet. Last answer: "));
-        let late = answer_drill(&mut byron, (&drill_page, &restarted), &shares[1]).await;
-        late.page(422, "Do you still have your share?");
-        assert!(late.flash_message().expect("a message").starts_with("Your answer was not accepted."));
+        let stale = answer_drill(&mut byron, (&drill_page, &restarted), &shares[1]).await;
+        stale.page(422, "Do you still have your share?");
+        assert!(stale.flash_message().expect("a message").starts_with("Your answer was not accepted."));
 
         let id = drill_page.path.rsplit('/').next().expect("an id").to_owned();
-        let mut program = app.browser();
-        let drill = program.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
+        let mut client = app.browser();
+        let drill = client.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
         assert_eq!((&drill["custodians"][1]["answered"], &drill["threshold"]), (&json!(false), &json!(2)));
         let forged = json!({ "public_key": drill["custodians"][0]["public_key"], "signature": "AAAA" });
-        program.api_post(&format!("/quorum/drills/{id}/answers"), forged).await.problem(401, "wrong");
-        program.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
+        client.api_post(&format!("/quorum/drills/{id}/answers"), forged).await.problem(401, "wrong");
+        client.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
         app.advance(401 * 86_400);
-        program.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
+        client.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
         ada.get(&drill_page.path).await.page(404, "Drill not found");
     }
 
     async fn drill_creation_is_validated_and_rate_limited_per_network(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.browser();
+        let mut client = app.browser();
         let key = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
         let body = |prefix: &str, threshold: u64, custodians: &[&str]| {
             json!({ "prefix": prefix, "threshold": threshold, "custodians": custodians })
@@ -82,12 +82,12 @@ on_each_store! {
             (body("K7QV3MZP", 2, &[key, "Ada"]), "Custodian 2"),
             (body("K7QV3MZP", 2, &[key, &format!("{key} {}", "x".repeat(61))]), "Custodian 2"),
         ] {
-            let refused = program.api_post("/quorum/drills", body).await.problem(400, "bad-setting");
-            assert!(refused["detail"].as_str().expect("a string").contains(message), "{refused}");
+            let rejected = client.api_post("/quorum/drills", body).await.problem(400, "bad-setting");
+            assert!(rejected["detail"].as_str().expect("a string").contains(message), "{rejected}");
         }
         for _ in 0..5 {
-            program.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.expect(200);
+            client.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.expect(200);
         }
-        program.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.problem(429, "too-many-requests");
+        client.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.problem(429, "too-many-requests");
     }
 }

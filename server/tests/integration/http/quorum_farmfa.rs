@@ -1,4 +1,4 @@
-//! Requests that were written for farMFA, which has other names for some members.
+//! Compatibility with farMFA's request field names.
 
 use serde_json::{Value, json};
 use testkit::app::TestApp;
@@ -7,7 +7,7 @@ use testkit::on_each_store;
 use crate::http::quorum::{Custodian, KEY};
 
 on_each_store! {
-    // With `encryption_keys` ignored, plain shares would be returned to somebody who wants encrypted ones.
+    // Ignoring `encryption_keys` would return plaintext shares to a caller that requested encryption.
     async fn farmfa_field_names_are_accepted(backend: Backend) {
         let app = TestApp::open(backend).await;
         let key = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
@@ -15,8 +15,8 @@ on_each_store! {
             |keys: Value| json!({ "totp_secret_key": KEY, "shares": 2, "threshold": 2, "encryption_keys": keys });
         for forms in [false, true] {
             let mut ada = Custodian { forms, ..Custodian::new(&app) };
-            let dealt = ada.post("/shares", body_with(json!([key, key]))).await.expect(200);
-            for share in dealt["shares"].as_array().expect("a list") {
+            let split = ada.post("/shares", body_with(json!([key, key]))).await.expect(200);
+            for share in split["shares"].as_array().expect("a list") {
                 assert!(share.as_str().expect("text").starts_with("-----BEGIN AGE ENCRYPTED FILE-----"), "{share}");
             }
             ada.post("/shares", body_with(json!([key]))).await.problem(400, "not-a-recipient");
@@ -26,8 +26,8 @@ on_each_store! {
             ada.post("/shares", both).await.problem(400, "malformed");
         }
         for none in [json!(null), json!([])] {
-            let dealt = Custodian::new(&app).post("/shares", body_with(none)).await.expect(200);
-            assert!(dealt["shares"][1].as_str().expect("text").contains("$2$"), "{dealt}");
+            let split = Custodian::new(&app).post("/shares", body_with(none)).await.expect(200);
+            assert!(split["shares"][1].as_str().expect("text").contains("$2$"), "{split}");
         }
     }
 }

@@ -1,21 +1,21 @@
-//! The quorum pages without JavaScript: dealing, requesting, approving, visibility of the code, and cookies.
+//! Quorum pages without JavaScript: splitting a secret, requesting and approving a code, and cookies.
 
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::wait::within;
 
-use crate::http::quorum::{KEY, URI, age_encrypt, code_of_uri, oathtool};
+use crate::http::quorum::{KEY, URI, age_encrypt, expected_totp, oathtool};
 
-/// Deals shares and reads them from the result page.
+/// Splits the test secret on `/quorum` and returns the shares.
 pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {
     let page = browser.get("/quorum").await;
-    let dealt = browser.post(&page, "/quorum", &[("key", URI), ("size", size), ("threshold", threshold)]).await;
-    dealt.page(200, "Give out these shares now");
-    dealt.texts("article code[role=group]").iter().map(|share| share.trim().to_owned()).collect()
+    let split = browser.post(&page, "/quorum", &[("key", URI), ("size", size), ("threshold", threshold)]).await;
+    split.page(200, "Give out these shares now");
+    split.texts("article code[role=group]").iter().map(|share| share.trim().to_owned()).collect()
 }
 
-/// Requests a code. Returns the session's page and its path.
+/// Starts a quorum session to request a TOTP code. Returns the session page and its path.
 async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (TestResponse, String) {
     let page = browser.get("/quorum/ask").await;
     let created = browser.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", "600")]).await;
@@ -30,7 +30,7 @@ async fn approve(browser: &mut Browser, path: &str, share: &str) -> TestResponse
     if response.status == 303 { browser.follow(response).await } else { response }
 }
 
-/// Returns the codes on a page, skipping the script's empty template.
+/// Returns the TOTP codes shown on the page, ignoring the empty placeholder element.
 fn digits(response: &TestResponse) -> Vec<String> {
     let codes = response.texts(".digits").into_iter().filter(|code| !code.is_empty());
     codes.map(|code| code.chars().filter(char::is_ascii_digit).collect()).collect()
@@ -74,7 +74,7 @@ on_each_store! {
 
         let code = ada.get(&path).await;
         code.page(200, "Your request was approved");
-        assert_eq!(digits(&code), [code_of_uri(app.unix_time())]);
+        assert_eq!(digits(&code), [expected_totp(app.unix_time())]);
         assert!(!contains_text(&code, KEY), "the secret is never shown");
         for other in [&mut byron, &mut charles] {
             let custodian_page = other.get(&path).await;
@@ -82,7 +82,7 @@ on_each_store! {
             assert!(!custodian_page.has_form(&format!("{path}/shares")));
         }
         app.advance(61);
-        assert_eq!(digits(&ada.get(&path).await), [code_of_uri(app.unix_time())], "a fresh one");
+        assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())], "a fresh one");
 
         let unauthorized = byron.post_form(&format!("{path}/end"), &[]).await;
         byron.follow(unauthorized).await.page(200, "Someone is requesting a code");
@@ -95,19 +95,19 @@ on_each_store! {
         ada.get(&path).await.page(404, "Request not found");
     }
 
-    async fn deal_form_redisplays_input_and_stores_no_plaintext(backend: Backend) {
+    async fn split_form_redisplays_input_and_stores_no_plaintext(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = app.browser();
         let page = ada.get("/quorum").await;
         let names = "Ada\r\nByron";
-        let typed = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", names)];
-        let fields = [&typed[..], &[("ages", ""), ("check", "1")]].concat();
+        let inputs = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", names)];
+        let fields = [&inputs[..], &[("ages", ""), ("check", "1")]].concat();
         let checked = ada.post_form("/quorum", &fields).await;
         checked.page(200, "Share a key among several people");
         assert_eq!(digits(&checked), [oathtool(&["--totp"], app.unix_time())]);
         assert_eq!(page.form("/quorum").len(), 6, "{page:?}");
         for (field, value) in checked.form("/quorum").into_iter().filter(|(field, _)| field != "submission") {
-            let before = typed.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value);
+            let before = inputs.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value);
             assert_eq!(value.trim().replace('\n', "\r\n").replace("\r\r", "\r"), before, "{field}");
         }
         for (field, value, message) in [
@@ -119,18 +119,18 @@ on_each_store! {
             ("ages", "age1nobody\n2\n3", "The key on line 1 isn’t valid."),
             ("ages", "age1nobody", "The number of public keys doesn’t match the number of custodians."),
         ] {
-            let refused = ada.post(&checked, "/quorum", &[(field, value)]).await;
-            refused.page(422, "Share a key among several people");
-            assert!(refused.flash_message().expect("a message").starts_with(message), "{field}: {:?}", refused.flash_message());
-            let key = refused.form("/quorum").into_iter().find(|(name, _)| name == "key").expect("a key").1;
+            let rejected = ada.post(&checked, "/quorum", &[(field, value)]).await;
+            rejected.page(422, "Share a key among several people");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{field}: {:?}", rejected.flash_message());
+            let key = rejected.form("/quorum").into_iter().find(|(name, _)| name == "key").expect("a key").1;
             assert_eq!(key.trim(), if field == "key" { value } else { KEY });
         }
-        let dealt = ada.post(&checked, "/quorum", &[]).await;
-        dealt.page(200, "Give out these shares now");
-        assert_eq!(dealt.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
-        assert!(!contains_text(&dealt, KEY) && ada.cookies.is_empty());
+        let split = ada.post(&checked, "/quorum", &[]).await;
+        split.page(200, "Give out these shares now");
+        assert_eq!(split.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
+        assert!(!contains_text(&split, KEY) && ada.cookies.is_empty());
         let stored = app.dump_store();
-        for share in dealt.texts("article code[role=group]") {
+        for share in split.texts("article code[role=group]") {
             let part = share.trim().rsplit('$').next().expect("data").as_bytes()[80..].to_vec();
             assert!(!stored.windows(part.len()).any(|window| window == part));
         }
@@ -148,10 +148,10 @@ on_each_store! {
             (&shares[0], &*"x".repeat(201), "600", "The reason is too long."),
             (&shares[0], "", "5", "Check the time."),
         ] {
-            let refused = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", ttl)]).await;
-            refused.page(422, "Request a code");
-            assert!(refused.flash_message().expect("a message").starts_with(message), "{:?}", refused.flash_message());
-            assert!(contains_text(&refused, share) && refused.cookies().is_empty());
+            let rejected = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", ttl)]).await;
+            rejected.page(422, "Request a code");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
+            assert!(contains_text(&rejected, share) && rejected.cookies().is_empty());
         }
         let (_, path) = request_code(&mut ada, &shares[0], "").await;
         for (share, message) in [
@@ -160,17 +160,17 @@ on_each_store! {
             (&shares[1].replace("$2$", "$3$"), "This share contains a mistake."),
             ("-----BEGIN AGE ENCRYPTED FILE-----", "This encrypted share can’t be read."),
         ] {
-            let refused = approve(&mut byron, &path, share).await;
-            refused.page(422, "Someone is requesting a code");
-            assert!(refused.flash_message().expect("a message").starts_with(message), "{:?}", refused.flash_message());
-            assert!(contains_text(&refused, share), "it is given back");
+            let rejected = approve(&mut byron, &path, share).await;
+            rejected.page(422, "Someone is requesting a code");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
+            assert!(contains_text(&rejected, share), "the input is redisplayed");
         }
         let tek = byron.get(&path).await.texts("#tek").concat();
         approve(&mut byron, &path, &age_encrypt(&others[0], &tek)).await;
         let page = ada.get(&path).await;
         assert_eq!(page.texts(".dropped li"), ["This share belongs to a different group."]);
         assert!(approve(&mut byron, &path, &shares[2]).await.flash_message().expect("a message").contains("Your share was accepted."));
-        assert_eq!(digits(&ada.get(&path).await), [code_of_uri(app.unix_time())]);
+        assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())]);
     }
 
     async fn event_stream_reports_progress_until_session_ends(backend: Backend) {
@@ -199,13 +199,13 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn streams_end_when_the_process_stops_and_are_bounded_by_network() {
+async fn event_streams_are_limited_per_network_and_close_on_shutdown() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut ada = app.browser();
     let shares = deal(&mut ada, ("2", "2")).await;
     let (_, path) = request_code(&mut ada, &shares[0], "").await;
     let mut open = Vec::new();
-    let full = loop {
+    let rejected_stream = loop {
         let response = ada.stream(&format!("{path}/events")).await;
         if response.status() != 200 {
             break response;
@@ -213,12 +213,12 @@ async fn streams_end_when_the_process_stops_and_are_bounded_by_network() {
         open.push(response);
         assert!(open.len() <= 32);
     };
-    assert_eq!((full.status().as_u16(), open.len()), (429, 32));
-    assert!(full.headers().contains_key("retry-after"));
+    assert_eq!((rejected_stream.status().as_u16(), open.len()), (429, 32));
+    assert!(rejected_stream.headers().contains_key("retry-after"));
     ada.get(&path).await.page(200, "Your request for a code");
     app.restart().await;
     for stream in open {
-        within("a stream of a stopped process", stream.bytes()).await.expect("it ends as it should");
+        within("a stream of a stopped process", stream.bytes()).await.expect("a clean close");
     }
 }
 
@@ -246,7 +246,7 @@ async fn private_key_is_only_in_path_scoped_cookie() {
     assert!(custodian_page.flash_message().is_none() && !contains_text(&custodian_page, "<b>"));
 }
 
-/// The browser shows the address of a form after a refusal, and may load it again.
+/// After a validation error, the address bar shows the form's action URL, which the user may reload with GET.
 #[tokio::test(flavor = "multi_thread")]
 async fn get_on_form_action_redirects_to_its_page() {
     let app = TestApp::open(Backend::Embedded).await;

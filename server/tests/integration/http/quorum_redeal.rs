@@ -1,5 +1,5 @@
-//! Replacing the custodians of a group on its pages: who gets new shares is shown before anybody agrees, and the new shares
-//! are for their custodians alone.
+//! Replacing a quorum's custodians: the new custodians are shown before approval, and each new share is encrypted to
+//! its recipient.
 
 use std::sync::Arc;
 
@@ -20,19 +20,19 @@ const KEYS: [&str; 2] = [
 ];
 
 on_each_store! {
-    async fn custodians_see_their_successors_before_approving(backend: Backend) {
+    async fn new_custodians_are_shown_before_replacement_is_approved(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut ada, mut byron) = (app.browser(), app.browser());
         let shares = deal(&mut ada, ("2", "2")).await;
         let keys = KEYS.join("\r\n");
         let page = ada.get("/quorum/redeal").await;
         page.page(200, "Replace the custodians");
-        let typed = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
-        let bad = [&typed[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
-        let refused = ada.post(&page, "/quorum/redeal", &bad).await;
-        refused.page(422, "Replace the custodians");
-        assert!(refused.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
-        let request_page = ada.submit(&page, "/quorum/redeal", &typed).await;
+        let inputs = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
+        let bad = [&inputs[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
+        let rejected = ada.post(&page, "/quorum/redeal", &bad).await;
+        rejected.page(422, "Replace the custodians");
+        assert!(rejected.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
+        let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
         request_page.page(200, "Your request for new custodians");
         let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
         assert!(!request_page.has_form(&replace));
@@ -41,7 +41,7 @@ on_each_store! {
         custodian_page.page(200, "Someone wants to replace the custodians");
         assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
         assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
-        // The API does not show the new custodians' fingerprints, so it cannot approve a redeal.
+        // Approval through the API is rejected, because the API does not show the new custodians' fingerprints.
         let id = path.rsplit('/').next().expect("an id").to_owned();
         let share = serde_json::json!({ "share": shares[1] });
         let via_api = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
@@ -79,20 +79,20 @@ on_each_store! {
     }
 }
 
-/// The old shares are refused for ever, so the new ones must be there whatever fails.
+/// The old shares are revoked permanently, so a store failure must never lose the new shares.
 #[tokio::test]
-async fn slow_redeal_completes_after_a_store_failure_at_any_call() {
+async fn slow_custodian_replacement_recovers_from_store_failure() {
     for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());
             let portal = TestPortal::new(store.clone(), false).await;
             let (mut ada, mut byron) = (portal.browser().await, portal.browser().await);
             let page = ada.get("/quorum").await;
-            let dealt = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
-            let shares = dealt.texts("article code[role=group]");
+            let split = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
+            let shares = split.texts("article code[role=group]");
             let page = ada.get("/quorum/redeal").await;
-            let typed = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
-            let request_page = ada.submit(&page, "/quorum/redeal", &typed).await;
+            let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
+            let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
             let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
             let custodian_page = byron.get(&path).await;
             byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;

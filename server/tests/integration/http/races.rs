@@ -1,4 +1,4 @@
-//! Concurrent requests: a code is accepted once, and the rate limit holds.
+//! Single-use codes and rate limits are enforced under concurrent requests.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ pub async fn post_concurrently(
     tasks.join_all().await
 }
 
-/// Asserts that each status is 200, 429 or in `also_allowed`. Requests with the id from before rotation get 401.
+/// Asserts that every status is 200, 429 or listed in `also_allowed`.
 #[track_caller]
 fn assert_statuses(responses: &[TestResponse], also_allowed: &[u16]) {
     for response in responses {
@@ -35,7 +35,7 @@ fn assert_statuses(responses: &[TestResponse], also_allowed: &[u16]) {
     }
 }
 
-/// Asserts that five of the wrong codes were verified. On an overloaded machine, some of those may get a 503.
+/// Asserts that the rate limiter let only five attempts through. Under load, some of the five may return 503.
 #[track_caller]
 pub fn assert_five_were_verified(responses: &[TestResponse]) {
     assert_statuses(responses, &[503]);
@@ -76,7 +76,7 @@ on_each_store! {
         let responses = post_concurrently(&[browser.clone()], 50, "/totp/verify", json!({ "otp": code })).await;
         assert_statuses(&responses, &[]);
         assert_eq!(count_accepted(&responses), 1);
-        // Repeats with the confirmed factor, after the back-off that the replays caused.
+        // Wait out the backoff caused by the replays, then repeat the race now that enrolment is complete.
         app.advance(900);
         let code = phone.code_at(app.unix_time());
         let responses = post_concurrently(&[browser.clone()], 50, "/totp/verify", json!({ "otp": code })).await;
@@ -90,21 +90,21 @@ on_each_store! {
         let phone = enrol_totp(&app, &mut browser).await;
         app.advance(30);
         let code = phone.code_at(app.unix_time());
-        // A form redirects whether or not its code was accepted, so only the metric counts both entry points.
+        // Forms redirect on both success and failure, so use the metric to count accepted codes.
         let acceptances = async || {
             let scrape = Scrape::fetch(app.metrics.expect("metrics are enabled")).await;
             scrape.sum("postern_attempts_total", &[("factor", "totp"), ("result", "passed")])
         };
         let before = acceptances().await;
-        let mut by_page = JoinSet::new();
+        let mut form_posts = JoinSet::new();
         for _ in 0..25 {
             let (mut browser, code) = (browser.clone(), code.clone());
-            by_page.spawn(async move { browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await });
+            form_posts.spawn(async move { browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await });
         }
-        let by_api = post_concurrently(&[browser.clone()], 25, "/totp/verify", json!({ "otp": code })).await;
-        let by_page = by_page.join_all().await;
-        assert!(by_page.iter().all(|response| response.status == 303), "{by_page:?}");
-        assert!(count_accepted(&by_api) <= 1);
+        let api_posts = post_concurrently(&[browser.clone()], 25, "/totp/verify", json!({ "otp": code })).await;
+        let form_posts = form_posts.join_all().await;
+        assert!(form_posts.iter().all(|response| response.status == 303), "{form_posts:?}");
+        assert!(count_accepted(&api_posts) <= 1);
         assert_eq!(acceptances().await - before, 1);
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!(session["factors"][0]["last_used_at"], "2001-09-09T01:47:10Z");
@@ -120,15 +120,15 @@ on_each_store! {
         let wrong = phone.wrong_code_at(app.unix_time());
         let responses = post_concurrently(&[browser.clone()], 200, "/totp/verify", json!({ "otp": wrong })).await;
         assert_five_were_verified(&responses);
-        let right = phone.code_at(app.unix_time());
-        let throttled = verify_totp(&mut browser, &right).await;
+        let valid_code = phone.code_at(app.unix_time());
+        let throttled = verify_totp(&mut browser, &valid_code).await;
         throttled.problem(429, "throttled");
         app.advance(throttled.retry_after());
-        let right = phone.code_at(app.unix_time());
-        assert_eq!(verify_totp(&mut browser, &right).await.expect(200)["status"], true);
+        let valid_code = phone.code_at(app.unix_time());
+        assert_eq!(verify_totp(&mut browser, &valid_code).await.expect(200)["status"], true);
     }
 
-    async fn concurrent_wrong_email_codes_invalidate_the_code_after_five(backend: Backend) {
+    async fn email_code_is_invalidated_after_five_concurrent_failures(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let code = request_email_code(&app, &mut browser, 1).await;
@@ -137,8 +137,8 @@ on_each_store! {
         assert_five_were_verified(&responses);
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(429, "code-void");
         app.advance(30);
-        let fresh = request_email_code(&app, &mut browser, 2).await;
-        assert_eq!(browser.api_post("/otp/verify", json!({ "otp": fresh })).await.expect(200)["status"], true);
+        let new_code = request_email_code(&app, &mut browser, 2).await;
+        assert_eq!(browser.api_post("/otp/verify", json!({ "otp": new_code })).await.expect(200)["status"], true);
     }
 
     async fn concurrent_code_requests_send_one_email(backend: Backend) {
@@ -158,8 +158,8 @@ on_each_store! {
         assert!(responses.iter().all(|response| response.status == 201), "{responses:?}");
         let page = browser.open("/totp").await;
         let shown_key = page.texts("#key").concat().replace(' ', "");
-        let same = responses.iter().filter(|response| response.json()["secret"] == shown_key).count();
-        assert_eq!(same, 1);
+        let match_count = responses.iter().filter(|response| response.json()["secret"] == shown_key).count();
+        assert_eq!(match_count, 1);
     }
 }
 
@@ -169,15 +169,15 @@ async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
     let mut browser = visitor(&app).await;
     let second = app.spawn_process();
     let phone = begin_totp(&mut browser).await;
-    let both = [browser.clone(), browser.at(second)];
+    let browsers = [browser.clone(), browser.at(second)];
 
     let code = phone.code_at(app.unix_time());
-    let responses = post_concurrently(&both, 50, "/totp/verify", json!({ "otp": code })).await;
+    let responses = post_concurrently(&browsers, 50, "/totp/verify", json!({ "otp": code })).await;
     assert_statuses(&responses, &[]);
     assert_eq!(count_accepted(&responses), 1);
 
     let code = request_email_code(&app, &mut browser, 1).await;
-    let responses = post_concurrently(&both, 50, "/otp/verify", json!({ "otp": code })).await;
+    let responses = post_concurrently(&browsers, 50, "/otp/verify", json!({ "otp": code })).await;
     assert_statuses(&responses, &[401, 404]);
     assert_eq!(count_accepted(&responses), 1);
     adopt_rotated_id(&mut browser, &responses);
@@ -186,18 +186,18 @@ async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_processes_on_one_redis_count_wrong_codes_together() {
+async fn failed_attempt_limit_is_shared_across_processes() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut browser = visitor(&app).await;
     let second = app.spawn_process();
     let phone = enrol_totp(&app, &mut browser).await;
     app.advance(30);
     let wrong = phone.wrong_code_at(app.unix_time());
-    let both = [browser.clone(), browser.at(second)];
-    let responses = post_concurrently(&both, 200, "/totp/verify", json!({ "otp": wrong })).await;
+    let browsers = [browser.clone(), browser.at(second)];
+    let responses = post_concurrently(&browsers, 200, "/totp/verify", json!({ "otp": wrong })).await;
     assert_five_were_verified(&responses);
-    let right = phone.code_at(app.unix_time());
-    for mut browser in both {
-        verify_totp(&mut browser, &right).await.problem(429, "throttled");
+    let valid_code = phone.code_at(app.unix_time());
+    for mut browser in browsers {
+        verify_totp(&mut browser, &valid_code).await.problem(429, "throttled");
     }
 }

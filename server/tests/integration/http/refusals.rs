@@ -13,7 +13,7 @@ use crate::http::helpers::{enrol_totp, visitor};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const NEVER_REFUSED: [&str; 15] = [
+const INFALLIBLE_FORMS: [&str; 15] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
@@ -76,12 +76,12 @@ async fn every_form_rejection_shows_a_distinct_message() {
     check_totp_account(&app, &mut collector).await;
     assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
 
-    let all = super::test_portal::session_forms().await;
-    let seen: BTreeSet<String> = collector.messages.into_keys().chain(NEVER_REFUSED.map(str::to_owned)).collect();
-    assert_eq!(all, seen);
+    let all_forms = super::test_portal::session_forms().await;
+    let seen: BTreeSet<String> = collector.messages.into_keys().chain(INFALLIBLE_FORMS.map(str::to_owned)).collect();
+    assert_eq!(all_forms, seen);
 }
 
-/// Covers a visitor with no factors and no pending codes.
+/// Checks form errors for a new anonymous session with no factors or pending codes.
 async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = visitor(app).await;
     for form in ["/forms/email-code/send", "/forms/sign-in/send", "/forms/clients/send"] {
@@ -99,7 +99,7 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
             .expect_errors(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])])
             .await;
     }
-    let both = [("code", "123456"), ("next_code", "123456")];
+    let code_pair = [("code", "123456"), ("next_code", "123456")];
     let pairs = [("old_key", "a"), ("old_secret", "b"), ("new_key", "c"), ("new_secret", "d")];
     collector
         .expect_errors(
@@ -111,7 +111,7 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/totp/remove", "gone", &[]),
                 ("/forms/hotp/begin", "setting", &[("digits", "9")]),
                 ("/forms/hotp/check", "gone", &[("code", "123456")]),
-                ("/forms/hotp/resync", "gone", &both),
+                ("/forms/hotp/resync", "gone", &code_pair),
                 ("/forms/hotp/rename", "gone", &[("name", "Token")]),
                 ("/forms/hotp/remove", "gone", &[]),
                 ("/forms/security-keys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
@@ -143,7 +143,7 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
         .await;
 }
 
-/// Covers a pending email code, before and after too many wrong attempts.
+/// Checks form errors while an email code is pending, before and after the attempt limit is reached.
 async fn check_pending_codes(app: &TestApp, collector: &mut ErrorCollector) {
     for (page, address) in [("email-code", "a@example.org"), ("sign-in", "b@example.org"), ("clients", "c@example.org")]
     {
@@ -189,7 +189,7 @@ async fn check_visitor_factors(app: &TestApp, collector: &mut ErrorCollector) {
         for _ in 0..4 {
             browser.post_form(&check, &[("code", &wrong)]).await;
         }
-        // A page loaded before the rate limit began also gets an error.
+        // Submitting the form during the backoff shows a rate limit error.
         collector.expect_errors(&mut browser, &[(&check, "throttled", &[("code", &wrong)])]).await;
     }
 }

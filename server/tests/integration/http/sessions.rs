@@ -41,7 +41,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let browser = visitor(&app).await;
         let id = browser.session_id().to_owned();
-        let program = app.api_client();
+        let client = app.api_client();
         for line in [
             format!("postern={id}"),
             format!("a=\u{eb}; postern={id}"),
@@ -52,20 +52,20 @@ on_each_store! {
             format!("postern={id}; postern={id}"),
             format!("postern-device=\u{eb}; postern={id}"),
         ] {
-            // Each character is a byte.
+            // Encode as Latin-1, so that non-ASCII characters are invalid UTF-8.
             let bytes: Vec<u8> = line.chars().map(|c| u8::try_from(u32::from(c)).expect("Latin-1")).collect();
-            let request = program.request(Method::GET, "/api/v1/totp");
-            let response = program.clone().send(request.header("cookie", bytes.as_slice())).await;
-            // With no session it would be 401.
+            let request = client.request(Method::GET, "/api/v1/totp");
+            let response = client.clone().send(request.header("cookie", bytes.as_slice())).await;
+            // A missing session would return 401 instead.
             response.problem(405, "method");
-            let request = program.request(Method::POST, "/api/v1/totp/verify").header("cookie", bytes.as_slice());
-            let response = program.clone().send(request.json(&json!({ "otp": "123456" }))).await;
+            let request = client.request(Method::POST, "/api/v1/totp/verify").header("cookie", bytes.as_slice());
+            let response = client.clone().send(request.json(&json!({ "otp": "123456" }))).await;
             response.problem(404, "not-enrolled");
             assert!(response.cookies().is_empty(), "{line:?}");
         }
-        let request = program.request(Method::POST, "/api/v1/totp/verify");
+        let request = client.request(Method::POST, "/api/v1/totp/verify");
         let request = request.header("cookie", format!("postern={UNKNOWN_ID}; postern=x"));
-        program.clone().send(request.json(&json!({ "otp": "123456" }))).await.problem(401, "no-session");
+        client.clone().send(request.json(&json!({ "otp": "123456" }))).await.problem(401, "no-session");
     }
 
     async fn session_cookie_is_host_only_and_http_only(backend: Backend) {
@@ -99,7 +99,7 @@ on_each_store! {
         assert_eq!(name, "__Host-postern");
     }
 
-    async fn unknown_id_is_never_adopted_and_blocks_only_account_pages(backend: Backend) {
+    async fn unknown_session_id_is_replaced_to_prevent_fixation(backend: Backend) {
         let app = TestApp::open(backend).await;
         for stale in [UNKNOWN_ID, "x", "", "not an id", "%00", "AAAAAAAAAAAAAAAAAAAAAA==", "\u{fc}"] {
             let mut browser = app.browser();
@@ -123,7 +123,7 @@ on_each_store! {
         }
     }
 
-    async fn begin_form_keeps_existing_session(backend: Backend) {
+    async fn starting_session_is_noop_if_session_exists(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         verify_address(&app, &mut browser, 1).await;
@@ -132,7 +132,7 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 1);
     }
 
-    async fn level_increase_rotates_id_and_invalidates_old_one(backend: Backend) {
+    async fn assurance_level_increase_rotates_session_id(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let first = browser.session_id().to_owned();
@@ -158,7 +158,7 @@ on_each_store! {
         assert_eq!((repeated.expect(200)["status"].as_bool(), repeated.cookies().len()), (Some(true), 0), "the level is unchanged");
     }
 
-    async fn concurrent_requests_during_rotation_leave_one_valid_id(backend: Backend) {
+    async fn concurrent_requests_during_rotation_leave_one_valid_session_id(backend: Backend) {
         let app = TestApp::open(backend).await;
         for round in 1..=5 {
             let mut browser = visitor(&app).await;
@@ -183,17 +183,17 @@ on_each_store! {
                     ids.push(cookie(response).1);
                 }
             }
-            let mut alive = 0;
+            let mut valid_ids = 0;
             for id in &ids {
-                alive += usize::from(is_valid_session(&browser, id).await);
+                valid_ids += usize::from(is_valid_session(&browser, id).await);
             }
-            assert_eq!(alive, 1, "of {}", ids.len());
+            assert_eq!(valid_ids, 1, "of {}", ids.len());
             assert!(!is_valid_session(&browser, browser.session_id()).await, "not the old one");
             app.advance(3600);
         }
     }
 
-    async fn concurrent_level_increases_leave_one_valid_id(backend: Backend) {
+    async fn concurrent_verifications_leave_one_valid_session_id(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let code = request_email_code(&app, &mut browser, 1).await;
@@ -205,18 +205,18 @@ on_each_store! {
             app.api_post("/totp/verify", json!({ "otp": totp })),
         );
         let set_cookie: Vec<String> = [&mail, &app].into_iter().flat_map(TestResponse::cookies).collect();
-        let mut alive = Vec::new();
+        let mut valid_ids = Vec::new();
         for set_cookie in &set_cookie {
             let id = set_cookie.split(['=', ';']).nth(1).expect("an id");
             if is_valid_session(&browser, id).await {
-                alive.push(id.to_owned());
+                valid_ids.push(id.to_owned());
             }
         }
-        assert_eq!(alive.len(), 1, "of {set_cookie:?}");
+        assert_eq!(valid_ids.len(), 1, "of {set_cookie:?}");
         assert!(!is_valid_session(&browser, browser.session_id()).await);
     }
 
-    async fn end_form_deletes_session_and_factors(backend: Backend) {
+    async fn ending_visitor_session_deletes_its_factors(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         verify_address(&app, &mut browser, 1).await;
@@ -248,7 +248,7 @@ on_each_store! {
         browser.follow(restarted).await.page(200, "Four ways to prove it’s you");
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!((&session["factors"], &session["level"]), (&json!([]), &json!(0)));
-        // The old cookie cannot start over again.
+        // The old session id is no longer accepted.
         let mut stale_browser = browser.clone();
         stale_browser.set_session_id(&id);
         stale_browser.post_form(forms::START_OVER, &[]).await.page(401, "Your session has ended");
@@ -262,9 +262,9 @@ on_each_store! {
         for _ in 1..120 {
             app.browser().get("/").await;
         }
-        let refused = browser.post_form(forms::START_OVER, &[]).await;
-        refused.page(429, "Too many requests");
-        assert!(refused.cookies().is_empty() && is_valid_session(&browser, &id).await);
+        let rejected = browser.post_form(forms::START_OVER, &[]).await;
+        rejected.page(429, "Too many requests");
+        assert!(rejected.cookies().is_empty() && is_valid_session(&browser, &id).await);
         assert_eq!(level(&mut browser).await, 1, "and nothing is lost");
     }
 
@@ -305,20 +305,20 @@ on_each_store! {
                 browser.send(request).await
             }
         };
-        let mut insider = visitor(&app).await;
+        let mut existing_visitor = visitor(&app).await;
         for n in 0..120 {
             let (path, method) = [("/", Method::GET), ("/api/v1/session", Method::GET), ("/totp", Method::HEAD)][n % 3].clone();
             assert_eq!(request_from("203.0.113.9", path, method).await.status, 200, "{n}");
         }
         app.advance(1);
-        let refused = request_from("203.0.113.9", "/", Method::GET).await;
-        refused.page(429, "Too many requests");
-        assert_eq!((refused.retry_after(), refused.cookies().len()), (59, 0));
-        let refused = request_from("203.0.113.9", "/api/v1/session", Method::GET).await;
-        refused.problem(429, "too-many-sessions");
-        assert_eq!(refused.cookies().len(), 0);
-        assert_eq!(request_from("203.0.113.8", "/", Method::GET).await.status, 200, "a neighbour is not concerned");
-        insider.open("/").await.page(200, "Four ways to prove it’s you");
+        let rejected = request_from("203.0.113.9", "/", Method::GET).await;
+        rejected.page(429, "Too many requests");
+        assert_eq!((rejected.retry_after(), rejected.cookies().len()), (59, 0));
+        let rejected = request_from("203.0.113.9", "/api/v1/session", Method::GET).await;
+        rejected.problem(429, "too-many-sessions");
+        assert_eq!(rejected.cookies().len(), 0);
+        assert_eq!(request_from("203.0.113.8", "/", Method::GET).await.status, 200, "other IP addresses are unaffected");
+        existing_visitor.open("/").await.page(200, "Four ways to prove it’s you");
         app.advance(59);
         assert_eq!(request_from("203.0.113.9", "/", Method::GET).await.status, 200);
     }
@@ -333,7 +333,7 @@ on_each_store! {
         assert_eq!((head.status, head.body.as_str()), (404, ""));
     }
 
-    async fn only_pages_and_the_session_route_begin_a_session(backend: Backend) {
+    async fn sessions_are_created_only_by_pages_and_session_endpoint(backend: Backend) {
         let app = TestApp::open(backend).await;
         for (method, path) in [
             (Method::GET, "/nowhere"),

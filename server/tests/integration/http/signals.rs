@@ -1,4 +1,4 @@
-//! Signal handling and blocked log output of the real process.
+//! How the server binary handles Unix signals and a blocked log pipe.
 
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
@@ -11,7 +11,7 @@ use testkit::smtp::SmtpServer;
 
 use crate::http::helpers::forms;
 
-/// Enough requests for their log lines to fill a pipe.
+/// Number of requests needed to fill the pipe buffer with log lines.
 const REQUESTS: usize = 2_000;
 
 fn send(signal: &str, pid: u32) {
@@ -21,8 +21,8 @@ fn send(signal: &str, pid: u32) {
 
 #[tokio::test]
 async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("postern.toml");
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("postern.toml");
     std::fs::write(&file, "log = \"info\"\n").expect("a file");
     let name = file.to_string_lossy().into_owned();
     let mut process = Process::start(&[("POSTERN_CONFIG", &name)]);
@@ -45,8 +45,8 @@ async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
 #[tokio::test]
 async fn sighup_switches_smtp_server() {
     let (before, after) = (SmtpServer::start().await, SmtpServer::start().await);
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("postern.toml");
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("postern.toml");
     let config_for =
         |server: &SmtpServer| format!("smtp.url = \"{}\"\nmail.from = \"mfa@example.org\"\n", server.url());
     std::fs::write(&file, config_for(&before)).expect("a file");
@@ -67,7 +67,7 @@ async fn sighup_switches_smtp_server() {
 }
 
 #[tokio::test]
-async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid() {
+async fn sighup_reloads_gate_rules_only_if_valid() {
     let (file, mail) = (tempfile::NamedTempFile::new().expect("a file"), SmtpServer::start().await);
     let write =
         |rule: &str| std::fs::write(&file, format!("[[rule]]\nhosts = 'a.example.org'\n{rule}")).expect("written");
@@ -109,7 +109,7 @@ fn sigterm_while_waiting_for_redis_exits_cleanly() {
 }
 
 #[tokio::test]
-async fn process_that_drains_serves_while_readyz_says_503_and_a_second_signal_ends_it() {
+async fn draining_server_fails_readyz_but_serves_until_second_signal() {
     let mut process = Process::start(&[("POSTERN_DRAIN", "600")]);
     let mut browser = Browser::new(process.address, &process.origin());
     assert_eq!(browser.get("/readyz").await.expect(200)["draining"], false);
@@ -126,7 +126,7 @@ async fn process_that_drains_serves_while_readyz_says_503_and_a_second_signal_en
 }
 
 #[tokio::test]
-async fn process_writes_no_core_dumps_and_may_use_all_descriptors() {
+async fn startup_disables_core_dumps_and_raises_open_file_limit() {
     let mut process = Process::start(&[]);
     let limits = std::fs::read_to_string(format!("/proc/{}/limits", process.pid())).expect("it runs");
     let limit = |name: &str| -> Vec<String> {
@@ -154,7 +154,7 @@ async fn operator_command_is_logged_with_its_os_user() {
     process.stop();
 }
 
-/// Ends the process when the test ends.
+/// Kills the child process on drop.
 struct KillOnDrop(Child);
 
 impl Drop for KillOnDrop {
@@ -167,7 +167,7 @@ impl Drop for KillOnDrop {
 #[tokio::test]
 async fn slow_blocked_log_output_does_not_block_requests() {
     let process = Process::new(&[]);
-    // Both ends are open, and nobody reads.
+    // Stdout and stderr are piped but never read, so writes eventually block.
     let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let mut running = KillOnDrop(child.expect("the binary is built"));
     postern::platform::prepare_tls();

@@ -1,4 +1,4 @@
-//! Store call budgets per request. Each call is a round trip with Redis. Lower a budget when its route needs fewer.
+//! Store call budgets per request. Each call is a Redis round trip. Lower the budget after optimising a route.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{begin_totp, verify_totp};
 use crate::http::test_portal::TestPortal;
 
-/// Store calls per request, including those for the session.
+/// Expected store calls per request, including session loads and saves.
 const BUDGET: [(&str, u64); 12] = [
     ("GET / first visit", 3),
     ("GET /totp of a visitor", 4),
@@ -38,14 +38,14 @@ struct Meter {
 }
 
 impl Meter {
-    /// Attributes the calls since the last reading to `step`.
+    /// Records the store calls since the last checkpoint under the label `step`.
     fn record(&mut self, step: &'static str) {
         let calls = self.store.calls();
         self.counts.push((step, calls - self.last_total));
         self.last_total = calls;
     }
 
-    /// Discards the calls since the last reading.
+    /// Starts a new checkpoint without recording the store calls made so far.
     fn skip(&mut self) {
         self.last_total = self.store.calls();
     }
@@ -112,7 +112,7 @@ async fn store_calls_per_route_match_budget() {
     let phone = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link"));
     let validate = format!("/totp/{}/validate", enrolment["uuid"].as_str().expect("an id"));
     let wrong = json!({ "code": phone.wrong_code_at(portal.now()) });
-    // A client's first call also writes its last-used time.
+    // Warm-up: an API client's first request makes an extra store call to update its last-used time.
     service.post(&validate, json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
     portal.clock.advance(Duration::from_secs(30));
     meter.skip();

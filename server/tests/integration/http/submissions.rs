@@ -24,9 +24,9 @@ async fn submit_concurrently(
     count: usize,
     page: &TestResponse,
     action: &str,
-    typed: &[(&str, &str)],
+    inputs: &[(&str, &str)],
 ) -> Vec<TestResponse> {
-    let click = async || browser.with_new_connections().post(page, action, typed).await;
+    let click = async || browser.with_new_connections().post(page, action, inputs).await;
     join_all((0..count).map(|_| click())).await
 }
 
@@ -41,10 +41,10 @@ fn assert_identical(responses: &[TestResponse], status: u16) {
     }
 }
 
-/// Sends a form and cuts the connection before anything is answered.
-async fn send_and_hang_up(app: &TestApp, browser: &Browser, page: &TestResponse, action: &str, typed: (&str, &str)) {
+/// Submits a form and disconnects without reading the response.
+async fn send_and_hang_up(app: &TestApp, browser: &Browser, page: &TestResponse, action: &str, inputs: (&str, &str)) {
     let mut fields = page.form(action);
-    fields.iter_mut().filter(|(name, _)| name == typed.0).for_each(|(_, value)| typed.1.clone_into(value));
+    fields.iter_mut().filter(|(name, _)| name == inputs.0).for_each(|(_, value)| inputs.1.clone_into(value));
     let body = url::form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish();
     let host = app.origin.split_once("://").expect("an origin").1;
     let head = format!(
@@ -149,7 +149,7 @@ on_each_store! {
         browser.follow(repeated).await.page(200, "Your account");
     }
 
-    async fn different_code_from_same_page_is_verified(backend: Backend) {
+    async fn resubmission_with_corrected_code_is_not_treated_as_duplicate(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
@@ -178,7 +178,7 @@ on_each_store! {
         page.page(200, "Your account");
     }
 
-    async fn recovery_codes_and_an_api_secret_are_shown_again_to_the_same_submission(backend: Backend) {
+    async fn idempotent_retry_returns_same_recovery_codes_or_api_secret(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let page = owner.browser.open("/account").await;
@@ -201,17 +201,17 @@ on_each_store! {
         assert!(!pages[0].texts("#api-secret").concat().is_empty());
     }
 
-    async fn duplicate_deal_submissions_return_the_same_shares(backend: Backend) {
+    async fn duplicate_split_submissions_return_the_same_shares(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
-        let typed = [("key", URI), ("size", "5"), ("threshold", "3")];
+        let inputs = [("key", URI), ("size", "5"), ("threshold", "3")];
         for count in [2, 20] {
             let page = browser.get("/quorum").await;
-            let dealt = submit_concurrently(&browser, count, &page, "/quorum", &typed).await;
-            assert_identical(&dealt, 200);
-            dealt[0].page(200, "Give out these shares now");
+            let split = submit_concurrently(&browser, count, &page, "/quorum", &inputs).await;
+            assert_identical(&split, 200);
+            split[0].page(200, "Give out these shares now");
             let other = browser.get("/quorum").await;
-            assert_ne!(browser.post(&other, "/quorum", &typed).await.body, dealt[0].body, "another page, another deal");
+            assert_ne!(browser.post(&other, "/quorum", &inputs).await.body, split[0].body, "another page, another deal");
         }
     }
 
@@ -243,13 +243,13 @@ async fn duplicate_submissions_to_two_processes_get_the_same_response() {
     let other = app.spawn_process();
     let mut browser = app.browser();
     let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
-    let at_other = browser.at(other);
-    let typed = [("code", code.as_str())];
-    let (here, there) = tokio::join!(
-        submit_concurrently(&browser, 10, &page, forms::CHECK, &typed),
-        submit_concurrently(&at_other, 10, &page, forms::CHECK, &typed)
+    let other_browser = browser.at(other);
+    let inputs = [("code", code.as_str())];
+    let (first_batch, second_batch) = tokio::join!(
+        submit_concurrently(&browser, 10, &page, forms::CHECK, &inputs),
+        submit_concurrently(&other_browser, 10, &page, forms::CHECK, &inputs)
     );
-    let all: Vec<TestResponse> = here.into_iter().chain(there).collect();
-    assert_identical(&all, 303);
-    assert!(is_signed_in(&browser, &issued_session_id(&all[0]).expect("a session")).await);
+    let responses: Vec<TestResponse> = first_batch.into_iter().chain(second_batch).collect();
+    assert_identical(&responses, 303);
+    assert!(is_signed_in(&browser, &issued_session_id(&responses[0]).expect("a session")).await);
 }

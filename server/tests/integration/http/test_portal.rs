@@ -1,4 +1,4 @@
-//! A portal on a store that the test supplies, and introspection of its routes.
+//! A test server with an injectable store, and helpers for listing its routes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -78,7 +78,7 @@ impl TestPortal {
         Self { router, clock, store: shared_store, portal: shared_portal }
     }
 
-    /// Dequeues emails until one has a code, and returns that code. No mail worker runs here.
+    /// Returns the next emailed code straight from the job queue, because no mail worker is running.
     pub async fn next_code(&self) -> String {
         let now = self.clock.now();
         loop {
@@ -140,9 +140,9 @@ pub fn needs_client_auth(path: &str) -> bool {
 
 /// Parses the route templates and their methods from the router's `Debug` output.
 pub fn route_templates(router: &Router) -> BTreeMap<String, Vec<Method>> {
-    let printed = format!("{router:?}");
-    // The first node holds the paths. The rest belongs to the fallback.
-    let (routes, node) = printed.split_once("node: Node { paths: {").expect("axum prints its table");
+    let output_text = format!("{router:?}");
+    // The first `Node` in the debug output lists the route paths. Later ones belong to the fallback router.
+    let (routes, node) = output_text.split_once("node: Node { paths: {").expect("axum prints its table");
     let (node, _) = node.split_once("\"}").expect("a closing delimiter");
     let mut methods: BTreeMap<&str, Vec<Method>> = entries(routes)
         .filter_map(|(id, route)| Some((id, route.split_once("allow_header: Bytes(b\"")?.1.split('"').next()?)))
@@ -151,7 +151,7 @@ pub fn route_templates(router: &Router) -> BTreeMap<String, Vec<Method>> {
     let paths = entries(node).filter_map(|(id, path)| Some((id, path.strip_prefix('"')?.split('"').next()?)));
     let table: BTreeMap<_, _> =
         paths.map(|(id, path)| (path.to_owned(), methods.remove(id).expect("its methods"))).collect();
-    assert!(table.len() >= 25 && methods.is_empty(), "axum prints its table in another way: {printed}");
+    assert!(table.len() >= 25 && methods.is_empty(), "axum prints its table in another way: {output_text}");
     table
 }
 
@@ -161,7 +161,7 @@ pub async fn route_table(demo: bool) -> BTreeMap<String, Vec<Method>> {
     route_templates(&portal.router).into_iter().map(|(path, methods)| (with_unknown_ids(&path), methods)).collect()
 }
 
-/// Returns the paths of the forms that need a session. Only those also answer `GET`, with a redirect to their page.
+/// Returns the form actions that require a session, identified as the `/forms/` routes that also accept `GET`.
 pub async fn session_forms() -> BTreeSet<String> {
     let routes = route_table(false).await.into_iter();
     routes
@@ -176,6 +176,6 @@ pub fn with_unknown_ids(template: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-fn entries(printed: &str) -> impl Iterator<Item = (&str, &str)> {
-    printed.split("RouteId(").filter_map(|entry| entry.split_once("): "))
+fn entries(output_text: &str) -> impl Iterator<Item = (&str, &str)> {
+    output_text.split("RouteId(").filter_map(|entry| entry.split_once("): "))
 }

@@ -5,12 +5,12 @@ use std::process::Command;
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::free_port;
 
-/// Returns the exit status of curl, and what it prints.
+/// Runs curl and returns its exit code and combined stdout and stderr.
 fn curl(args: &[&str]) -> (i32, String) {
     let output = Command::new("curl").args(["--silent", "--show-error", "--include"]).args(args).output();
     let output = output.expect("curl is installed");
-    let printed = [output.stdout, output.stderr].concat();
-    (output.status.code().expect("it ended"), String::from_utf8_lossy(&printed).into_owned())
+    let output_text = [output.stdout, output.stderr].concat();
+    (output.status.code().expect("it ended"), String::from_utf8_lossy(&output_text).into_owned())
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -23,14 +23,14 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
         ("POSTERN_TLS_REDIRECT_ADDRESS", &redirect),
         ("POSTERN_CLIENTS_HOSTS", "postern.localhost"),
     ]);
-    let [authority, certificate] = ["ca.pem", "certificate.pem"].map(|name| process.folder().join(name));
+    let [authority, certificate] = ["ca.pem", "certificate.pem"].map(|name| process.data_dir().join(name));
     let dev_cert = process.command(&["dev-cert", "."]).output().expect("the command finishes");
     assert!(dev_cert.status.success(), "{}", String::from_utf8_lossy(&dev_cert.stderr));
     let first = std::fs::read(&certificate).expect("a file");
     assert!(process.command(&["dev-cert", "."]).status().expect("the command finishes").success());
     assert_eq!(std::fs::read(&certificate).expect("a file"), first, "a valid one is kept");
-    std::fs::create_dir(process.folder().join("own")).expect("a folder");
-    std::fs::write(process.folder().join("own/key.pem"), "a key").expect("a file");
+    std::fs::create_dir(process.data_dir().join("own")).expect("a directory");
+    std::fs::write(process.data_dir().join("own/key.pem"), "a key").expect("a file");
     assert!(
         !process.command(&["dev-cert", "own"]).status().expect("the command finishes").success(),
         "other keys are kept"
@@ -48,37 +48,40 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
         (&["--tlsv1.3", "--http1.1"], "HTTP/1.1 200"),
         (&["--tls-max", "1.2"], "HTTP/2 200"),
     ] {
-        let (status, printed) = curl_with_ca(&[version, &[&format!("{origin}/sign-in")]].concat());
+        let (status, output_text) = curl_with_ca(&[version, &[&format!("{origin}/sign-in")]].concat());
         assert!(
-            status == 0 && printed.contains(response) && printed.contains("strict-transport-security"),
-            "{printed}"
+            status == 0 && output_text.contains(response) && output_text.contains("strict-transport-security"),
+            "{output_text}"
         );
-        assert!(printed.contains("set-cookie: __Host-postern="), "{printed}");
+        assert!(output_text.contains("set-cookie: __Host-postern="), "{output_text}");
     }
     let internal = format!("postern.localhost:{port}:127.0.0.1");
-    let (_, printed) =
+    let (_, output_text) =
         curl_with_ca(&["--resolve", &internal, &format!("https://postern.localhost:{port}/api/v1/mfa/status")]);
-    assert!(printed.contains(" 204"), "{printed}");
+    assert!(output_text.contains(" 204"), "{output_text}");
     let other = format!("other.example:{port}:127.0.0.1");
-    let (status, printed) = curl_with_ca(&["--resolve", &other, &format!("https://other.example:{port}/")]);
-    assert_eq!(status, 35, "no handshake for another host: {printed}");
-    let (status, printed) = curl_with_ca(&[&format!("http://localhost:{port}/")]);
-    assert_ne!(status, 0, "nothing is answered in clear: {printed}");
+    let (status, output_text) = curl_with_ca(&["--resolve", &other, &format!("https://other.example:{port}/")]);
+    assert_eq!(status, 35, "no handshake for another host: {output_text}");
+    let (status, output_text) = curl_with_ca(&[&format!("http://localhost:{port}/")]);
+    assert_ne!(status, 0, "nothing is answered in clear: {output_text}");
 
-    let (_, printed) = curl(&[&format!("http://{redirect}/totp?a=b")]);
-    assert!(printed.contains(" 308 ") && printed.contains(&format!("location: {origin}/totp?a=b")), "{printed}");
-    let (_, printed) = curl(&["--data", "code=123456", &format!("http://{redirect}/")]);
-    assert!(printed.contains(" 400 ") && printed.contains(&origin), "{printed}");
-    let (_, printed) = curl(&[&format!("http://{redirect}/.well-known/acme-challenge/unknown")]);
-    assert!(printed.contains(" 404 "), "challenges are not redirected: {printed}");
+    let (_, output_text) = curl(&[&format!("http://{redirect}/totp?a=b")]);
+    assert!(
+        output_text.contains(" 308 ") && output_text.contains(&format!("location: {origin}/totp?a=b")),
+        "{output_text}"
+    );
+    let (_, output_text) = curl(&["--data", "code=123456", &format!("http://{redirect}/")]);
+    assert!(output_text.contains(" 400 ") && output_text.contains(&origin), "{output_text}");
+    let (_, output_text) = curl(&[&format!("http://{redirect}/.well-known/acme-challenge/unknown")]);
+    assert!(output_text.contains(" 404 "), "challenges are not redirected: {output_text}");
 
     process.stop();
     let health = process.command(&["health"]).output().expect("the command finishes");
     assert!(!health.status.success() && String::from_utf8_lossy(&health.stderr).contains("does not respond"));
     std::fs::remove_file(certificate).expect("a file");
-    let refused = process.command(&["serve"]).output().expect("the command finishes");
-    let printed = String::from_utf8_lossy(&refused.stderr);
-    assert!(!refused.status.success() && printed.contains("tls.certificate_file"), "{printed}");
+    let rejected = process.command(&["serve"]).output().expect("the command finishes");
+    let output_text = String::from_utf8_lossy(&rejected.stderr);
+    assert!(!rejected.status.success() && output_text.contains("tls.certificate_file"), "{output_text}");
 }
 
 #[test]
@@ -94,6 +97,6 @@ fn health_check_passes_while_certificate_is_pending() {
     let health = process.command(&["health"]).output().expect("the command finishes");
     assert!(health.status.success(), "{}", String::from_utf8_lossy(&health.stderr));
     let doctor = process.command(&["doctor"]).output().expect("the command finishes");
-    let printed = String::from_utf8_lossy(&doctor.stdout);
-    assert!(printed.contains("PROBLEM  certificate: not issued yet"), "{printed}");
+    let output_text = String::from_utf8_lossy(&doctor.stdout);
+    assert!(output_text.contains("PROBLEM  certificate: not issued yet"), "{output_text}");
 }

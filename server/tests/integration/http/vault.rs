@@ -24,44 +24,44 @@ pub fn oversized_len(path: &str) -> usize {
 
 #[derive(Clone)]
 pub struct VaultClient {
-    pub program: Browser,
+    pub http: Browser,
     pub hash: String,
 }
 
 impl VaultClient {
     pub fn new(app: &TestApp, hash: &str) -> Self {
-        Self { program: app.api_client(), hash: hash.to_owned() }
+        Self { http: app.api_client(), hash: hash.to_owned() }
     }
 
     /// Returns a copy that connects to another process.
     pub fn at(&self, address: SocketAddr) -> Self {
-        Self { program: self.program.at(address), ..self.clone() }
+        Self { http: self.http.at(address), ..self.clone() }
     }
 
     /// Sends a request and validates the response against OpenAPI. `null` sends no body.
-    pub async fn ask(&mut self, method: Method, body: Value) -> TestResponse {
-        let request = self.program.request(method.clone(), TOTPS).header("X-User-Hash", &self.hash);
+    pub async fn call(&mut self, method: Method, body: Value) -> TestResponse {
+        let request = self.http.request(method.clone(), TOTPS).header("X-User-Hash", &self.hash);
         let request = if body.is_null() { request } else { request.json(&body) };
-        let response = self.program.send(request).await;
-        assert!(response.cookies().is_empty(), "programs get no cookies: {response:?}");
-        self.program.description().await.check(&method, TOTPS, &response);
+        let response = self.http.send(request).await;
+        assert!(response.cookies().is_empty(), "unexpected cookie: {response:?}");
+        self.http.openapi_document().await.check(&method, TOTPS, &response);
         response
     }
 
     pub async fn list(&mut self) -> TestResponse {
-        self.ask(Method::GET, Value::Null).await
+        self.call(Method::GET, Value::Null).await
     }
 
     pub async fn add(&mut self, totps: Value) -> TestResponse {
-        self.ask(Method::POST, json!({ "totps": totps })).await
+        self.call(Method::POST, json!({ "totps": totps })).await
     }
 
     pub async fn replace(&mut self, old: &str, new: &str) -> TestResponse {
-        self.ask(Method::PUT, json!({ "replaces": old, "enc_secret": new })).await
+        self.call(Method::PUT, json!({ "replaces": old, "enc_secret": new })).await
     }
 
     pub async fn remove(&mut self, totps: Value) -> TestResponse {
-        self.ask(Method::DELETE, json!({ "totps": totps })).await
+        self.call(Method::DELETE, json!({ "totps": totps })).await
     }
 }
 
@@ -70,7 +70,7 @@ fn entry(text: &str) -> Value {
 }
 
 on_each_store! {
-    async fn vault_is_filled_listed_changed_and_emptied(backend: Backend) {
+    async fn vault_entries_can_be_added_listed_replaced_and_removed(backend: Backend) {
         let mut app = TestApp::open(backend).await;
         for path in ["/api/v1/vault", "/api/v1/vault/"] {
             assert_eq!(app.api_client().get(path).await.expect(200), json!({ "status": "ok" }));
@@ -104,19 +104,19 @@ on_each_store! {
 
     async fn invalid_user_hash_is_rejected_before_body_is_parsed(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut program = app.api_client();
+        let mut http = app.api_client();
         let invalid: [&[&[u8]]; 8] = [&[], &[b""], &[b" "], &[b"a", b"a"], &[b"a b"], &[&[b'a'; 129]], &[b"\xc3\xa9"], &[b"a\tb"]];
         for hashes in invalid {
             for method in [Method::GET, Method::POST, Method::PUT, Method::DELETE] {
-                let mut request = program.request(method.clone(), TOTPS);
+                let mut request = http.request(method.clone(), TOTPS);
                 for hash in hashes {
                     request = request.header("X-User-Hash", *hash);
                 }
                 let request = if method == Method::GET { request } else { request.body("no JSON") };
-                let refused = program.send(request).await;
-                let problem = refused.problem(400, "bad-setting");
+                let rejected = http.send(request).await;
+                let problem = rejected.problem(400, "bad-setting");
                 assert!(problem["detail"].as_str().expect("text").starts_with("X-User-Hash"), "{hashes:?}: {problem}");
-                program.description().await.check(&method, TOTPS, &refused);
+                http.openapi_document().await.check(&method, TOTPS, &rejected);
             }
         }
         let mut longest = VaultClient::new(&app, &"~".repeat(128));
@@ -124,7 +124,7 @@ on_each_store! {
         longest.list().await.expect(200);
     }
 
-    async fn out_of_range_field_is_named_in_problem_and_changes_nothing(backend: Backend) {
+    async fn invalid_vault_field_returns_400_without_side_effects(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = VaultClient::new(&app, HASH);
         let longest = "x".repeat(4096);
@@ -141,13 +141,13 @@ on_each_store! {
             (json!({ "enc_secret": "B", "name": long_name }), "name"),
             (json!({ "enc_secret": "B", "name": "a\r\nb" }), "name"),
         ] {
-            let refused = [
+            let rejected = [
                 ada.add(json!([entry("B"), invalid])).await,
                 ada.remove(json!([entry("A"), invalid])).await,
-                ada.ask(Method::PUT, json!({ "replaces": "A", "enc_secret": invalid["enc_secret"], "name": invalid["name"] })).await,
+                ada.call(Method::PUT, json!({ "replaces": "A", "enc_secret": invalid["enc_secret"], "name": invalid["name"] })).await,
             ];
-            for refused in refused {
-                let problem = refused.problem(400, "bad-setting");
+            for rejected in rejected {
+                let problem = rejected.problem(400, "bad-setting");
                 assert!(problem["detail"].as_str().expect("text").starts_with(field), "{invalid}: {problem}");
             }
         }
@@ -159,13 +159,13 @@ on_each_store! {
             json!({ "totps": [{ "enc_secret": "B", "name": 7 }] }), json!({ "enc_secret": "B" }), json!({ "replaces": "A" }),
         ] {
             for method in [Method::POST, Method::PUT, Method::DELETE] {
-                let refused = ada.ask(method, body.clone()).await;
-                refused.problem(400, "malformed");
+                let rejected = ada.call(method, body.clone()).await;
+                rejected.problem(400, "malformed");
             }
         }
         let many: Vec<Value> = (0..1_001).map(|_| entry("A")).collect();
         for method in [Method::POST, Method::DELETE] {
-            let problem = ada.ask(method, json!({ "totps": many })).await.problem(400, "bad-setting");
+            let problem = ada.call(method, json!({ "totps": many })).await.problem(400, "bad-setting");
             assert!(problem["detail"].as_str().expect("text").starts_with("totps"), "{problem}");
         }
         let many: Vec<Value> = (0..1_000).map(|number| entry(&number.to_string())).collect();
@@ -179,9 +179,9 @@ on_each_store! {
             VaultClient::new(&app, &format!("user-{number}")).add(json!([entry("A")])).await.expect(200);
         }
         let mut eleventh = VaultClient::new(&app, "user-10");
-        let refused = eleventh.add(json!([entry("A")])).await;
-        refused.problem(429, "too-many-vaults");
-        assert_eq!(refused.retry_after(), 3_600);
+        let rejected = eleventh.add(json!([entry("A")])).await;
+        rejected.problem(429, "too-many-vaults");
+        assert_eq!(rejected.retry_after(), 3_600);
         VaultClient::new(&app, "user-0").add(json!([entry("B")])).await.expect(200);
         app.advance(3_600);
         eleventh.add(json!([entry("A")])).await.expect(200);
@@ -223,8 +223,8 @@ async fn unknown_vault_lookups_are_rate_limited() {
     for _ in 0..600 {
         assert_eq!(attacker.list().await.status, 404);
     }
-    let refused = attacker.list().await;
-    refused.problem(429, "too-many-unknown");
-    assert_eq!(refused.retry_after(), 3_600);
+    let rejected = attacker.list().await;
+    rejected.problem(429, "too-many-unknown");
+    assert_eq!(rejected.retry_after(), 3_600);
     ada.list().await.expect(200);
 }

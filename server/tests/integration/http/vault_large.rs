@@ -24,11 +24,10 @@ fn entry(blob: &str, name: &str) -> String {
     format!(r#"{{"enc_secret":"{blob}","name":"{name}"}}"#)
 }
 
-/// Skips OpenAPI validation, which is slow for large bodies.
+/// Sends a vault request without OpenAPI validation, which is slow for large bodies.
 async fn send(client: &mut VaultClient, method: Method, body: String) -> TestResponse {
-    let request =
-        with_user_hash(client.program.request(method, TOTPS), TOTPS).header("content-type", "application/json");
-    client.program.send(request.body(body)).await
+    let request = with_user_hash(client.http.request(method, TOTPS), TOTPS).header("content-type", "application/json");
+    client.http.send(request.body(body)).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -54,8 +53,8 @@ on_each_store! {
         let mut ada = VaultClient::new(&app, HASH);
         let (default_limit, large) = (64 * 1024, 4_608 * 1024);
         for (method, limit) in [(Method::POST, large), (Method::DELETE, large), (Method::PUT, default_limit), (Method::GET, default_limit)] {
-            ada.ask(method.clone(), body(limit + 1)).await.problem(413, "too-large");
-            let accepted = ada.ask(method.clone(), body(limit)).await;
+            ada.call(method.clone(), body(limit + 1)).await.problem(413, "too-large");
+            let accepted = ada.call(method.clone(), body(limit)).await;
             assert!([200, 400, 404].contains(&accepted.status), "{method}: {accepted:?}");
         }
     }
@@ -68,12 +67,12 @@ on_each_store! {
              Content-Length: 1000000\r\n\r\n{{",
             app.origin.trim_start_matches("http://")
         );
-        let mut held = Vec::new();
+        let mut stalled = Vec::new();
         for _ in 0..20 {
-            let mut slow = TcpStream::connect(app.address).await.expect("the server accepts connections");
-            slow.write_all(partial_request.as_bytes()).await.expect("the write succeeds");
-            held.push(slow);
-            assert_eq!(ada.ask(Method::POST, body(100_000)).await.status, 200);
+            let mut stream = TcpStream::connect(app.address).await.expect("the server accepts connections");
+            stream.write_all(partial_request.as_bytes()).await.expect("the write succeeds");
+            stalled.push(stream);
+            assert_eq!(ada.call(Method::POST, body(100_000)).await.status, 200);
         }
         ada.add(json!([{ "enc_secret": "A" }])).await.expect(200);
         ada.list().await.expect(200);

@@ -68,14 +68,14 @@ async fn urgent_email_overtakes_queued_bulk_email() {
     mailer.wait_for_started(2).await;
     wait_for_polls(&store).await;
     assert_eq!(mailer.subjects(), ["news", "news"], "bulk email never takes every permit");
-    // Codes start while the bulk deliveries are still blocked.
+    // Urgent deliveries start while the bulk deliveries are still blocked.
     for _ in 0..2 {
         enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
     }
     worker.wake.notify_one();
     mailer.wait_for_started(4).await;
     assert_eq!(mailer.subjects(), ["news", "news", "code", "code"]);
-    // Waiting codes get every permit that becomes free.
+    // Released permits go to urgent emails first.
     for _ in 0..4 {
         enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
     }

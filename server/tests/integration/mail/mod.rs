@@ -99,20 +99,20 @@ async fn multipart_email_arrives_with_every_encryption_and_login_mode() {
 }
 
 #[tokio::test]
-async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not_trusted() {
+async fn delivery_fails_without_starttls_or_with_untrusted_certificate() {
     let clock = ManualClock::default();
     let plain = SmtpServer::start().await;
-    let wants_tls =
+    let requires_starttls =
         connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("valid settings");
-    let trusts_another =
+    let wrong_ca_tls =
         connect(&plain, &SmtpServer::start_with(SmtpEncryption::Tls, false).await.url()).expect("valid settings");
-    for transport in [wants_tls, trusts_another] {
+    for transport in [requires_starttls, wrong_ca_tls] {
         let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("not in the clear");
         assert!(matches!(failure, DeliveryError::Transient(_)), "{failure}");
     }
     let tls = SmtpServer::start_with(SmtpEncryption::StartTls, false).await;
-    let untrusting = connect(&plain, &tls.url()).expect("valid settings");
-    untrusting.deliver(&email(&clock), "email-id").await.expect_err("an unknown certificate");
+    let wrong_ca_starttls = connect(&plain, &tls.url()).expect("valid settings");
+    wrong_ca_starttls.deliver(&email(&clock), "email-id").await.expect_err("an unknown certificate");
     assert!(plain.received().is_empty() && tls.received().is_empty());
     assert!(connect(&plain, "smtp://mail.example.org").is_none(), "plaintext is allowed only to localhost");
 }
@@ -126,7 +126,7 @@ async fn smtp_errors_are_classified_and_omit_the_recipient() {
     assert!(matches!(&failure, Err(DeliveryError::SenderRefused(reason)) if reason.contains("535")), "{failure:?}");
 
     for (code, is_permanent) in [(451, false), (550, true)] {
-        server.set_behavior(SmtpBehavior::RefusesRecipient(code));
+        server.set_behavior(SmtpBehavior::RejectsRecipient(code));
         let failure = transport(&server).deliver(&email(&clock), "email-id").await.expect_err("refused");
         assert_eq!(matches!(failure, DeliveryError::Permanent(_)), is_permanent);
         assert_eq!(matches!(failure, DeliveryError::RecipientDeferred(_)), !is_permanent);
@@ -137,19 +137,19 @@ async fn smtp_errors_are_classified_and_omit_the_recipient() {
 }
 
 #[tokio::test]
-async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
+async fn sender_rejection_is_retryable_and_error_includes_setting_name() {
     let clock = ManualClock::default();
     let server = SmtpServer::start().await;
     let transport = transport(&server);
     for (behavior, fails_probe) in [
         (
-            SmtpBehavior::RefusesSender(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
+            SmtpBehavior::RejectsSender(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
             true,
         ),
-        (SmtpBehavior::RefusesSender(553, "5.1.8 unknown"), true),
-        (SmtpBehavior::RefusesContent(554, "Message rejected: Email address is not verified."), false),
+        (SmtpBehavior::RejectsSender(553, "5.1.8 unknown"), true),
+        (SmtpBehavior::RejectsContent(554, "Message rejected: Email address is not verified."), false),
         (
-            SmtpBehavior::RefusesContent(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
+            SmtpBehavior::RejectsContent(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
             false,
         ),
     ] {
@@ -162,7 +162,7 @@ async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
         }
         assert_eq!(transport.probe().await.is_err(), fails_probe, "{behavior:?}");
     }
-    server.set_behavior(SmtpBehavior::RefusesContent(554, "5.7.1 spam"));
+    server.set_behavior(SmtpBehavior::RejectsContent(554, "5.7.1 spam"));
     let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("refused");
     assert!(matches!(failure, DeliveryError::Permanent(_)), "{failure:?}");
     server.set_behavior(SmtpBehavior::Accepts);
@@ -170,7 +170,7 @@ async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
 }
 
 #[tokio::test]
-async fn connection_that_is_refused_names_host_port_and_setting() {
+async fn connection_refused_error_includes_host_port_and_setting_name() {
     let clock = ManualClock::default();
     let mut server = SmtpServer::start().await;
     server.stop().await;
@@ -231,7 +231,7 @@ async fn test_email_is_sent_in_every_language() {
 }
 
 #[tokio::test]
-async fn demo_outbox_shows_own_emails_newest_first_for_an_hour() {
+async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
     let clock = Arc::new(ManualClock::default());
     let adapters = Adapters {
         store: Arc::new(MemoryStore::default()),

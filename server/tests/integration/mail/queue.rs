@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::mail::{assert_arrived, email, transport};
 
-/// A queue worker on a stopped clock, so that the test decides when retries are due.
+/// A queue worker with a manual clock, so that the test controls when retries are due.
 pub struct Worker {
     pub wake: Arc<Notify>,
     pub health: Arc<MailHealth>,
@@ -145,7 +145,7 @@ pub async fn wait_for_polls(store: &MemoryStore) {
 async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::RefusesSender(451, "4.3.0 in trouble"));
+    server.set_behavior(SmtpBehavior::RejectsSender(451, "4.3.0 in trouble"));
     // Probes run in real time, and a failed one would look like a retry.
     let options = QueueOptions { probe_interval: Duration::MAX, ..OPTIONS };
     let worker = Worker::with_options(&store, transport(&server), &clock, options);
@@ -171,7 +171,7 @@ async fn expired_email_is_dropped_unsent() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
     let old = email(&clock);
-    // The job expires after its email, so that the worker drops it rather than the store.
+    // The job outlives its email, so that expiry is handled by the worker and not by the store.
     let value = serde_json::to_vec(&old).expect("serialisable");
     let expires_at = old.expires_at + Duration::from_hours(1);
     let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), expires_at };
@@ -192,7 +192,7 @@ async fn expired_email_is_dropped_unsent() {
 async fn permanently_rejected_or_unreadable_email_is_not_retried() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::RefusesRecipient(550));
+    server.set_behavior(SmtpBehavior::RejectsRecipient(550));
     let job = NewJob {
         lane: Lane::Urgent,
         value: b"not ours".to_vec(),
@@ -220,7 +220,7 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     server.wait_for_connections(1).await;
     within("shutdown during a delivery", worker.stop()).await;
 
-    // The lease runs out, and another worker sends what the first could not.
+    // After the lease expires, a second worker delivers the email.
     server.set_behavior(SmtpBehavior::Accepts);
     let worker = Worker::start(&store, transport(&server), &clock);
     wait_for_polls(&store).await;
@@ -262,11 +262,11 @@ async fn probe_restores_health_without_sending_an_email() {
 
 #[tokio::test]
 async fn email_in_the_embedded_store_survives_a_restart() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let dir = tempfile::tempdir().expect("a directory");
     let clock = Arc::new(ManualClock::default());
     let mut server = SmtpServer::start().await;
     server.stop().await;
-    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a new store"));
+    let store = Arc::new(EmbeddedStore::open(dir.path()).expect("a new store"));
     enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
     until("mail is known to be down", async || !worker.health.is_up()).await;
@@ -275,7 +275,7 @@ async fn email_in_the_embedded_store_survives_a_restart() {
 
     server.start_again().await;
     clock.advance(OPTIONS.lease);
-    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("the same store"));
+    let store = Arc::new(EmbeddedStore::open(dir.path()).expect("the same store"));
     let worker = Worker::start(&store, transport(&server), &clock);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
@@ -284,10 +284,10 @@ async fn email_in_the_embedded_store_survives_a_restart() {
 }
 
 #[tokio::test]
-async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
+async fn sender_rejection_marks_smtp_unhealthy_until_a_retry_succeeds() {
     for behavior in [
-        SmtpBehavior::RefusesSender(550, "5.7.60 Client does not have permissions to send as this sender"),
-        SmtpBehavior::RefusesContent(554, "Message rejected: Email address is not verified."),
+        SmtpBehavior::RejectsSender(550, "5.7.60 Client does not have permissions to send as this sender"),
+        SmtpBehavior::RejectsContent(554, "Message rejected: Email address is not verified."),
     ] {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
         let server = SmtpServer::start().await;
@@ -295,12 +295,12 @@ async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
         let worker = Worker::start(&store, transport(&server), &clock);
         enqueue(&*store, &email(&clock), &clock).await;
         until("mail is known to be down", async || !worker.health.is_up()).await;
-        let visits = server.connection_count();
+        let connections = server.connection_count();
         // Waits for several probe intervals: no probe may mark mail as healthy.
         for _ in 0..10 {
             wait_for_polls(&store).await;
         }
-        assert_eq!((worker.health.is_up(), server.connection_count()), (false, visits), "{behavior:?}");
+        assert_eq!((worker.health.is_up(), server.connection_count()), (false, connections), "{behavior:?}");
         server.set_behavior(SmtpBehavior::Accepts);
         clock.advance(OPTIONS.initial_backoff);
         assert_arrived(&server.wait_for(1).await[0]);
@@ -314,7 +314,7 @@ async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
 async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
     let server = SmtpServer::start().await;
-    server.set_behavior(SmtpBehavior::RefusesRecipient(450));
+    server.set_behavior(SmtpBehavior::RejectsRecipient(450));
     let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &email(&clock), &clock).await;
     server.wait_for_connections(1).await;

@@ -11,11 +11,11 @@ use testkit::operator::{ADA, MASTER, Postern};
 
 /// Saves a backup of a running portal, and returns its path.
 fn back_up(postern: &Postern) -> PathBuf {
-    let folder = postern.process.folder().join("backups");
-    std::fs::create_dir_all(&folder).expect("a folder");
-    let (status, output) = postern.run(&["backup", folder.to_str().expect("a path")], &[], &[]);
+    let dir = postern.process.data_dir().join("backups");
+    std::fs::create_dir_all(&dir).expect("a directory");
+    let (status, output) = postern.run(&["backup", dir.to_str().expect("a path")], &[], &[]);
     assert_eq!(status, 0, "{output}");
-    let files: Vec<_> = std::fs::read_dir(folder).expect("a folder").map(|file| file.expect("a file").path()).collect();
+    let files: Vec<_> = std::fs::read_dir(dir).expect("a directory").map(|file| file.expect("a file").path()).collect();
     let [file] = &files[..] else { panic!("{files:?}") };
     file.clone()
 }
@@ -24,7 +24,7 @@ fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i32, S
     postern.run(&[&["restore", file.to_str().expect("a path")], flags].concat(), &[], &[])
 }
 
-/// Moves an account and a client's user from one portal to another.
+/// Asserts that backup and restore migrate an account and an API client to another store.
 async fn assert_migrates(from: Postern, to: Postern) {
     let (from, key, secret) = from.with_account().await.with_client().await;
     let from = from.running();
@@ -42,16 +42,16 @@ async fn assert_migrates(from: Postern, to: Postern) {
 }
 
 #[tokio::test]
-async fn portal_moves_from_the_embedded_store_to_redis_and_back() {
+async fn backup_migrates_data_between_embedded_store_and_redis() {
     assert_migrates(Postern::embedded().await, Postern::redis()).await;
     assert_migrates(Postern::redis(), Postern::without_store()).await;
 }
 
 #[tokio::test]
-async fn moved_store_is_not_opened_again() {
+async fn backup_with_move_flag_disables_the_source_store() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let (postern, target) = (postern.with_account().await, Postern::without_store());
-        let file = target.process.folder().join("moved.backup");
+        let file = target.process.data_dir().join("moved.backup");
         let path = file.to_str().expect("a path");
         let (status, output) = postern.run(&["backup", path, "--move"], &[], &[]);
         assert!(status == 0 && output.contains("marked as moved"), "{output}");
@@ -69,7 +69,7 @@ async fn moved_store_is_not_opened_again() {
 }
 
 #[tokio::test]
-async fn move_and_restore_are_refused_while_a_portal_runs() {
+async fn backup_move_and_restore_fail_while_server_is_running() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let mut postern = postern.running();
         let (status, output) = postern.run(&["backup", "moved.backup", "--move"], &[], &[]);
@@ -83,7 +83,7 @@ async fn move_and_restore_are_refused_while_a_portal_runs() {
 }
 
 #[tokio::test]
-async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
+async fn restore_preserves_later_revocations_unless_discard_newer_is_set() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let (postern, key, secret) = postern.with_account().await.with_client().await;
         let file = back_up(&postern);
@@ -112,28 +112,28 @@ async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
 #[tokio::test]
 async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
     let postern = Postern::embedded().await.with_account().await;
-    let (file, folder) = (back_up(&postern), postern.process.folder());
+    let (file, dir) = (back_up(&postern), postern.process.data_dir());
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     // The kernel kills the process with SIGXFSZ at its first write to a store. Opening a valid store writes to
     // it, so a placeholder stands in for the existing one.
-    let (store, copy) = (folder.join("postern.redb"), folder.join("copy"));
+    let (store, copy) = (dir.join("postern.redb"), dir.join("copy"));
     std::fs::rename(&store, &copy).expect("a file");
     std::fs::write(&store, "existing").expect("a file");
     let command = postern.process.command(&["restore", file.to_str().expect("a path"), "--replace"]);
     let mut limited = std::process::Command::new("sh");
     limited.args(["-c", "ulimit -f 1; exec \"$@\"", "sh"]).arg(command.get_program()).args(command.get_args());
-    limited.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?)))).current_dir(folder);
+    limited.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?)))).current_dir(dir);
     assert!(!limited.output().expect("a shell").status.success());
     assert_eq!(std::fs::read(&store).expect("a file"), b"existing");
 
     std::fs::rename(&copy, &store).expect("a file");
     let (status, output) = restore(&postern, &file, &["--replace"]);
     assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{output}");
-    assert!(!folder.join("restoring").exists());
+    assert!(!dir.join("restoring").exists());
 }
 
 #[tokio::test]
-async fn existing_store_is_overwritten_only_with_replace() {
+async fn restore_over_existing_store_requires_replace_flag() {
     let postern = Postern::embedded().await.with_account().await.running();
     let file = back_up(&postern);
     let (status, output) = restore(&postern, &file, &["--replace"]);
@@ -149,7 +149,7 @@ async fn existing_store_is_overwritten_only_with_replace() {
     let (status, output) = restore(&postern, &file, &["--replace"]);
     assert_eq!(status, 0, "{output}");
     assert_eq!(postern.json(&["list"]), json!([]), "and stays so when the restore is repeated");
-    std::fs::write(postern.process.folder().join("postern.redb"), "damaged").expect("a file");
+    std::fs::write(postern.process.data_dir().join("postern.redb"), "damaged").expect("a file");
     let (status, output) = restore(&postern, &file, &["--replace"]);
     assert!(status == 0 && output.contains("come back"), "{output}");
     assert_eq!(postern.json(&["list"])[0]["address"], ADA, "the deletion was lost with the corrupt store");
@@ -158,8 +158,8 @@ async fn existing_store_is_overwritten_only_with_replace() {
 /// Returns an RFC 3339 timestamp strictly between all past and all future journal entries.
 fn checkpoint() -> String {
     let started_at = SystemClock.now();
-    let passed = || Some(SystemClock.now()).filter(|now| *now > started_at + Duration::from_millis(1));
-    let now = std::iter::repeat_with(passed).flatten().next().expect("time passes");
+    let next_tick = || Some(SystemClock.now()).filter(|now| *now > started_at + Duration::from_millis(1));
+    let now = std::iter::repeat_with(next_tick).flatten().next().expect("time passes");
     let checkpoint = now - Duration::from_millis(1);
     checkpoint.rfc3339().replace('Z', &format!(".{:03}Z", checkpoint.as_millis() % 1_000))
 }
@@ -167,8 +167,8 @@ fn checkpoint() -> String {
 #[tokio::test]
 async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     let mut postern = Postern::embedded().await.with_account().await;
-    let folder = postern.process.folder().join("backups");
-    let path = folder.to_str().expect("a path").to_owned();
+    let dir = postern.process.data_dir().join("backups");
+    let path = dir.to_str().expect("a path").to_owned();
     postern.process.set("POSTERN_BACKUP_DIR", &path);
     let mut postern = postern.running();
     postern.process.wait_for_line("backup made");
@@ -177,7 +177,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     let without_factors = checkpoint();
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     let deleted = checkpoint();
-    // The last changes may still be on their way to the journal.
+    // Stopping the server flushes the journal.
     postern.process.stop();
     for (at, accounts) in [(&before, json!([["totp"]])), (&without_factors, json!([[]])), (&deleted, json!([]))] {
         let empty = Postern::without_store();
@@ -187,27 +187,27 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
         let factors = found.as_array().expect("a list").iter().map(|account| account["factors"].clone());
         assert_eq!(json!(factors.collect::<Vec<_>>()), accounts, "{at}: {output}");
     }
-    // By default the whole journal is replayed, and --at undoes no revocation.
+    // The whole journal is replayed by default. Revocations are kept even with `--at`.
     for args in [&[][..], &["--at", &before]] {
         let empty = Postern::without_store();
-        let (status, output) = restore(&empty, &folder, args);
+        let (status, output) = restore(&empty, &dir, args);
         assert_eq!((status, empty.json(&["list"])), (0, json!([])), "{output}");
     }
     let (status, output) = Postern::without_store().run(&["restore", &path, "--at", "2026-01-01T00:00:00Z"], &[], &[]);
     assert!(status == 1 && output.contains("no backup that was made before"), "{output}");
 
     // Corruption is detected, and a truncated entry ends the journal.
-    let journal = std::fs::read_dir(&folder).expect("a folder").map(|file| file.expect("a file").path());
+    let journal = std::fs::read_dir(&dir).expect("a directory").map(|file| file.expect("a file").path());
     let journal = journal
         .filter(|path| path.extension().is_some_and(|extension| extension == "journal"))
         .min()
         .expect("a journal");
     let original = std::fs::read(&journal).expect("a file");
-    let mut changed = original.clone();
+    let mut corrupted = original.clone();
     // The highest byte of the first entry's length.
-    changed[26] ^= 1;
-    std::fs::write(&journal, changed).expect("a file");
-    let (status, output) = restore(&Postern::without_store(), &folder, &["--partial"]);
+    corrupted[26] ^= 1;
+    std::fs::write(&journal, corrupted).expect("a file");
+    let (status, output) = restore(&Postern::without_store(), &dir, &["--partial"]);
     assert!(status == 0 && output.contains("cannot be replayed"), "{output}");
     let restore = || Postern::without_store().run(&["restore", &path, "--check"], &[], &[]);
     let (status, output) = restore();
@@ -217,16 +217,16 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     assert!(status == 0 && output.contains("the last journal entry is incomplete"), "{output}");
     std::fs::write(&journal, original).expect("a file");
 
-    // A command that opens the store itself writes no journal.
+    // Commands run while the server is stopped are not journalled.
     postern.accounts(&["release-address", ADA]).expect("the command succeeds");
     postern.accounts(&["invite", ADA]).expect("the command succeeds");
     let invited = checkpoint();
     postern.process.start_again();
     postern.process.wait_for_line("backup made");
-    // The next entry shows by its number that one is missing.
+    // The next journal entry reveals the gap in sequence numbers.
     postern.accounts(&["invite", ADA]).expect("the command succeeds");
     postern.process.stop();
-    let backups = std::fs::read_dir(&folder).expect("a folder").map(|file| file.expect("a file").path());
+    let backups = std::fs::read_dir(&dir).expect("a directory").map(|file| file.expect("a file").path());
     let mut backups: Vec<_> =
         backups.filter(|path| path.extension().is_some_and(|extension| extension == "backup")).collect();
     backups.sort_by_key(|path| std::fs::metadata(path).and_then(|metadata| metadata.modified()).expect("a time"));
@@ -241,7 +241,7 @@ async fn truncated_backup_or_wrong_master_key_restores_nothing() {
     let postern = Postern::embedded().await.with_account().await.running();
     let (file, empty) = (back_up(&postern), Postern::without_store());
     let bytes = std::fs::read(&file).expect("a file");
-    let truncated = empty.process.folder().join("cut.backup");
+    let truncated = empty.process.data_dir().join("cut.backup");
     std::fs::write(&truncated, &bytes[..bytes.len() - 1]).expect("a file");
     let (status, output) = restore(&empty, &truncated, &[]);
     assert!(status == 1 && output.contains("truncated or corrupt"), "{output}");
@@ -249,11 +249,11 @@ async fn truncated_backup_or_wrong_master_key_restores_nothing() {
     let other = other.each_ref().map(|(name, value)| (*name, value.as_str()));
     let (status, output) = empty.run(&["restore", file.to_str().expect("a path")], &other, &[]);
     assert!(status == 1 && output.contains("another master key"), "{output}");
-    assert!(!empty.process.folder().join("postern.redb").exists());
+    assert!(!empty.process.data_dir().join("postern.redb").exists());
 }
 
 #[tokio::test]
-async fn backup_is_refused_without_all_master_keys_that_sealed_it() {
+async fn restore_fails_if_a_required_master_key_is_missing() {
     let mut postern = Postern::embedded().await.with_account().await;
     let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
     postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{old}"));
@@ -264,7 +264,7 @@ async fn backup_is_refused_without_all_master_keys_that_sealed_it() {
         let (status, output) = restore(args);
         assert!(status == 1 && output.contains("Give all master keys"), "{output}");
     }
-    assert!(!empty.process.folder().join("postern.redb").exists());
+    assert!(!empty.process.data_dir().join("postern.redb").exists());
     let (status, output) = restore(&["--partial"]);
     assert_eq!(status, 0, "{output}");
     let (status, output) = empty.run(&["accounts", "list"], &[("POSTERN_MASTER_KEY", &new)], &[]);
@@ -272,7 +272,7 @@ async fn backup_is_refused_without_all_master_keys_that_sealed_it() {
 }
 
 #[tokio::test]
-async fn master_key_is_changed_while_the_portal_runs() {
+async fn master_key_can_be_rotated_while_server_is_running() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let mut postern = postern.with_account().await;
         let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
@@ -295,9 +295,9 @@ async fn master_key_is_changed_while_the_portal_runs() {
 }
 
 #[tokio::test]
-async fn rolled_back_store_with_more_commits_does_not_count_as_newer() {
+async fn restore_over_diverged_store_requires_discard_newer_flag() {
     let postern = Postern::embedded().await.with_account().await;
-    let [store, copy] = ["postern.redb", "copy"].map(|name| postern.process.folder().join(name));
+    let [store, copy] = ["postern.redb", "copy"].map(|name| postern.process.data_dir().join(name));
     std::fs::copy(&store, &copy).expect("a file");
     postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
     let file = back_up(&postern);

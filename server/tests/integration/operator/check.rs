@@ -1,4 +1,4 @@
-//! `postern check-config --connect`, and that commands create no files.
+//! `postern check-config --connect`. Also checks that commands leave no files behind.
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
@@ -11,9 +11,9 @@ const OTHER_KEY: &str = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY=";
 const CHECK: &[&str] = &["check-config", "--connect"];
 
 #[tokio::test]
-async fn check_on_a_fresh_machine_passes_and_creates_no_files() {
+async fn check_config_passes_on_fresh_install_and_creates_no_files() {
     let postern = Postern::without_store();
-    for data_dir in [postern.process.folder().to_owned(), postern.process.folder().join("not/made/yet")] {
+    for data_dir in [postern.process.data_dir().to_owned(), postern.process.data_dir().join("not/made/yet")] {
         let data_dir = data_dir.to_string_lossy().into_owned();
         let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", &data_dir)], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 0, "{output}");
@@ -26,14 +26,14 @@ async fn check_on_a_fresh_machine_passes_and_creates_no_files() {
 }
 
 #[tokio::test]
-async fn check_notices_that_the_data_folder_cannot_be_made() {
+async fn check_config_fails_if_data_dir_cannot_be_created() {
     let postern = Postern::without_store();
     let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", "/etc/passwd/data")], &[]);
     assert!(status == 1 && output.contains("store: FAILED: cannot create data_dir /etc/passwd/data"), "{output}");
 }
 
 #[tokio::test]
-async fn check_compares_the_master_key_with_a_running_or_stopped_portal() {
+async fn check_config_detects_wrong_master_key_with_server_running_or_stopped() {
     let mut postern = Postern::embedded().await.running();
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 0 && output.contains("responds and has the same master key"), "{output}");
@@ -53,7 +53,7 @@ async fn check_compares_the_master_key_with_a_running_or_stopped_portal() {
 }
 
 #[tokio::test]
-async fn check_opens_the_canary_in_redis_and_needs_no_folder() {
+async fn check_config_verifies_master_key_on_redis_without_a_data_dir() {
     let mut postern = Postern::redis();
     let missing_dir = [("POSTERN_DATA_DIR", "/proc/nowhere")];
     let (status, output) = postern.run(CHECK, &missing_dir, &[]);
@@ -68,10 +68,10 @@ async fn check_opens_the_canary_in_redis_and_needs_no_folder() {
 }
 
 #[tokio::test]
-async fn check_fails_if_the_store_id_changed() {
+async fn check_config_fails_if_store_id_changed() {
     let mut postern = Postern::redis().running();
     postern.process.stop();
-    let marker = postern.process.folder().join("store-id");
+    let marker = postern.process.data_dir().join("store-id");
     let identity = fs::read_to_string(&marker).expect("a marker");
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 0 && output.contains("the one in use before") && output.contains(identity.trim()), "{output}");
@@ -81,7 +81,7 @@ async fn check_fails_if_the_store_id_changed() {
 }
 
 #[tokio::test]
-async fn check_reports_both_unreachable_mail_server_and_store_status() {
+async fn check_config_reports_store_status_even_if_smtp_is_unreachable() {
     let postern = Postern::without_store();
     let mail = [("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")];
     let (status, output) = postern.run(CHECK, &mail, &[]);
@@ -105,14 +105,14 @@ async fn commands_do_not_generate_a_master_key_for_an_existing_store() {
 }
 
 #[tokio::test]
-async fn permission_error_names_setting_and_folder() {
+async fn permission_error_includes_setting_name_and_path() {
     let postern = Postern::embedded().await;
-    let folder = postern.process.folder().to_owned();
+    let dir = postern.process.data_dir().to_owned();
     let binary = world_executable_binary();
-    fs::set_permissions(&folder, Permissions::from_mode(0o000)).expect("permissions are set");
+    fs::set_permissions(&dir, Permissions::from_mode(0o000)).expect("permissions are set");
     for args in [&["serve"][..], &["accounts", "list"], CHECK] {
         let mut command = Command::new(binary.path().join("postern"));
-        command.args(args).env_clear().env("POSTERN_DATA_DIR", &folder).env("POSTERN_ADDRESS", "127.0.0.1:0");
+        command.args(args).env_clear().env("POSTERN_DATA_DIR", &dir).env("POSTERN_ADDRESS", "127.0.0.1:0");
         command.env("POSTERN_MASTER_KEY", OTHER_KEY).current_dir("/").stdin(Stdio::null());
         if fs::metadata("/proc/self").expect("Linux").uid() == 0 {
             // Root bypasses file permissions.
@@ -121,17 +121,17 @@ async fn permission_error_names_setting_and_folder() {
         let output = command.output().expect("the program runs");
         let message = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
         assert_eq!(output.status.code(), Some(1), "{message}");
-        assert!(message.contains("data_dir") && message.contains(&*folder.to_string_lossy()), "{args:?}: {message}");
+        assert!(message.contains("data_dir") && message.contains(&*dir.to_string_lossy()), "{args:?}: {message}");
         assert!(message.contains("Permission denied"), "{args:?}: {message}");
     }
-    fs::set_permissions(&folder, Permissions::from_mode(0o700)).expect("permissions are set");
+    fs::set_permissions(&dir, Permissions::from_mode(0o700)).expect("permissions are set");
 }
 
-/// Links or copies the binary into a folder that every user can read.
+/// Links or copies the binary into a directory that every user can read.
 fn world_executable_binary() -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).expect("permissions are set");
-    let (from, to) = (env!("CARGO_BIN_EXE_postern"), folder.path().join("postern"));
+    let dir = tempfile::tempdir().expect("a directory");
+    fs::set_permissions(dir.path(), Permissions::from_mode(0o755)).expect("permissions are set");
+    let (from, to) = (env!("CARGO_BIN_EXE_postern"), dir.path().join("postern"));
     fs::hard_link(from, &to).or_else(|_| fs::copy(from, &to).map(drop)).expect("the binary is built");
-    folder
+    dir
 }

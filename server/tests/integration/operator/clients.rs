@@ -1,4 +1,4 @@
-//! `postern clients …`: lists, disables and deletes keys without printing secrets.
+//! `postern clients`: lists, disables and deletes API keys without printing secrets.
 
 use serde_json::json;
 use testkit::operator::{ADA, Postern};

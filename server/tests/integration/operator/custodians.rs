@@ -1,4 +1,4 @@
-//! `postern quorum …` on custodians' unconfigured machines: against two instances that share a Redis, and offline.
+//! The `postern quorum` commands, run offline and against two instances that share a Redis server.
 
 use std::fs;
 use std::io::Write as _;
@@ -14,20 +14,20 @@ use tempfile::TempDir;
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::RedisServer;
 
-const KEY: &str =
+const TOTP_URI: &str =
     "otpauth://totp/Cloud:root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Cloud&algorithm=SHA256&digits=8";
 const PORTAL: &str = "http://localhost:3000";
 
-/// A custodian's working folder and an HTTP proxy setting that points to one instance.
+/// A custodian's computer: a working directory and an HTTP proxy that selects the server instance.
 struct Machine {
-    folder: TempDir,
+    dir: TempDir,
     proxy: String,
 }
 
 impl Machine {
     /// Returns a machine whose proxy is unreachable.
     fn offline() -> Self {
-        Self { folder: tempfile::tempdir().expect("a folder"), proxy: "http://127.0.0.1:1".to_owned() }
+        Self { dir: tempfile::tempdir().expect("a directory"), proxy: "http://127.0.0.1:1".to_owned() }
     }
 
     fn connected_to(process: &Process) -> Self {
@@ -35,11 +35,11 @@ impl Machine {
     }
 
     fn path(&self) -> &Path {
-        self.folder.path()
+        self.dir.path()
     }
 
     fn write(&self, name: &str, text: &str) {
-        fs::write(self.path().join(name), text).expect("a writable folder");
+        fs::write(self.path().join(name), text).expect("a writable directory");
     }
 
     /// Runs a command and returns its exit code, stdout and stderr.
@@ -48,21 +48,21 @@ impl Machine {
         command.arg("quorum").args(args.split(' ')).env_clear().env("http_proxy", &self.proxy).current_dir(self.path());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().expect("the binary is built");
-        // A command that needs no secret may have ended.
+        // The command may exit without reading stdin.
         let _ = child.stdin.take().expect("piped stdin").write_all(input.as_bytes());
         let output = child.wait_with_output().expect("an exit status");
         let [stdout, stderr] = [output.stdout, output.stderr].map(|text| String::from_utf8(text).expect("UTF-8"));
         (output.status.code().expect("an exit code"), stdout, stderr)
     }
 
-    /// The JSON of a command that succeeds.
+    /// Asserts that a command succeeds and returns its JSON output.
     fn json(&self, args: &str, input: &str) -> Value {
         let (status, stdout, stderr) = self.run(&format!("{args} --json"), input);
         assert_eq!((status, stderr.as_str()), (0, ""), "{args}: {stdout}");
         serde_json::from_str(&stdout).expect("JSON")
     }
 
-    /// The JSON of a command that fails.
+    /// Asserts that a command fails and returns its JSON error.
     fn json_error(&self, args: &str, input: &str) -> Value {
         let (status, stdout, stderr) = self.run(&format!("{args} --json"), input);
         assert_eq!(status, 1, "{args}: {stdout}");
@@ -73,11 +73,11 @@ impl Machine {
 }
 
 fn code_now() -> String {
-    KEY.parse::<SharedSecret>().expect("a secret").code(SystemClock.now()).0.expose().clone()
+    TOTP_URI.parse::<SharedSecret>().expect("a secret").code(SystemClock.now()).0.expose().clone()
 }
 
 #[test]
-fn five_custodians_create_a_code_at_two_processes() {
+fn three_of_five_custodians_generate_a_code_across_two_instances() {
     let redis = RedisServer::start();
     let settings =
         [("POSTERN_REDIS_URL", &*redis.url()), ("POSTERN_PUBLIC_ORIGIN", PORTAL), ("POSTERN_MASTER_KEY", MASTER_KEY)];
@@ -86,35 +86,38 @@ fn five_custodians_create_a_code_at_two_processes() {
     let custodians: Vec<_> = [&first, &second, &first, &second, &first].map(Machine::connected_to).into();
     // The secret is split by the server, by the CLI and by the browser.
     for mode_flags in ["", " --offline --drill", " in a browser"] {
-        let dealt = if mode_flags == " in a browser" {
+        let split_output = if mode_flags == " in a browser" {
             serde_json::from_str(include_str!("../../../../app/tests/integration/quorum/shares.json")).expect("JSON")
         } else {
-            dealer.json(&format!("deal --shares 5 --threshold 3{mode_flags}"), KEY)
+            dealer.json(&format!("deal --shares 5 --threshold 3{mode_flags}"), TOTP_URI)
         };
         for (index, custodian) in custodians.iter().enumerate() {
-            custodian.write("share", dealt["shares"][index].as_str().expect("a share"));
+            custodian.write("share", split_output["shares"][index].as_str().expect("a share"));
         }
-        if let Some(drill) = dealt["drill"].as_str() {
+        if let Some(drill) = split_output["drill"].as_str() {
             let response = format!("drill answer {drill} --share-file share");
-            let answered = custodians[1].json(&response, "");
+            let drill_status = custodians[1].json(&response, "");
             let answered_flags = |drill: &Value| [0, 1, 2].map(|index| drill["custodians"][index]["answered"] == true);
-            assert_eq!(answered_flags(&answered), [false, true, false]);
+            assert_eq!(answered_flags(&drill_status), [false, true, false]);
             assert_eq!(answered_flags(&dealer.json(&format!("drill start {drill}"), "")), [false; 3]);
             let (_, status, _) = dealer.run(&format!("drill status {drill}"), "");
             assert!(status.contains("0 of 5 custodians"), "{status}");
-            let foreign = include_str!("../../../../app/tests/integration/quorum/shares.json");
-            let failure = dealer.json_error(&format!("drill answer {drill}"), foreign);
+            let other_shares = include_str!("../../../../app/tests/integration/quorum/shares.json");
+            let failure = dealer.json_error(&format!("drill answer {drill}"), other_shares);
             assert_eq!(failure["error"], "this share belongs to another group");
         }
         let private = format!("private{mode_flags}").replace(' ', "");
         let session = custodians[4].json(&format!("ask --share-file share --ttl 600 --private-file {private}"), "");
-        assert_eq!((&session["private"], &session["prefix"]), (&Value::Null, &dealt["prefix"]));
+        assert_eq!((&session["private"], &session["prefix"]), (&Value::Null, &split_output["prefix"]));
         let mode = fs::metadata(custodians[4].path().join(&private)).expect("a file").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         let id = session["id"].as_str().expect("an id");
         let code = format!("code {id} --private-file {private}");
-        let early = custodians[4].json_error(&code, "");
-        assert_eq!(early, json!({ "error": "1 of 3 custodians have approved.", "type": "urn:postern:incomplete" }));
+        let incomplete_error = custodians[4].json_error(&code, "");
+        assert_eq!(
+            incomplete_error,
+            json!({ "error": "1 of 3 custodians have approved.", "type": "urn:postern:incomplete" })
+        );
 
         let joined = custodians[1].json(&format!("join {PORTAL}/quorum/{id} --share-file share"), "");
         assert_eq!(joined["status"], "joined");
@@ -138,7 +141,7 @@ fn five_custodians_create_a_code_at_two_processes() {
 #[test]
 fn secret_is_split_offline() {
     let machine = Machine::offline();
-    machine.write("key", KEY);
+    machine.write("key", TOTP_URI);
     let deal = "deal --shares 40 --threshold 2 --secret-file key";
     let (status, stdout, stderr) = machine.run(&format!("{deal} --offline"), "");
     assert_eq!(status, 0, "{stderr}");
@@ -177,6 +180,6 @@ fn share_is_sent_only_to_the_configured_portal() {
         let failure = machine.json_error(&args, "a share");
         assert!(failure["error"].as_str().expect("an error message").contains(expected), "{failure}");
     }
-    // An argument can be seen by other users of the machine.
+    // Shares are not accepted as arguments, which would be visible in the process list.
     assert_eq!(machine.run(&format!("join {id} LJNFUWS2$1$AVpa"), "").0, 2);
 }

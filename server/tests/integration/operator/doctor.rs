@@ -23,7 +23,7 @@ fn severity(findings: &serde_json::Value, subject: &str) -> String {
 }
 
 #[tokio::test]
-async fn installation_that_works_gets_advice_and_a_broken_one_fails() {
+async fn doctor_passes_on_healthy_installation_and_fails_on_wrong_master_key() {
     let postern = Postern::redis().with_account().await;
     let (status, report) = findings(&postern, &[]);
     assert_eq!((status, severity(&report, "store").as_str(), severity(&report, "redis").as_str()), (0, "ok", "advice"));
@@ -42,8 +42,8 @@ async fn overdue_scheduled_backup_is_reported() {
     postern.process.wait_for_line("backup made");
     let (status, report) = findings(&postern, &[]);
     assert_eq!((status, severity(&report, "backup").as_str()), (0, "ok"));
-    let folder = postern.process.folder().join("regular");
-    let mut files = std::fs::read_dir(folder).expect("a folder").map(|file| file.expect("a file"));
+    let dir = postern.process.data_dir().join("regular");
+    let mut files = std::fs::read_dir(dir).expect("a directory").map(|file| file.expect("a file"));
     let file =
         files.find(|file| file.path().extension().is_some_and(|extension| extension == "backup")).expect("a backup");
     let old = SystemTime::UNIX_EPOCH + Duration::from_secs(SystemClock.now().unix_secs() - 49 * 3_600);
@@ -53,7 +53,7 @@ async fn overdue_scheduled_backup_is_reported() {
 }
 
 #[tokio::test]
-async fn from_proxy_check_detects_proxy_misconfiguration() {
+async fn doctor_detects_proxy_misconfiguration() {
     let mut postern = Postern::embedded().await;
     let origin = postern.process.origin();
     postern.process.set("POSTERN_PUBLIC_ORIGIN", &origin);
@@ -92,7 +92,7 @@ fn ntp_server(offset_secs: u64) -> String {
         let (_, client) = socket.recv_from(&mut request).expect("a request");
         let now = u32::try_from((SystemClock.now().unix_secs() + EPOCH + offset_secs) & 0xffff_ffff).expect("32 bits");
         let time = [now.to_be_bytes(), [0; 4]].concat();
-        // Version 4, a server, of stratum 1.
+        // NTP version 4, server mode, stratum 1.
         let mut response = vec![0x24, 1, 0, 0];
         response.extend([0; 20]);
         response.extend([&request[40..], &time, &time].concat());

@@ -24,8 +24,8 @@ fn exercise_commands(postern: &Postern) {
     let table = postern.accounts(&["list"]).expect("a list");
     assert!(table.starts_with("ADDRESS") && table.contains(ADA), "{table}");
 
-    let shown = postern.accounts(&["show", "ADA@EXAMPLE.ORG"]).expect("an account");
-    assert!(shown.contains("  totp: ") && shown.contains("Firefox on Linux, 127.0.0.1"), "{shown}");
+    let details = postern.accounts(&["show", "ADA@EXAMPLE.ORG"]).expect("an account");
+    assert!(details.contains("  totp: ") && details.contains("Firefox on Linux, 127.0.0.1"), "{details}");
     let output = postern.json(&["why", ADA]);
     assert_eq!(
         (&output["reasons"][0]["reason"], &output["reasons"][0]["factor"]),
@@ -133,7 +133,7 @@ fn command_does_not_create_a_missing_store() {
 }
 
 #[test]
-fn command_leaves_an_empty_redis_empty() {
+fn command_does_not_initialise_an_empty_redis() {
     let postern = Postern::redis();
     let output = postern.accounts(&["list"]).expect_err("the store is uninitialised");
     assert!(output.contains("the store is empty"), "{output}");
@@ -142,7 +142,7 @@ fn command_leaves_an_empty_redis_empty() {
 
 /// An upgrade would lock out older instances that still use the store.
 #[tokio::test]
-async fn command_does_not_upgrade_a_store_of_an_older_version() {
+async fn command_does_not_upgrade_an_older_store() {
     let postern = Postern::redis().with_account().await;
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
@@ -155,10 +155,10 @@ async fn command_does_not_upgrade_a_store_of_an_older_version() {
 }
 
 #[tokio::test]
-async fn world_writable_folder_gets_no_socket() {
+async fn socket_is_not_created_in_world_writable_directory() {
     let mut postern = Postern::embedded().await.with_account().await;
-    std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777))
-        .expect("a writable folder");
+    std::fs::set_permissions(postern.process.data_dir(), std::fs::Permissions::from_mode(0o777))
+        .expect("a writable directory");
     postern.process.start_again();
     let log = postern.process.output_lines();
     assert!(log.iter().any(|line| line.contains("can be written by everybody")), "{log:?}");
@@ -201,10 +201,10 @@ async fn malformed_socket_request_is_rejected_and_changes_nothing() {
 #[tokio::test]
 async fn idle_socket_connections_do_not_block_commands() {
     let postern = Postern::embedded().await.with_account().await.running();
-    let silent: Vec<_> =
+    let idle_connections: Vec<_> =
         (0..8).map(|_| UnixStream::connect(postern.socket()).expect("a portal that listens")).collect();
     assert_eq!(postern.json(&["list"])[0]["address"], ADA);
-    drop(silent);
+    drop(idle_connections);
 }
 
 #[tokio::test]

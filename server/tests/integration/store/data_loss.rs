@@ -19,7 +19,7 @@ fn get_readyz(address: SocketAddr) -> String {
     get(address, "/readyz")
 }
 
-/// Returns a response: its head and its body.
+/// Sends a GET request and returns the raw HTTP response.
 fn get(address: SocketAddr, path: &str) -> String {
     let mut socket = TcpStream::connect(address).expect("a connection");
     let request = format!("GET {path} HTTP/1.1\r\nhost: localhost:{}\r\nconnection: close\r\n\r\n", address.port());
@@ -30,7 +30,7 @@ fn get(address: SocketAddr, path: &str) -> String {
 }
 
 #[test]
-fn flushed_redis_regains_identity_records_and_readyz_returns_503() {
+fn redis_flush_is_detected_and_readyz_returns_503() {
     let redis = RedisServer::start();
     let metrics = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let mut postern = Process::new(&[
@@ -42,7 +42,7 @@ fn flushed_redis_regains_identity_records_and_readyz_returns_503() {
     assert!(get_readyz(postern.address).starts_with("HTTP/1.1 200 "));
     assert!(!get(metrics, "/metrics").contains("\npostern_store_emptied_timestamp_seconds "));
     assert_eq!(redis.cli(&["flushall"]), "OK");
-    // The process detects the loss without a request.
+    // The server detects the data loss in the background.
     while IDENTITY_KEYS.iter().any(|record| redis.cli(&["exists", record]) != "1") {
         std::thread::yield_now();
     }
@@ -63,14 +63,14 @@ fn startup_fails_if_previously_used_redis_is_empty() {
     assert_eq!(output.status.code(), Some(1));
     assert!(stderr.contains("the store is empty, but was in use before") && stderr.contains("store-id"), "{stderr}");
     assert_eq!(redis.cli(&["dbsize"]), "0", "nothing was made");
-    std::fs::remove_file(postern.folder().join("store-id")).expect("a marker");
+    std::fs::remove_file(postern.data_dir().join("store-id")).expect("a marker");
     postern.start_again();
     assert!(get_readyz(postern.address).starts_with("HTTP/1.1 200 "));
 }
 
 #[test]
-fn process_ends_with_exit_code_1_when_its_data_file_was_removed() {
+fn server_exits_1_if_data_file_is_deleted() {
     let mut postern = Process::start(&[]);
-    std::fs::remove_file(postern.folder().join("postern.redb")).expect("a file");
+    std::fs::remove_file(postern.data_dir().join("postern.redb")).expect("a file");
     assert_eq!(postern.wait_for_exit(), Some(1));
 }

@@ -39,12 +39,12 @@ const POLICY: Policy = Policy {
 
 const WINDOW: Window = Window { limit: 3, span: Duration::from_mins(1) };
 
-/// What a write or a deletion expects to find.
+/// The precondition of a write or delete.
 #[derive(Clone, Copy, Debug)]
 enum Expected {
     Absent,
     Anything,
-    /// A revision that the record had: 0 is the newest that was seen.
+    /// A previously observed revision, where 0 is the most recent.
     Seen(usize),
 }
 
@@ -57,7 +57,7 @@ enum Operation {
     Delete(u8, Expected),
     Take(u8),
     Attempt { count: u8, record: u8 },
-    TakeBack { count: u8, attempt: u32 },
+    RefundAttempt { count: u8, attempt: u32 },
     ThrottleState(u8),
     ResetAttempts(u8),
     Tally(TallyChange),
@@ -91,7 +91,7 @@ struct Entry {
 #[derive(Clone, Copy, Debug)]
 struct TallyChange {
     name: u8,
-    by: i64,
+    delta: i64,
     limit: u64,
 }
 
@@ -118,7 +118,7 @@ fn entry() -> impl Strategy<Value = Entry> {
 }
 
 fn tally_change() -> impl Strategy<Value = TallyChange> {
-    (name(), -5..9_i64, 0..12_u64).prop_map(|(name, by, limit)| TallyChange { name, by, limit })
+    (name(), -5..9_i64, 0..12_u64).prop_map(|(name, delta, limit)| TallyChange { name, delta, limit })
 }
 
 fn effects() -> impl Strategy<Value = Effects> {
@@ -151,7 +151,7 @@ fn record_operations() -> impl Strategy<Value = Operation> {
 fn counter_operations() -> impl Strategy<Value = Operation> {
     prop_oneof![
         6 => (name(), name()).prop_map(|(count, record)| Operation::Attempt { count, record }),
-        2 => (name(), 1..4_u32).prop_map(|(count, attempt)| Operation::TakeBack { count, attempt }),
+        2 => (name(), 1..4_u32).prop_map(|(count, attempt)| Operation::RefundAttempt { count, attempt }),
         2 => name().prop_map(Operation::ThrottleState),
         1 => name().prop_map(Operation::ResetAttempts),
         4 => name().prop_map(Operation::Count),
@@ -170,7 +170,7 @@ fn job_operations() -> impl Strategy<Value = Operation> {
     ]
 }
 
-/// Generates operations of one kind, which interact more often, or of all kinds.
+/// Generates either a mixed sequence or one from a single category, whose operations interact more often.
 fn sequence() -> impl Strategy<Value = Vec<(Timing, Operation)>> {
     const STEPS: std::ops::Range<usize> = 1..100;
     prop_oneof![
@@ -182,8 +182,8 @@ fn sequence() -> impl Strategy<Value = Vec<(Timing, Operation)>> {
 }
 
 impl Operation {
-    /// Returns whether the result is specified after a fast clock is corrected. A record that has expired by any clock
-    /// may be removed.
+    /// Returns whether the operation is well defined under clock skew. Record operations are not, because a fast clock
+    /// may expire records early.
     fn survives_clock_ahead(&self) -> bool {
         matches!(
             self,
@@ -195,9 +195,9 @@ impl Operation {
 /// When an operation happens.
 #[derive(Clone, Copy, Debug)]
 enum Timing {
-    /// This number of seconds after the previous operation.
+    /// Seconds after the previous operation.
     After(u64),
-    /// At once, in a process whose clock is a day ahead.
+    /// Immediately, on an instance whose clock is a day ahead.
     Ahead,
 }
 
@@ -209,7 +209,7 @@ fn timing() -> impl Strategy<Value = Timing> {
 struct StoreUnderTest {
     label: &'static str,
     store: Arc<dyn Store>,
-    /// By record, in the order in which they were seen.
+    /// The revisions observed for each record, oldest first.
     revisions: HashMap<Key, Vec<Revision>>,
     jobs: Vec<JobId>,
 }
@@ -252,8 +252,8 @@ impl StoreUnderTest {
             Operation::LoadEach(records) => {
                 let keys: Vec<Key> = records.iter().map(|record| key(*record)).collect();
                 store.load_each(&keys, now).await.map(|loaded| {
-                    let each = keys.iter().zip(loaded).map(|(key, stored)| self.normalize(key, stored));
-                    Box::new(each.collect::<Vec<_>>()) as _
+                    let normalized = keys.iter().zip(loaded).map(|(key, stored)| self.normalize(key, stored));
+                    Box::new(normalized.collect::<Vec<_>>()) as _
                 })
             }
             Operation::Write { record, expected, value, ttl_secs, effects } => {
@@ -262,7 +262,7 @@ impl StoreUnderTest {
                 let written = store.write(write.effects(effects.build(*record, now)), now).await;
                 written.map(|written| match written {
                     WriteOutcome::Done(revision) => Box::new(self.revision_index(&key, revision)) as _,
-                    refused @ WriteOutcome::Conflict => Box::new(refused) as _,
+                    conflict @ WriteOutcome::Conflict => Box::new(conflict) as _,
                 })
             }
             Operation::Delete(record, expected) => {
@@ -275,7 +275,7 @@ impl StoreUnderTest {
                 let attempt = store.attempt(&key(*count), &POLICY, &record, now).await;
                 attempt.map(|(attempt, stored)| Box::new((attempt, self.normalize(&record, stored))) as _)
             }
-            Operation::TakeBack { count, attempt } => {
+            Operation::RefundAttempt { count, attempt } => {
                 store.refund_attempt(&key(*count), *attempt, now).await.map(boxed)
             }
             Operation::ThrottleState(count) => store.throttle_state(&key(*count), now).await.map(boxed),
@@ -352,14 +352,14 @@ impl Entry {
 
 impl TallyChange {
     fn build(self) -> Tally {
-        Tally { key: key(self.name), delta: self.by, limit: self.limit }
+        Tally { key: key(self.name), delta: self.delta, limit: self.limit }
     }
 }
 
 async fn compare(redis: &Arc<RedisStore>, steps: Vec<(Timing, Operation)>) -> Result<(), TestCaseError> {
-    let folder = tempfile::tempdir().expect("a folder");
-    let embedded = EmbeddedStore::open(folder.path()).expect("a store");
-    let mut subjects = [
+    let dir = tempfile::tempdir().expect("a directory");
+    let embedded = EmbeddedStore::open(dir.path()).expect("a store");
+    let mut stores = [
         StoreUnderTest::new("memory", Arc::new(MemoryStore::default())),
         StoreUnderTest::new("embedded", Arc::new(embedded)),
         StoreUnderTest::new("redis", Arc::clone(redis) as _),
@@ -375,8 +375,8 @@ async fn compare(redis: &Arc<RedisStore>, steps: Vec<(Timing, Operation)>) -> Re
             }
         };
         let mut results = Vec::new();
-        for subject in &mut subjects {
-            results.push((subject.label, subject.apply(operation, clock).await));
+        for store in &mut stores {
+            results.push((store.label, store.apply(operation, clock).await));
         }
         // After a timeout the state of a store is unknown.
         if results.iter().any(|(_, result)| result.starts_with("Err")) {

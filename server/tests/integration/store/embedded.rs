@@ -17,18 +17,18 @@ use tempfile::TempDir;
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const MINUTE: Duration = Duration::from_mins(1);
 
-fn open(folder: &Path) -> EmbeddedStore {
-    EmbeddedStore::open(folder).expect("a store")
+fn open(dir: &Path) -> EmbeddedStore {
+    EmbeddedStore::open(dir).expect("a store")
 }
 
 fn make_store() -> Ready<(Arc<dyn Store>, TempDir)> {
-    let folder = tempfile::tempdir().expect("a folder");
-    ready((Arc::new(open(folder.path())), folder))
+    let dir = tempfile::tempdir().expect("a directory");
+    ready((Arc::new(open(dir.path())), dir))
 }
 
 postern_core::store_suite!(make_store);
 
-fn record(name: impl std::fmt::Display, expires_at: Option<Timestamp>) -> Write {
+fn insert(name: impl std::fmt::Display, expires_at: Option<Timestamp>) -> Write {
     Write::new(Key::new("slot", name), Expect::Absent, b"value".to_vec(), expires_at)
 }
 
@@ -44,7 +44,7 @@ async fn write_one_of_each(store: &EmbeddedStore) {
         ttl: MINUTE,
     };
     let shared_key = Key::new("slot", "name");
-    store.write(record("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds");
+    store.write(insert("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds");
     store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
     for value in [1, 2] {
@@ -64,12 +64,12 @@ fn job(value: u8) -> NewJob {
 
 #[tokio::test]
 async fn acknowledged_writes_survive_reopening() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     write_one_of_each(&store).await;
     let before = store.load(&Key::new("slot", "name"), NOW).await.expect("the store responds");
     drop(store);
-    let store = open(folder.path());
+    let store = open(dir.path());
     assert_eq!(store.load(&Key::new("slot", "name"), NOW).await.expect("the store responds"), before);
     assert_eq!(store.throttle_state(&Key::new("slot", "name"), NOW).await.expect("the store responds").failures, 1);
     assert_eq!(store.recent(&Key::new("slot", "name"), 9, NOW).await.expect("the store responds"), [[2], [1]]);
@@ -81,11 +81,11 @@ async fn acknowledged_writes_survive_reopening() {
 
 #[tokio::test]
 async fn revisions_are_not_reused_after_reopening() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let dir = tempfile::tempdir().expect("a directory");
     let mut seen = std::collections::HashSet::new();
     for _ in 0..4 {
-        let store = open(folder.path());
-        let WriteOutcome::Done(revision) = store.write(record("a", None), NOW).await.expect("the store responds")
+        let store = open(dir.path());
+        let WriteOutcome::Done(revision) = store.write(insert("a", None), NOW).await.expect("the store responds")
         else {
             panic!("the record was deleted");
         };
@@ -94,15 +94,15 @@ async fn revisions_are_not_reused_after_reopening() {
     }
 }
 
-/// A copy of the file under a running store is what a power cut leaves on the disk.
+/// Simulates power loss by copying the database file while the store is open.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn acknowledged_writes_survive_a_power_cut() {
-    let (before, after) = (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
+    let (before, after) = (tempfile::tempdir().expect("a directory"), tempfile::tempdir().expect("a directory"));
     let store = Arc::new(open(before.path()));
     let writers: Vec<_> = (0..50)
         .map(|name| {
             let store = store.clone();
-            tokio::spawn(async move { store.write(record(name, None), NOW).await.expect("the store responds") })
+            tokio::spawn(async move { store.write(insert(name, None), NOW).await.expect("the store responds") })
         })
         .collect();
     for writer in writers {
@@ -117,30 +117,30 @@ async fn acknowledged_writes_survive_a_power_cut() {
 
 #[test]
 fn opening_a_locked_store_fails_with_an_explanation() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let first = open(folder.path());
-    let error = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
+    let dir = tempfile::tempdir().expect("a directory");
+    let first = open(dir.path());
+    let error = EmbeddedStore::open(dir.path()).err().expect("an error").to_string();
     assert!(error.contains("postern.redb"), "{error}");
     assert!(error.contains("another process has it open"), "{error}");
     drop(first);
-    open(folder.path());
+    open(dir.path());
 }
 
 #[test]
-fn missing_folder_or_invalid_file_fails_to_open() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let missing = EmbeddedStore::open(&folder.path().join("missing")).err().expect("an error").to_string();
+fn open_fails_on_missing_directory_or_invalid_file() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let missing = EmbeddedStore::open(&dir.path().join("missing")).err().expect("an error").to_string();
     assert!(missing.contains("cannot be opened"), "{missing}");
-    std::fs::write(folder.path().join("postern.redb"), vec![7; 8192]).expect("a file");
-    let garbage = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
+    std::fs::write(dir.path().join("postern.redb"), vec![7; 8192]).expect("a file");
+    let garbage = EmbeddedStore::open(dir.path()).err().expect("an error").to_string();
     assert!(garbage.contains("cannot be opened"), "{garbage}");
 }
 
 #[test]
 fn newer_layout_version_is_rejected() {
-    let folder = tempfile::tempdir().expect("a folder");
-    drop(open(folder.path()));
-    let path = folder.path().join("postern.redb");
+    let dir = tempfile::tempdir().expect("a directory");
+    drop(open(dir.path()));
+    let path = dir.path().join("postern.redb");
     let newer = redb::Database::open(&path).expect("a database");
     let write = newer.begin_write().expect("a write");
     write
@@ -150,27 +150,27 @@ fn newer_layout_version_is_rejected() {
         .expect("a version");
     write.commit().expect("a commit");
     drop(newer);
-    let error = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
+    let error = EmbeddedStore::open(dir.path()).err().expect("an error").to_string();
     assert!(error.contains("layout version 99"), "{error}");
 }
 
 #[cfg(unix)]
 #[test]
-fn only_its_owner_may_read_the_file() {
+fn data_file_has_mode_0600() {
     use std::os::unix::fs::PermissionsExt;
-    let folder = tempfile::tempdir().expect("a folder");
-    let _store = open(folder.path());
-    let mode = std::fs::metadata(folder.path().join("postern.redb")).expect("a file").permissions().mode();
+    let dir = tempfile::tempdir().expect("a directory");
+    let _store = open(dir.path());
+    let mode = std::fs::metadata(dir.path().join("postern.redb")).expect("a file").permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
 }
 
 #[tokio::test]
 async fn sweep_removes_only_expired_values() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     write_one_of_each(&store).await;
-    store.write(record("stays", None), NOW).await.expect("the store responds");
-    store.write(record("later", Some(NOW + MINUTE * 2)), NOW).await.expect("the store responds");
+    store.write(insert("stays", None), NOW).await.expect("the store responds");
+    store.write(insert("later", Some(NOW + MINUTE * 2)), NOW).await.expect("the store responds");
     assert_eq!(store.sweep(NOW + MINUTE - Duration::from_millis(1)).await.expect("the store responds"), 0);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 0);
@@ -188,10 +188,10 @@ async fn sweep_removes_only_expired_values() {
 
 #[tokio::test]
 async fn rewritten_record_is_swept_at_its_new_expiry() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     for expires_at in [Some(NOW + MINUTE), None, Some(NOW + MINUTE * 3)] {
-        let rewrite = Write { expect: Expect::Anything, ..record("a", expires_at) };
+        let rewrite = Write { expect: Expect::Anything, ..insert("a", expires_at) };
         store.write(rewrite, NOW).await.expect("the store responds");
     }
     assert_eq!(store.sweep(NOW + MINUTE * 2).await.expect("the store responds"), 0);
@@ -200,9 +200,9 @@ async fn rewritten_record_is_swept_at_its_new_expiry() {
 
 type Rows = redb::TableDefinition<'static, &'static [u8], &'static [u8]>;
 
-/// Shortens every row of a kind to three bytes.
-fn damage(folder: &Path, kind: u8) {
-    let database = redb::Database::open(folder.join("postern.redb")).expect("a database");
+/// Corrupts every row whose key starts with `kind`.
+fn corrupt_rows(dir: &Path, kind: u8) {
+    let database = redb::Database::open(dir.join("postern.redb")).expect("a database");
     let write = database.begin_write().expect("a write");
     {
         let mut rows = write.open_table(Rows::new("rows")).expect("rows");
@@ -222,13 +222,13 @@ fn damage(folder: &Path, kind: u8) {
 
 #[tokio::test]
 async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     store.enqueue(job(1), NOW).await.expect("the store responds");
     let id = store.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds").expect("a job").id;
     drop(store);
-    damage(folder.path(), b'j');
-    let store = open(folder.path());
+    corrupt_rows(dir.path(), b'j');
+    let store = open(dir.path());
     store.enqueue(job(2), NOW).await.expect("the store responds");
     assert_eq!(
         store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the second").value,
@@ -243,14 +243,14 @@ async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn corrupt_row_affects_only_its_own_key() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     write_one_of_each(&store).await;
     drop(store);
     for kind in [b'r', b'c', b'l', b'j'] {
-        damage(folder.path(), kind);
+        corrupt_rows(dir.path(), kind);
     }
-    let store = open(folder.path());
+    let store = open(dir.path());
     let (key, other) = (Key::new("slot", "name"), Key::new("slot", "other"));
     let policy = Policy {
         free_attempts: 9,
@@ -262,11 +262,11 @@ async fn corrupt_row_affects_only_its_own_key() {
         ttl: MINUTE,
     };
     let event = LogEntry { log: key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
-    let write = record("other", None).effects(SideEffects::event(Some(event)));
-    // Together, so that they share a commit.
-    let rewrite = Write { expect: Expect::Anything, ..record("third", None) };
+    let write = insert("other", None).effects(SideEffects::event(Some(event)));
+    // Runs the calls concurrently so that they are batched into one transaction.
+    let rewrite = Write { expect: Expect::Anything, ..insert("third", None) };
     let (error, attempt, done, third, taken) = tokio::join!(
-        store.write(record("name", None), NOW),
+        store.write(insert("name", None), NOW),
         store.attempt(&key, &policy, &other, NOW),
         store.write(write, NOW),
         store.write(rewrite, NOW),
@@ -285,11 +285,11 @@ async fn corrupt_row_affects_only_its_own_key() {
 
 #[tokio::test]
 async fn removed_or_replaced_data_file_is_reported_and_not_recreated() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let path = folder.path().join("postern.redb");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let path = dir.path().join("postern.redb");
+    let store = open(dir.path());
     assert_eq!(store.fatal_error(), None);
-    let moved_path = folder.path().join("aside");
+    let moved_path = dir.path().join("aside");
     std::fs::rename(&path, &moved_path).expect("a rename");
     let loss = store.fatal_error().expect("it is gone");
     assert!(loss.contains("removed"), "{loss}");
@@ -303,13 +303,13 @@ async fn removed_or_replaced_data_file_is_reported_and_not_recreated() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn compaction_shrinks_the_file_and_keeps_live_records() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
-    let size = || std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len();
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
+    let size = || std::fs::metadata(dir.path().join("postern.redb")).expect("a file").len();
     for name in 0..40 {
         let expires_at = (name >= 4).then_some(NOW + MINUTE);
         store
-            .write(Write { value: vec![7; 1 << 20], ..record(name, expires_at) }, NOW)
+            .write(Write { value: vec![7; 1 << 20], ..insert(name, expires_at) }, NOW)
             .await
             .expect("the store responds");
     }
@@ -321,17 +321,17 @@ async fn compaction_shrinks_the_file_and_keeps_live_records() {
     for name in 0..4 {
         assert!(store.load(&Key::new("slot", name), NOW).await.expect("the store responds").is_some(), "{name}");
     }
-    store.write(record("after", None), NOW).await.expect("the store responds");
+    store.write(insert("after", None), NOW).await.expect("the store responds");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn sweep_removes_a_large_backlog() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = Arc::new(open(folder.path()));
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = Arc::new(open(dir.path()));
     let writers: Vec<_> = (0..1_200)
         .map(|name| {
             let store = store.clone();
-            tokio::spawn(async move { store.write(record(name, Some(NOW + MINUTE)), NOW).await })
+            tokio::spawn(async move { store.write(insert(name, Some(NOW + MINUTE)), NOW).await })
         })
         .collect();
     for writer in writers {
@@ -342,8 +342,8 @@ async fn sweep_removes_a_large_backlog() {
 
 #[tokio::test]
 async fn file_reuses_the_space_of_expired_records() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = open(folder.path());
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
     let mut sizes = Vec::new();
     for round in 0..6 {
         let values = (0..5_000).map(|number| StoredValue {
@@ -352,7 +352,7 @@ async fn file_reuses_the_space_of_expired_records() {
         });
         store.import(values.collect(), NOW).await.expect("the import succeeds");
         assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5_000);
-        sizes.push(std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len());
+        sizes.push(std::fs::metadata(dir.path().join("postern.redb")).expect("a file").len());
     }
     assert!(sizes[2..].iter().all(|size| *size <= sizes[1]), "{sizes:?}");
 }

@@ -113,7 +113,7 @@ async fn rolled_back_delete_is_reapplied() {
 }
 
 #[tokio::test]
-async fn record_cannot_be_taken_again_after_a_rollback() {
+async fn consumed_record_stays_consumed_after_rollback() {
     let fixture = Fixture::new();
     fixture.write_ok(Expect::Absent, b"1").await;
     let snapshot = fixture.inner.snapshot();
@@ -152,7 +152,7 @@ async fn newer_write_by_another_process_is_kept() {
 }
 
 #[tokio::test]
-async fn lost_write_too_large_to_reapply_fails_reads_and_prevents_replay() {
+async fn rollback_of_oversized_write_causes_read_error_and_write_conflict() {
     let fixture = Fixture::new();
     let first = fixture.write_ok(Expect::Absent, b"1").await;
     let snapshot = fixture.inner.snapshot();

@@ -32,7 +32,7 @@ fn write(name: &str) -> Write {
     Write::new(Key::new("slot", name), Expect::Absent, b"value".to_vec(), None)
 }
 
-/// Every call of the port must fail; none may hang.
+/// Asserts that store calls fail instead of hanging.
 async fn assert_calls_fail(store: &RedisStore) {
     let count = Key::new("slot", "count");
     let calls = async {
@@ -64,7 +64,7 @@ async fn calls_fail_while_redis_is_down_and_succeed_after_restart() {
     wait_for_recovery(&store).await;
     let record = store.load(&Key::new("slot", "kept"), NOW).await.expect("the store responds");
     assert_eq!(record.expect("acknowledged writes are durable").value, b"value");
-    // Its scripts are gone with the old process.
+    // The restart cleared the Lua script cache, so this write must reload its script.
     assert!(matches!(store.write(write("new"), NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
 }
 
@@ -84,7 +84,7 @@ async fn calls_fail_while_redis_hangs_and_succeed_after_it_resumes() {
 
 /// A command whose reply was lost may have run, so a retry could count twice.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_attempt_is_counted_twice_over_an_outage() {
+async fn attempts_are_not_double_counted_during_an_outage() {
     let server = RedisServer::start();
     let store = connect(&server).await;
     let count = Key::new("slot", "count");
@@ -103,7 +103,7 @@ async fn no_attempt_is_counted_twice_over_an_outage() {
     assert!(matches!(attempt, Attempt::Allowed(n) if n <= calls), "{attempt:?} after {calls} calls");
 }
 
-/// A TCP proxy that can drop all traffic of one connection.
+/// A TCP proxy that can blackhole one connection.
 struct Proxy {
     url: String,
     accepted: Arc<AtomicUsize>,
@@ -137,7 +137,7 @@ impl Proxy {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_unresponsive_connection_replaces_the_whole_pool() {
+async fn pool_is_recreated_if_one_connection_hangs() {
     let server = RedisServer::start();
     let proxy = Proxy::to(&server).await;
     let store = RedisStore::connect(&proxy.url).await.expect("a connection");

@@ -25,7 +25,7 @@ const POLICY: Policy = Policy {
     ttl: Duration::from_hours(720),
 };
 
-/// One server for all tests here; each has a database of its own.
+/// Shared by the tests in this module. Each test uses a separate Redis database.
 static SERVER: LazyLock<RedisServer> = LazyLock::new(RedisServer::start);
 
 async fn empty_store() -> RedisStore {
@@ -138,8 +138,8 @@ async fn writes_are_visible_to_other_instances() {
 #[tokio::test]
 async fn primary_is_discovered_through_sentinel() {
     let server = RedisServer::start();
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("sentinel.conf");
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("sentinel.conf");
     std::fs::write(&file, format!("sentinel monitor mymaster 127.0.0.1 {} 1\n", server.port())).expect("a file");
     let sentinel = RedisServer::start_sentinel(&file);
     let url = format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName=mymaster", sentinel.port());
@@ -235,14 +235,14 @@ async fn fake_redis(version: &'static str) -> String {
 }
 
 #[tokio::test]
-async fn redis_before_6_2_is_refused_at_start() {
+async fn redis_older_than_6_2_is_rejected_at_startup() {
     let error = connect_error(&fake_redis("6.0.16").await).await;
     assert!(error.contains("6.0.16") && error.contains("6.2"), "{error}");
     RedisStore::connect(&fake_redis("6.2.0").await).await.expect("a connection");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn redis_that_starts_after_postern_is_waited_for() {
+async fn startup_waits_for_redis_to_become_available() {
     let mut server = RedisServer::start_with(&["--requirepass", "s3cret"]);
     let address = format!("redis://:s3cret@127.0.0.1:{}", server.port());
     let wrong = format!("redis://:wrong@127.0.0.1:{}", server.port());
@@ -276,7 +276,7 @@ async fn ping_fails_if_redis_is_full_or_may_evict() {
 }
 
 #[tokio::test]
-async fn two_portals_with_prefixes_of_their_own_share_a_redis() {
+async fn stores_with_different_key_prefixes_are_isolated() {
     let server = RedisServer::start();
     let open = async |prefix: &str| {
         let settings = RedisSettings { prefix: prefix.to_owned(), ..RedisSettings::default() };

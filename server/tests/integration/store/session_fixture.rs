@@ -1,4 +1,4 @@
-//! Session store fixtures for both backends, with a stopped clock.
+//! Session store fixtures for both backends, with a manual clock.
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ impl Backend {
     pub fn dump(&self) -> Vec<u8> {
         match self {
             Self::Redis(server) => server.dump(),
-            Self::Embedded(folder) => std::fs::read(folder.path().join("postern.redb")).expect("the file"),
+            Self::Embedded(dir) => std::fs::read(dir.path().join("postern.redb")).expect("the file"),
         }
     }
 }
@@ -57,7 +57,7 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
     Fixture { sessions: Arc::new(sessions()), service, clock, backend: Arc::new(backend) }
 }
 
-/// Redis holds nothing but the sessions.
+/// Returns a fixture that stores sessions in Redis and everything else in memory.
 pub async fn on_redis() -> Fixture {
     let server = RedisServer::start();
     let redis = RedisStore::connect(&server.url()).await.expect("a connection");
@@ -65,8 +65,8 @@ pub async fn on_redis() -> Fixture {
 }
 
 pub async fn on_both_stores(test: impl AsyncFn(Fixture)) {
-    let folder = tempfile::tempdir().expect("a folder");
-    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a store"));
-    test(fixture(store, None, Backend::Embedded(folder)).await).await;
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = Arc::new(EmbeddedStore::open(dir.path()).expect("a store"));
+    test(fixture(store, None, Backend::Embedded(dir)).await).await;
     test(on_redis().await).await;
 }

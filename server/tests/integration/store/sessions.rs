@@ -32,7 +32,7 @@ async fn load_value(fixture: &Fixture, id: &Id) -> Option<Value> {
 }
 
 #[tokio::test]
-async fn session_loads_until_it_expires_by_the_application_clock() {
+async fn session_expiry_uses_the_application_clock() {
     on_both_stores(async |fixture| {
         let mut record = record(&fixture.clock);
         fixture.sessions.create(&mut record).await.expect("the store responds");
@@ -82,17 +82,17 @@ async fn exactly_one_concurrent_delete_succeeds() {
         let mut record = record(&fixture.clock);
         fixture.sessions.create(&mut record).await.expect("the store responds");
         let id = record.id;
-        let racers: Vec<_> = (0..50)
+        let tasks: Vec<_> = (0..50)
             .map(|_| {
                 let sessions = fixture.sessions.clone();
                 tokio::spawn(async move { sessions.remove(&id).await })
             })
             .collect();
-        let mut done = 0;
-        for racer in racers {
-            done += usize::from(racer.await.expect("no racer panics").expect("the store responds"));
+        let mut deleted_count = 0;
+        for task in tasks {
+            deleted_count += usize::from(task.await.expect("no racer panics").expect("the store responds"));
         }
-        assert_eq!(done, 1);
+        assert_eq!(deleted_count, 1);
     })
     .await;
 }
@@ -102,16 +102,16 @@ async fn saves_racing_a_delete_do_not_recreate_the_session() {
     on_both_stores(async |fixture| {
         let mut record = record(&fixture.clock);
         fixture.sessions.create(&mut record).await.expect("the store responds");
-        let racers: Vec<_> = (0..50)
-            .map(|racer| {
+        let tasks: Vec<_> = (0..50)
+            .map(|task| {
                 let (sessions, record) = (fixture.sessions.clone(), record.clone());
                 tokio::spawn(async move {
-                    if racer == 25 { sessions.delete(&record.id).await } else { sessions.save(&record).await }
+                    if task == 25 { sessions.delete(&record.id).await } else { sessions.save(&record).await }
                 })
             })
             .collect();
-        for racer in racers {
-            racer.await.expect("no racer panics").expect("the store responds");
+        for task in tasks {
+            task.await.expect("no racer panics").expect("the store responds");
         }
         assert_eq!(load_value(&fixture, &record.id).await, None);
     })
@@ -136,7 +136,7 @@ async fn colliding_session_id_is_regenerated() {
 }
 
 #[tokio::test]
-async fn record_moved_to_another_key_does_not_decrypt() {
+async fn session_moved_to_another_redis_key_fails_to_decrypt() {
     let fixture = on_redis().await;
     let Backend::Redis(server) = &*fixture.backend else { panic!("not on Redis") };
     let (mut first, mut second) = (record(&fixture.clock), record(&fixture.clock));
@@ -168,7 +168,7 @@ async fn request(fixture: &Fixture, ids: &[Id]) -> CurrentSession {
     fixture.service.clone().load(&cookie_header(ids), Network::LOCAL).await.expect("a store")
 }
 
-/// Returns the id in the cookie that the response sets, if it sets one.
+/// Commits the session and returns the session id from `Set-Cookie`, if any.
 async fn commit(session: CurrentSession) -> Option<Id> {
     let mut headers = HeaderMap::new();
     session.commit(&Method::POST, &mut headers).await.expect("a store");
@@ -188,7 +188,7 @@ async fn elevated_request(fixture: &Fixture, id: Id) -> CurrentSession {
     session
 }
 
-async fn stored(fixture: &Fixture, id: Id) -> Option<Session> {
+async fn load_session(fixture: &Fixture, id: Id) -> Option<Session> {
     request(fixture, &[id]).await.visit().map(|visit| visit.session)
 }
 
@@ -206,7 +206,7 @@ async fn id_rotation_does_not_extend_the_session() {
             id = commit(elevated_request(&fixture, id).await).await.expect("a new id");
             fixture.clock.advance(HOUR / 12);
         }
-        assert_eq!(stored(&fixture, id).await, None);
+        assert_eq!(load_session(&fixture, id).await, None);
     })
     .await;
 }
@@ -216,9 +216,9 @@ async fn old_session_id_is_valid_until_rotation_commits() {
     on_both_stores(async |fixture| {
         let old = begin(&fixture).await;
         let request = elevated_request(&fixture, old).await;
-        let session = stored(&fixture, old).await.expect("a crash here loses nothing");
+        let session = load_session(&fixture, old).await.expect("a crash here loses nothing");
         let new = commit(request).await.expect("a new id");
-        assert_eq!((stored(&fixture, old).await, stored(&fixture, new).await), (None, Some(session)));
+        assert_eq!((load_session(&fixture, old).await, load_session(&fixture, new).await), (None, Some(session)));
     })
     .await;
 }
@@ -229,8 +229,8 @@ async fn concurrent_rotations_yield_one_session_and_one_cookie() {
         let old = begin(&fixture).await;
         let (one, other) = (elevated_request(&fixture, old).await, elevated_request(&fixture, old).await);
         let (one, other) = tokio::join!(commit(one), commit(other));
-        assert!(stored(&fixture, one.xor(other).expect("exactly one cookie")).await.is_some());
-        assert_eq!(stored(&fixture, old).await, None);
+        assert!(load_session(&fixture, one.xor(other).expect("exactly one cookie")).await.is_some());
+        assert_eq!(load_session(&fixture, old).await, None);
         assert_record_count(&fixture, "1");
     })
     .await;
@@ -249,10 +249,10 @@ async fn rotation_does_not_revive_an_ended_session() {
 }
 
 #[tokio::test]
-async fn changing_the_holder_rotates_the_id() {
+async fn session_id_is_rotated_when_the_user_changes() {
     on_both_stores(async |fixture| {
         let id = begin(&fixture).await;
-        let session = stored(&fixture, id).await.expect("a session");
+        let session = load_session(&fixture, id).await.expect("a session");
         for (holder, rotates) in [(session.holder, false), ([1; 16].into(), true)] {
             let request = request(&fixture, &[id]).await;
             request.update(&Session { holder, ..session.clone() }).await.expect("an update");
@@ -263,6 +263,6 @@ async fn changing_the_holder_rotates_the_id() {
 }
 
 #[tokio::test]
-async fn duplicate_session_cookies_count_once() {
+async fn identical_session_cookies_are_deduplicated() {
     assert_eq!(on_redis().await.service.ids(&cookie_header(&[7, 7, 7, 7, 9].map(Id))), [Id(7), Id(9)]);
 }

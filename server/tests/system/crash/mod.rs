@@ -26,7 +26,7 @@ struct TestApp {
     postern: Process,
     redis: Option<RedisServer>,
     visitors: Arc<AtomicUsize>,
-    /// Steps that were acknowledged.
+    /// The number of acknowledged requests.
     steps: Arc<AtomicUsize>,
 }
 
@@ -63,7 +63,7 @@ impl TestApp {
         testkit::wait::until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
     }
 
-    /// Runs visitors in sequence until stopped or a response is lost. Returns all of them.
+    /// Runs visitors one at a time until `stop` is set or a response is lost. Returns every visitor that ran.
     fn worker(&self, first: Visitor, stop: Arc<AtomicBool>) -> impl Future<Output = Vec<Visitor>> + Send + use<> {
         let (browser, next_number, steps) = (self.browser(), Arc::clone(&self.visitors), Arc::clone(&self.steps));
         async move {
@@ -85,7 +85,7 @@ impl TestApp {
     }
 }
 
-/// Kills repeatedly under load and verifies the acknowledged writes after each restart.
+/// Repeatedly kills the server under load and verifies the acknowledged writes after each restart.
 async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
     let seed = std::env::var("POSTERN_KILL_SEED").ok().and_then(|seed| seed.parse().ok());
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
@@ -99,7 +99,7 @@ async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
         let stop = Arc::new(AtomicBool::new(false));
         let mut workers: JoinSet<_> = active.drain(..).map(|visitor| app.worker(visitor, Arc::clone(&stop))).collect();
         let kill_threshold = app.steps.load(Ordering::Relaxed) + rng.usize(STEPS_BEFORE_KILL);
-        // Each worker holds `stop` until it ends.
+        // Each worker holds a clone of `stop`, so a reference count of 1 means that all have exited.
         let is_loaded = async || app.steps.load(Ordering::Relaxed) >= kill_threshold || Arc::strong_count(&stop) == 1;
         testkit::wait::until("a load", is_loaded).await;
         // Randomises the time of the kill; this does not wait for a condition.
@@ -137,11 +137,11 @@ fn assert_enough_load(totals: Totals) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn nothing_acknowledged_is_lost_and_no_code_is_reusable_when_postern_is_killed() {
+async fn server_crash_causes_no_data_loss_or_code_reuse() {
     assert_enough_load(kill_and_verify(None).await);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn nothing_acknowledged_is_lost_and_no_code_is_reusable_when_redis_and_postern_are_killed() {
+async fn redis_or_server_crash_causes_no_data_loss_or_code_reuse() {
     assert_enough_load(kill_and_verify(Some(RedisServer::start_durable())).await);
 }

@@ -26,11 +26,11 @@ use tokio::task::JoinSet;
 
 const ORIGIN: &str = "http://localhost:3000";
 /// The default number of users. `POSTERN_ROTATED` overrides it.
-const USERS: usize = 1_000;
+const USER_COUNT: usize = 1_000;
 /// Every nth user has used a code before the rotation.
 const USED_CODE_INTERVAL: usize = 10;
 const CONCURRENCY: usize = 8;
-/// How often the rotation is killed after it has moved some records.
+/// The number of times the server is killed mid-rotation.
 const INTERRUPTIONS: usize = 2;
 /// The number of store writes before a rotation moves the first user.
 const SETUP_WRITES: u64 = 5;
@@ -38,8 +38,8 @@ const SETUP_WRITES: u64 = 5;
 struct User {
     id: SubjectId,
     phone: Phone,
-    /// A code that was accepted.
-    used: Option<String>,
+    /// A TOTP code that was used before the rotation.
+    used_code: Option<String>,
 }
 
 /// The server, and a second instance if the store is Redis.
@@ -55,7 +55,7 @@ struct TestApp {
 struct ClientRecords {
     users: usize,
     /// The ids of the keys that encrypt the records.
-    sealed_by: BTreeSet<Vec<u8>>,
+    encryption_key_ids: BTreeSet<Vec<u8>>,
 }
 
 impl TestApp {
@@ -73,37 +73,37 @@ impl TestApp {
         Self { postern: Process::start(&settings), second, mail, _redis: redis }
     }
 
-    /// Creates a client. Also returns the id in its record keys.
+    /// Registers an API client. Also returns the client id used in its store keys.
     async fn service(&mut self, address: &str) -> (Service, String) {
-        let program = Browser::program(self.postern.address, ORIGIN);
-        let service = Service::of(&program, &self.mail, address).await;
-        let line: Value = serde_json::from_str(&self.postern.line_with("\"activated\"")).expect("JSON");
+        let api_client = Browser::api_client(self.postern.address, ORIGIN);
+        let service = Service::register(&api_client, &self.mail, address).await;
+        let line: Value = serde_json::from_str(&self.postern.wait_for_line("\"activated\"")).expect("JSON");
         (service, line["client"].as_str().expect("a client").to_owned())
     }
 
     /// Opens the client service directly. With the embedded store, the portal must be stopped.
     async fn clients(&self) -> Clients {
-        app::portal(&self.postern.config()).await.expect("a portal").clients.clone()
+        app::open_for_command(&self.postern.config()).await.expect("a portal").clients.clone()
     }
 }
 
-/// How often a process has written to its store.
-async fn writes(metrics: SocketAddr) -> u64 {
-    Scrape::of(metrics).await.sum("postern_store_duration_seconds_count", &[("operation", "write")])
+/// Returns the server's store write count.
+async fn write_count(metrics: SocketAddr) -> u64 {
+    Scrape::fetch(metrics).await.sum("postern_store_duration_seconds_count", &[("operation", "write")])
 }
 
 async fn client_records(store: &dyn Store, client: &str) -> ClientRecords {
-    let (now, mut sealed_by, mut users) = (SystemClock.now(), BTreeSet::new(), 0);
+    let (now, mut encryption_key_ids, mut users) = (SystemClock.now(), BTreeSet::new(), 0);
     for kind in ["totp", "keys", "credential"] {
         let name = format!("{kind}/{client}");
         for slot in store.slots(&name, now).await.expect("the store responds") {
             let key = Key::new(slot, &name);
             let Some(stored) = store.load(&key, now).await.expect("the store responds") else { continue };
-            sealed_by.insert(stored.value[1..5].to_vec());
+            encryption_key_ids.insert(stored.value[1..5].to_vec());
             users += usize::from(kind == "totp");
         }
     }
-    ClientRecords { users, sealed_by }
+    ClientRecords { users, encryption_key_ids }
 }
 
 fn unix_time() -> u64 {
@@ -140,12 +140,12 @@ async fn create_users(clients: Clients, service: &Service, count: usize) -> Vec<
         async move {
             let enrolment = caller.begin_totp(Setting::default(), None, None).await.expect("a user");
             let phone = Phone::scan(enrolment.provisioning.uri.expose());
-            let used = (number.is_multiple_of(USED_CODE_INTERVAL)).then(|| phone.code_at(unix_time()));
-            if let Some(used) = &used {
-                let code = used.parse().expect("a code");
+            let used_code = (number.is_multiple_of(USED_CODE_INTERVAL)).then(|| phone.code_at(unix_time()));
+            if let Some(used_code) = &used_code {
+                let code = used_code.parse().expect("a code");
                 caller.verify_totp(&enrolment.id, &code).await.expect("it passes");
             }
-            User { id: enrolment.id, phone, used }
+            User { id: enrolment.id, phone, used_code }
         }
     })
     .await
@@ -158,8 +158,8 @@ async fn assert_users_intact(service: &Service, users: Vec<User>) {
         let (mut service, users) = (service.clone(), Arc::clone(&users));
         async move {
             let user = &users[number];
-            if let Some(used) = &user.used {
-                assert_eq!(validate(&mut service, user, used).await, 401, "a code passes twice");
+            if let Some(used_code) = &user.used_code {
+                assert_eq!(validate(&mut service, user, used_code).await, 401, "a code passes twice");
             }
             // The code of the next time step is valid and newer than any used one.
             let next = user.phone.code_at(unix_time() + 30);
@@ -169,29 +169,32 @@ async fn assert_users_intact(service: &Service, users: Vec<User>) {
     .await;
 }
 
-/// Starts the rotation and kills the server, up to [`INTERRUPTIONS`] times with records moved.
-async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), names: (&str, &str), users: usize) {
+/// Starts a rotation and kills the server partway through, up to [`INTERRUPTIONS`] times.
+async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), client_ids: (&str, &str), users: usize) {
     let seed = std::env::var("POSTERN_KILL_SEED").ok().and_then(|seed| seed.parse().ok());
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
     // Shown when the test fails.
     println!("POSTERN_KILL_SEED={seed}");
     let (mut rng, mut interruptions) = (Rng::with_seed(seed), 0);
-    // Moving a user takes a write at least, so that many are left to move after each of the kills.
+    // Migrating a user takes at least one write, so this bound leaves users unmigrated after every kill.
     let max_writes = u64::try_from(users / (2 * INTERRUPTIONS)).expect("a number");
     while interruptions < INTERRUPTIONS {
         let (mut caller, to) = (old.with_new_connections(), new.clone());
         let metrics = app.postern.metrics();
-        let kill_threshold = writes(metrics).await + rng.u64(SETUP_WRITES..max_writes);
+        let kill_threshold = write_count(metrics).await + rng.u64(SETUP_WRITES..max_writes);
         let rotating = tokio::spawn(async move { caller.try_rotate_to(&to).await });
-        wait::until("records to be moved", async || rotating.is_finished() || writes(metrics).await >= kill_threshold)
-            .await;
+        wait::until("records to be moved", async || {
+            rotating.is_finished() || write_count(metrics).await >= kill_threshold
+        })
+        .await;
         app.postern.kill();
         if rotating.await.expect("no panic").is_some() {
             app.postern.start_again();
             break;
         }
         let store = app.postern.store().await;
-        let (source, target) = (client_records(&*store, names.0).await, client_records(&*store, names.1).await);
+        let (source, target) =
+            (client_records(&*store, client_ids.0).await, client_records(&*store, client_ids.1).await);
         drop(store);
         println!("killed with {} users at the source, {} at the target", source.users, target.users);
         assert!(source.users + target.users >= users, "{source:?} {target:?}");
@@ -208,25 +211,25 @@ async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), na
     assert!(interruptions > 0, "it was never interrupted: more users are needed");
 }
 
-/// Asserts that `count` users without a used code validate with the new credentials, whether moved yet or not.
+/// Asserts that the new credentials work for `count` users, whether or not they have been migrated yet.
 async fn assert_sample_validates(service: &mut Service, users: &[User], count: usize) {
-    for user in users.iter().filter(|user| user.used.is_none()).take(count) {
+    for user in users.iter().filter(|user| user.used_code.is_none()).take(count) {
         let code = user.phone.code_at(unix_time());
         assert_eq!(validate(service, user, &code).await, 200, "{} fails with the new credentials", user.id);
     }
 }
 
-/// The target of a rotation that was killed is rotated only after the rotation was called again and finished.
+/// Checks that an interrupted API key rotation from A to B must complete before B can be rotated to C.
 async fn check_chained_rotation(redis: Option<RedisServer>) {
-    const USERS: usize = 200;
+    const USER_COUNT: usize = 200;
     let mut app = TestApp::open(redis).await;
     let (old, from) = app.service("ada@example.org").await;
     let (new, to) = app.service("bob@example.org").await;
     let (third, _) = app.service("eve@example.org").await;
     app.postern.kill();
-    let users = create_users(app.clients().await, &old, USERS).await;
+    let users = create_users(app.clients().await, &old, USER_COUNT).await;
     app.postern.start_again();
-    rotate_and_kill(&mut app, (&old, &new), (&from, &to), USERS).await;
+    rotate_and_kill(&mut app, (&old, &new), (&from, &to), USER_COUNT).await;
 
     let (mut old, mut new, third) =
         (old.with_new_connections(), new.with_new_connections(), third.with_new_connections());
@@ -235,22 +238,22 @@ async fn check_chained_rotation(redis: Option<RedisServer>) {
     let finished = old.rotate_to(&new).await.expect(200);
     assert_eq!((&finished["totpIncomplete"], &finished["webauthnIncomplete"]), (&json!(0), &json!(0)));
     let chained = new.rotate_to(&third).await.expect(200);
-    assert_eq!(chained["totpComplete"], json!(USERS));
+    assert_eq!(chained["totpComplete"], json!(USER_COUNT));
     assert_users_intact(&third, users).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn interrupted_rotation_blocks_rotating_its_target_on_the_embedded_store() {
+async fn unfinished_api_key_rotation_blocks_chained_rotation_on_embedded_store() {
     check_chained_rotation(None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn interrupted_rotation_blocks_rotating_its_target_on_redis() {
+async fn unfinished_api_key_rotation_blocks_chained_rotation_on_redis() {
     check_chained_rotation(Some(RedisServer::start())).await;
 }
 
 async fn check_resumed_rotation(redis: Option<RedisServer>) {
-    let count = std::env::var("POSTERN_ROTATED").ok().and_then(|count| count.parse().ok()).unwrap_or(USERS);
+    let count = std::env::var("POSTERN_ROTATED").ok().and_then(|count| count.parse().ok()).unwrap_or(USER_COUNT);
     let mut app = TestApp::open(redis).await;
     let (old, from) = app.service("ada@example.org").await;
     let (new, to) = app.service("bob@example.org").await;
@@ -259,7 +262,7 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
     let users = create_users(app.clients().await, &old, count).await;
     println!("{count} users after {:?}", started_at.elapsed());
     let before = client_records(&*app.postern.store().await, &from).await;
-    assert_eq!((before.users, before.sealed_by.len()), (count, 1));
+    assert_eq!((before.users, before.encryption_key_ids.len()), (count, 1));
     app.postern.start_again();
     rotate_and_kill(&mut app, (&old, &new), (&from, &to), count).await;
 
@@ -276,8 +279,11 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
     app.postern.kill();
     let store = app.postern.store().await;
     let (source, target) = (client_records(&*store, &from).await, client_records(&*store, &to).await);
-    assert_eq!((source.users, source.sealed_by.len(), target.users), (0, 0, count));
-    assert!(target.sealed_by.is_disjoint(&before.sealed_by), "something is still sealed under the old secret");
+    assert_eq!((source.users, source.encryption_key_ids.len(), target.users), (0, 0, count));
+    assert!(
+        target.encryption_key_ids.is_disjoint(&before.encryption_key_ids),
+        "something is still sealed under the old secret"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]

@@ -8,15 +8,15 @@ use serde_json::{Value, json};
 use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 
-/// The number of HOTP codes that a visitor uses under load. The rest are for the checks after a kill.
+/// The number of HOTP codes that each visitor uses under load, excluding the post-crash checks.
 const CODES_PER_VISITOR: usize = 12;
-const CODES: u64 = 400;
-/// Consecutive wrong codes allowed before throttling, minus one that a kill may have left counted.
+const PRECOMPUTED_CODE_COUNT: u64 = 400;
+/// One below the throttling threshold, because a request interrupted by a crash may count as a failure.
 const FREE_ATTEMPTS: usize = 4;
 
 const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// The request that got no response, so that its outcome is unknown.
+/// The request that was in flight during a crash. Its outcome is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum InFlight {
     None,
@@ -36,7 +36,7 @@ pub struct Visitor {
     browser: Browser,
     network: String,
     hotp_codes: Option<Vec<String>>,
-    /// The first HOTP counter that is not known to be used.
+    /// The next HOTP counter, based on acknowledged responses.
     next_counter: usize,
     hotp_confirmed: bool,
     totp_app: Option<Phone>,
@@ -54,7 +54,7 @@ pub struct Visitor {
     session_lost: bool,
 }
 
-/// Sums over all visitors.
+/// Counts summed over all visitors.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Totals {
     pub accepted: usize,
@@ -125,7 +125,7 @@ impl Visitor {
         let Some(codes) = &self.hotp_codes else {
             let body = json!({ "digits": 8, "initial_count": 0 });
             let enrolment = self.send_tracked(InFlight::Begin, Method::POST, "/hotp", body, 201).await;
-            self.hotp_codes = enrolment.as_ref().map(|enrolment| phone(enrolment).first_codes(CODES));
+            self.hotp_codes = enrolment.as_ref().map(|enrolment| phone(enrolment).first_codes(PRECOMPUTED_CODE_COUNT));
             return enrolment.is_some();
         };
         if self.hotp_confirmed && self.next_counter >= 3 && self.totp_used.len() < 2 {
@@ -151,9 +151,9 @@ impl Visitor {
             self.totp_app = enrolment.as_ref().map(phone);
             return enrolment.is_some();
         };
-        let (in_flight, ahead) =
+        let (in_flight, offset_secs) =
             if self.totp_confirmed { (InFlight::VerifyTotp, 30) } else { (InFlight::ConfirmTotp, 0) };
-        let otp = totp_app.code_at(unix_time() + ahead);
+        let otp = totp_app.code_at(unix_time() + offset_secs);
         self.totp_last_sent.clone_from(&otp);
         let verified = self.send_tracked(in_flight, Method::POST, "/totp/verify", json!({ "otp": otp }), 200).await;
         let Some(verified) = verified else { return false };
@@ -181,7 +181,7 @@ impl Visitor {
         }
     }
 
-    /// After a restart: everything acknowledged is there, and nothing is accepted a second time.
+    /// Asserts after a restart that acknowledged writes survived and that used codes are rejected.
     pub async fn check(&mut self, totals: &mut Totals) {
         self.browser = self.browser.with_new_connections();
         let in_flight = std::mem::replace(&mut self.in_flight, InFlight::None);

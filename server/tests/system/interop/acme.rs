@@ -12,17 +12,17 @@ use testkit::smtp::SmtpServer;
 use crate::interop::{ChildGuard, curl};
 
 /// Pebble and its DNS server.
-struct Authority {
-    folder: TempDir,
+struct CertificateAuthority {
+    dir: TempDir,
     directory: u16,
     _running: [ChildGuard; 2],
 }
 
-impl Authority {
+impl CertificateAuthority {
     /// Starts a CA that validates HTTP-01 and TLS-ALPN-01 challenges at these ports.
     fn start([http, tls]: [u16; 2], validity_secs: u64) -> Self {
-        let folder = tempfile::tempdir().expect("a folder");
-        let path = |name: &str| folder.path().join(name).to_str().expect("a path").to_owned();
+        let dir = tempfile::tempdir().expect("a directory");
+        let path = |name: &str| dir.path().join(name).to_str().expect("a path").to_owned();
         let CertifiedKey { cert, signing_key } =
             generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
         std::fs::write(path("authority.pem"), cert.pem()).expect("a file");
@@ -44,18 +44,18 @@ impl Authority {
         );
         let mut pebble = Command::new("pebble");
         pebble.args(["-config", &path("pebble.json"), "-dnsserver", &dns]).env("PEBBLE_VA_NOSLEEP", "1");
-        // Clients have to try again after a refused nonce (RFC 8555 6.5).
+        // Clients must retry after a `badNonce` error (RFC 8555 §6.5).
         let pebble = ChildGuard::start(pebble.env("PEBBLE_WFE_NONCEREJECT", "5"));
         let root = curl(&["--cacert", &path("authority.pem"), &format!("https://localhost:{management}/roots/0")]);
         std::fs::write(path("root.pem"), root).expect("a file");
-        Self { folder, directory, _running: [dns_server, pebble] }
+        Self { dir, directory, _running: [dns_server, pebble] }
     }
 
     fn path(&self, name: &str) -> String {
-        self.folder.path().join(name).to_str().expect("a path").to_owned()
+        self.dir.path().join(name).to_str().expect("a path").to_owned()
     }
 
-    /// Starts a portal that orders its certificate here.
+    /// Starts a portal that orders its certificate from this CA.
     fn start_portal(&self, port: Option<u16>, settings: &[(&str, &str)]) -> Process {
         let mut process = Process::new(&[
             ("POSTERN_MASTER_KEY", MASTER_KEY),
@@ -76,7 +76,7 @@ impl Authority {
         process
     }
 
-    /// Asserts that a portal uses a certificate of this authority.
+    /// Asserts that the portal serves a certificate issued by this CA.
     fn assert_issued(&self, portal: &Process) {
         let port = portal.address.port();
         let resolve = format!("mfa.example.org:{port}:127.0.0.1");
@@ -86,10 +86,10 @@ impl Authority {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_instance_orders_the_certificate_and_all_of_them_use_it() {
+async fn acme_certificate_is_shared_between_instances() {
     let (http, mail, redis) = (free_port(), SmtpServer::start().await, RedisServer::start());
-    let authority = Authority::start([http, 1], 90 * 86_400);
-    // The authority reaches the first one only, whichever of them orders.
+    let authority = CertificateAuthority::start([http, 1], 90 * 86_400);
+    // The CA can reach only the first instance, regardless of which instance places the order.
     let instances = [http, free_port()].map(|port| {
         let redirect = format!("127.0.0.1:{port}");
         authority.start_portal(
@@ -102,7 +102,7 @@ async fn one_instance_orders_the_certificate_and_all_of_them_use_it() {
         )
     });
     for mut instance in instances {
-        instance.line_with("new certificate");
+        instance.wait_for_line("new certificate");
         authority.assert_issued(&instance);
     }
 }
@@ -110,9 +110,9 @@ async fn one_instance_orders_the_certificate_and_all_of_them_use_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn certificate_is_issued_with_tls_alpn_and_renewed_before_expiry() {
     let (https, mail) = (free_port(), SmtpServer::start().await);
-    let authority = Authority::start([1, https], 12);
+    let authority = CertificateAuthority::start([1, https], 12);
     let mut portal = authority.start_portal(Some(https), &[("POSTERN_SMTP_URL", &mail.url())]);
-    let [first, second] = [(); 2].map(|()| portal.line_with("new certificate"));
+    let [first, second] = [(); 2].map(|()| portal.wait_for_line("new certificate"));
     assert_ne!(first, second);
     authority.assert_issued(&portal);
 }

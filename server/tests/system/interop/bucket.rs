@@ -1,4 +1,4 @@
-//! Backups and their journal in a bucket of an S3 server.
+//! Uploading backups and the journal to an S3 bucket.
 
 use std::collections::BTreeMap;
 use std::process::Command;
@@ -13,7 +13,7 @@ use tokio::net::TcpListener;
 
 use crate::interop::{ChildGuard, curl, tool};
 
-/// Returns names and sizes from a list of objects.
+/// Parses object names and sizes from a `ListObjectsV2` response.
 fn objects(list: &str) -> BTreeMap<String, u64> {
     let member = |object: &str, name: &str| {
         let (_, rest) = object.split_once(&format!("<{name}>")).expect("a member");
@@ -23,7 +23,7 @@ fn objects(list: &str) -> BTreeMap<String, u64> {
     objects.map(|object| (member(object, "Key"), member(object, "Size").parse().expect("a number"))).collect()
 }
 
-/// Returns a portal that copies its backups, and the file with its secret key.
+/// Starts a portal that uploads backups to `server`. Also returns the AWS secret key file.
 fn start_with_bucket(server: &str) -> (Process, NamedTempFile) {
     let key = NamedTempFile::new().expect("a file");
     std::fs::write(key.path(), "secret\n").expect("written");
@@ -41,7 +41,7 @@ fn start_with_bucket(server: &str) -> (Process, NamedTempFile) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn bucket_that_refuses_a_file_is_reported() {
+async fn rejected_s3_upload_is_logged() {
     let empty =
         r#"<ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Name>company</Name></ListBucketResult>"#;
     let router = Router::new().route("/company", get(empty)).fallback(StatusCode::FORBIDDEN);
@@ -49,7 +49,7 @@ async fn bucket_that_refuses_a_file_is_reported() {
     let server = format!("http://{}", listener.local_addr().expect("bound"));
     tokio::spawn(async move { axum::serve(listener, router).await });
     let (mut portal, _key) = start_with_bucket(&server);
-    portal.line_with("backups cannot be copied");
+    portal.wait_for_line("backups cannot be copied");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -61,9 +61,9 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
     let bucket = format!("{server}/company");
     curl(&["--request", "PUT", &bucket]);
     let (mut process, _key) = start_with_bucket(&server);
-    process.line_with("backups copied");
+    process.wait_for_line("backups copied");
     let files =
-        std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|entry| entry.expect("a file"));
+        std::fs::read_dir(process.data_dir().join("backups")).expect("a directory").map(|entry| entry.expect("a file"));
     let files = files
         .map(|file| (format!("mfa/{}", file.file_name().to_string_lossy()), file.metadata().expect("a size").len()));
     let copied = objects(&curl(&[&format!("{bucket}?list-type=2")]));

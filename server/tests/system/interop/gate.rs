@@ -85,7 +85,7 @@ async fn echo(stream: TcpStream) -> Option<()> {
 pub struct Proxy {
     pub address: SocketAddr,
     _running: ChildGuard,
-    _folder: TempDir,
+    _dir: TempDir,
 }
 
 /// Reads a file in `deploy/gate` and substitutes the portal's address.
@@ -106,28 +106,28 @@ pub fn nginx_config(http: &str) -> String {
     )
 }
 
-pub fn nginx_command(program: &Path, folder: &Path) -> Command {
+pub fn nginx_command(program: &Path, dir: &Path) -> Command {
     let mut command = Command::new(program);
-    command.arg("-p").arg(folder).args(["-e", "stderr", "-c", "nginx.conf"]);
+    command.arg("-p").arg(dir).args(["-e", "stderr", "-c", "nginx.conf"]);
     command
 }
 
 impl Proxy {
-    /// Writes files into a new folder, starts the command and waits until it listens.
+    /// Writes files into a new directory, starts the command and waits until it listens.
     pub async fn start(
         files: &[(&str, String)],
         address: SocketAddr,
         make_command: impl FnOnce(&Path) -> Command,
     ) -> Self {
-        let folder = tempfile::tempdir().expect("a folder");
+        let dir = tempfile::tempdir().expect("a directory");
         for (name, text) in files {
-            std::fs::write(folder.path().join(name), text).expect("written");
+            std::fs::write(dir.path().join(name), text).expect("written");
         }
-        let mut command = make_command(folder.path());
-        command.env("HOME", folder.path()).env("XDG_CONFIG_HOME", folder.path()).env("XDG_DATA_HOME", folder.path());
+        let mut command = make_command(dir.path());
+        command.env("HOME", dir.path()).env("XDG_CONFIG_HOME", dir.path()).env("XDG_DATA_HOME", dir.path());
         let running = ChildGuard::start(&mut command);
         testkit::wait::until("the program listens", async || TcpStream::connect(address).await.is_ok()).await;
-        Self { address, _running: running, _folder: folder }
+        Self { address, _running: running, _dir: dir }
     }
 
     pub async fn nginx(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
@@ -145,13 +145,13 @@ impl Proxy {
             ("server.conf", deploy_file("nginx-server.conf", portal)),
             ("location.conf", deploy_file("nginx-location.conf", portal)),
         ];
-        Self::start(&files, address, |folder| nginx_command(program, folder)).await
+        Self::start(&files, address, |dir| nginx_command(program, dir)).await
     }
 
     async fn caddy(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let site = |host: &str| {
-            // Caddy sorts directives, and the gate has to run before both of these.
+            // Caddy reorders directives. Forward auth must run before both `handle` and `reverse_proxy`.
             let routes = format!("handle /x {{\nreverse_proxy {application}\n}}\nreverse_proxy {application}");
             format!("http://{host}:{} {{\n{routes}\nimport postern-gate\n}}\n", address.port())
         };
@@ -159,9 +159,9 @@ impl Proxy {
             "{{\n\tadmin off\n\tauto_https off\n\tlog {{\n\t\tlevel ERROR\n\t}}\n}}\nimport gate\n{}",
             HOSTS.map(site).concat()
         );
-        Self::start(&[("Caddyfile", main), ("gate", deploy_file("Caddyfile", portal))], address, |folder| {
+        Self::start(&[("Caddyfile", main), ("gate", deploy_file("Caddyfile", portal))], address, |dir| {
             let mut command = Command::new(program);
-            command.args(["run", "--adapter", "caddyfile", "--config", "Caddyfile"]).current_dir(folder);
+            command.args(["run", "--adapter", "caddyfile", "--config", "Caddyfile"]).current_dir(dir);
             command
         })
         .await
@@ -177,16 +177,16 @@ impl Proxy {
         let service = format!("{{ loadBalancer: {{ servers: [ {{ url: \"http://{application}\" }} ] }} }}");
         let routes = format!("http:\n  routers: {{ app: {router} }}\n  services: {{ app: {service} }}\n");
         let gate = deploy_file("traefik.yml", portal);
-        let proxy = Self::start(&[("traefik.yml", main)], address, |folder| {
-            std::fs::create_dir(folder.join("dynamic")).expect("a folder");
-            std::fs::write(folder.join("dynamic/routes.yml"), routes).expect("written");
-            std::fs::write(folder.join("dynamic/gate.yml"), gate).expect("written");
+        let proxy = Self::start(&[("traefik.yml", main)], address, |dir| {
+            std::fs::create_dir(dir.join("dynamic")).expect("a directory");
+            std::fs::write(dir.join("dynamic/routes.yml"), routes).expect("written");
+            std::fs::write(dir.join("dynamic/gate.yml"), gate).expect("written");
             let mut command = Command::new(tool("bin/traefik"));
-            command.arg("--configfile=traefik.yml").current_dir(folder);
+            command.arg("--configfile=traefik.yml").current_dir(dir);
             command
         })
         .await;
-        // It listens before it has read its routes.
+        // Traefik starts listening before it has loaded its routes.
         while proxy.send("GET /", &[], "").await.status == 404 {}
         proxy
     }
@@ -198,9 +198,9 @@ impl Proxy {
         let main = main.replace("127.0.0.1:8080", &application.to_string());
         let main = main.replace("-i wiki.example.org", &format!("-i {}", HOSTS.join(" ")));
         let files = [("haproxy.cfg", main), ("haproxy.lua", deploy_file("haproxy.lua", portal))];
-        Self::start(&files, address, |folder| {
+        Self::start(&files, address, |dir| {
             let mut command = Command::new("/usr/sbin/haproxy");
-            command.args(["-db", "-q", "-f", "haproxy.cfg"]).current_dir(folder);
+            command.args(["-db", "-q", "-f", "haproxy.cfg"]).current_dir(dir);
             command
         })
         .await
@@ -233,7 +233,7 @@ pub struct Response {
 }
 
 impl Response {
-    /// Returns the values of a header that the application got, under any of its spellings.
+    /// Returns the header values that the upstream application received, treating `_` and `-` as equal.
     pub fn header(&self, name: &str) -> Vec<&str> {
         let headers = self.echoed["headers"].as_array().into_iter().flatten();
         let matching = headers.filter(|header| header[0].as_str().is_some_and(|key| key.replace('_', "-") == name));
@@ -281,7 +281,7 @@ pub async fn sign_in(app: &TestApp, proxy: &Proxy) -> (Browser, String) {
     let page = browser.open(&gate_path).await;
     let before = app.mail.received().len();
     let page = browser.submit(&page, "/forms/sign-in/send", &[("address", ADA)]).await;
-    let code = app.code_of_email(before + 1).await;
+    let code = app.wait_for_email_code(before + 1).await;
     browser.submit(&page, "/forms/sign-in/check", &[("code", &code)]).await;
     let page = browser.open(&gate_path).await;
     let address = page.attribute("main a", "href").expect("a link");
@@ -327,14 +327,17 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
             &SPOOFED_IDENTITY,
             &[&SPOOFED_FORWARDING[..], &[ACCEPT_HTML]].concat(),
         ] {
-            let refused = proxy.send(line, headers, "").await;
-            // Traefik normalises the path for itself, the gate and the application.
-            let is_public = refused.echoed["line"] == "GET /public HTTP/1.1";
-            assert!(is_public || !refused.reached_the_application(), "{line} {headers:?}: {refused:?}");
-            assert!(is_public || (302..405).contains(&refused.status) || refused.status == 400, "{line}: {refused:?}");
+            let rejected = proxy.send(line, headers, "").await;
+            // Traefik normalises the path before routing, forward auth and proxying.
+            let is_public = rejected.echoed["line"] == "GET /public HTTP/1.1";
+            assert!(is_public || !rejected.reached_the_application(), "{line} {headers:?}: {rejected:?}");
+            assert!(
+                is_public || (302..405).contains(&rejected.status) || rejected.status == 400,
+                "{line}: {rejected:?}"
+            );
         }
     }
-    // The host of the request line decides, not the one of the header.
+    // The host in an absolute request target overrides the `Host` header.
     let absolute = proxy.send("GET http://wiki.example.org/x", &["Host: public.example.org"], "").await;
     assert!(!absolute.reached_the_application(), "{absolute:?}");
 
@@ -368,17 +371,17 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
     let long = format!("Cookie: long={}", "x".repeat(6_000));
     let response = proxy.send("GET /x", &[&long, &gate_cookie], "").await;
     assert_eq!((response.status, response.header("cookie")), (200, vec![&long["Cookie: ".len()..]]));
-    // The example of RFC 6455 1.3.
+    // The sample handshake from RFC 6455 §1.3.
     let socket = ["Upgrade: websocket", "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=="];
     let allowed = proxy.send("GET /socket", &[&socket[..], &["Connection: Upgrade", &gate_cookie]].concat(), "").await;
     assert_eq!(allowed.status, 101, "{allowed:?}");
-    let refused =
+    let rejected =
         proxy.send("GET /socket", &[&socket[..], &["Connection: close, Upgrade", ACCEPT_HTML]].concat(), "").await;
-    assert_eq!(refused.status, 401, "{refused:?}");
+    assert_eq!(rejected.status, 401, "{rejected:?}");
 
     crate::interop::gate_smuggling::check_smuggling(proxy, &gate_cookie).await;
     crate::interop::gate_domains::check_other_domain(proxy, &mut browser).await;
-    crate::interop::gate_programs::check_app_password(proxy, &mut browser, &gate_cookie).await;
+    crate::interop::gate_app_passwords::check_app_password(proxy, &mut browser, &gate_cookie).await;
     // Signing out invalidates the gate cookie.
     browser.open("/account").await;
     browser.post_form("/forms/sign-out", &[]).await;

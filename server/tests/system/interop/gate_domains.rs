@@ -1,4 +1,4 @@
-//! An application below another domain than the portal's, behind real reverse proxies.
+//! Cross-domain forward auth with real reverse proxies.
 
 use crate::interop::gate::{ACCEPT_HTML, ADA, Proxy, Response};
 use testkit::browser::Browser;
@@ -15,7 +15,7 @@ impl Response {
     }
 }
 
-/// Gets the cookie for the other domain, for a browser that is signed in to the portal.
+/// Checks that a signed-in browser obtains a forward auth cookie for a second domain.
 pub async fn check_other_domain(proxy: &Proxy, browser: &mut Browser) {
     let shop = format!("Host: shop.example.net:{}", proxy.address.port());
     let (location, state_cookie) = proxy.send("GET /x", &[ACCEPT_HTML, &shop], "").await.redirect_and_cookie();

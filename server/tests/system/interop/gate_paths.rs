@@ -12,17 +12,17 @@ use testkit::redis::free_port;
 use crate::interop::gate::{DEBIAN_NGINX, Proxy, nginx_command, nginx_config, portal};
 use crate::interop::scripts_dir;
 
-const PATHS: usize = 40_000;
+const PATH_COUNT: usize = 40_000;
 const KNOWN_BYPASSES: [&str; 3] = ["/;%2fx/admin", "//x/admin", "/\\x/admin"];
-const NAMES: &str = "admin admin admin public public public x x .. . ADMIN %61dmin %70ublic %EF%BD%81dmin %2e%2e";
+const SEGMENTS: &str = "admin admin admin public public public x x .. . ADMIN %61dmin %70ublic %EF%BD%81dmin %2e%2e";
 const NOISE: &str = "/ / // \\ ; ; ;x . .. %2e %2f %2F %5c %3b %3f %23 %25 %252e %252f %00 %09 %0a %20 + : @ ? # % \
                      %c0%ae %u002e %C3%BC %C2%A0 %EF%BC%8F %E2%80%A5 \u{fc}";
 
 fn generate_paths() -> BTreeSet<String> {
     let mut rng = fastrand::Rng::with_seed(1);
-    let [names, noise] = [NAMES, NOISE].map(|list| list.split(' ').collect::<Vec<_>>());
+    let [names, noise] = [SEGMENTS, NOISE].map(|list| list.split(' ').collect::<Vec<_>>());
     let mut paths = BTreeSet::from(KNOWN_BYPASSES.map(str::to_owned));
-    while paths.len() < PATHS {
+    while paths.len() < PATH_COUNT {
         let mut parts: Vec<_> = (0..rng.u8(1..=3)).flat_map(|_| ["/", names[rng.usize(..names.len())]]).collect();
         for _ in 0..rng.u8(0..=2) {
             parts.insert(rng.usize(1..=parts.len()), noise[rng.usize(..noise.len())]);
@@ -34,9 +34,9 @@ fn generate_paths() -> BTreeSet<String> {
 
 async fn start_script(program: &str, options: &[&str], script: &str) -> Proxy {
     let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
-    Proxy::start(&[], address, |folder| {
+    Proxy::start(&[], address, |dir| {
         let mut command = Command::new(program);
-        command.args(options).arg(scripts_dir().join(script)).arg(address.port().to_string()).current_dir(folder);
+        command.args(options).arg(scripts_dir().join(script)).arg(address.port().to_string()).current_dir(dir);
         command
     })
     .await
@@ -64,10 +64,10 @@ async fn start_nginx() -> Proxy {
     let locations = [("~ ^/admin(/|$)", "admin"), ("~ ^/public(/|$)", "public"), ("/", "other")]
         .map(|(pattern, area)| format!("location {pattern} {{ add_header Area {area}; return 200; }}"));
     let config = nginx_config(&format!("server {{ listen {address}; {} }}", locations.concat()));
-    Proxy::start(&[("nginx.conf", config)], address, |folder| nginx_command(DEBIAN_NGINX.as_ref(), folder)).await
+    Proxy::start(&[("nginx.conf", config)], address, |dir| nginx_command(DEBIAN_NGINX.as_ref(), dir)).await
 }
 
-/// Returns the areas that a server routes a path to; none if it rejects the request.
+/// Returns the `Area` response headers, which show how `path` was routed. Empty if the request was rejected.
 async fn route(server: SocketAddr, path: &str) -> Vec<String> {
     let request = format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
     let response = raw(server, request.as_bytes()).await;
@@ -84,10 +84,14 @@ async fn fuzzed_public_paths_never_reach_a_protected_area() {
     };
     // The first host protects only /admin, the second everything but /public.
     let (outside_admin, inside_public) = (public_paths("public.example.org"), public_paths("wiki.example.org"));
-    println!("{PATHS} paths: {} allowed outside /admin, {} inside /public", outside_admin.len(), inside_public.len());
+    println!(
+        "{PATH_COUNT} paths: {} allowed outside /admin, {} inside /public",
+        outside_admin.len(),
+        inside_public.len()
+    );
     assert!(inside_public.len() > 200, "too few paths are allowed to show anything");
 
-    // A sample of the other paths shows that the generator produces real attacks.
+    // Also sends a sample of denied paths, to confirm that the generator produces working attacks.
     let sent: BTreeSet<_> = paths.iter().step_by(10).chain(outside_admin.union(&inside_public).copied()).collect();
     println!("{} paths are sent to each server", sent.len());
 

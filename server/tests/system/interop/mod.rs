@@ -4,9 +4,9 @@
 mod acme;
 mod bucket;
 mod gate;
+mod gate_app_passwords;
 mod gate_domains;
 mod gate_paths;
-mod gate_programs;
 mod gate_smuggling;
 mod open2fa;
 mod serverless_mfa;
@@ -46,13 +46,13 @@ impl ChildGuard {
 
 impl Drop for ChildGuard {
     fn drop(&mut self) {
-        // It may have ended already.
+        // The process may have exited already.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
 }
 
-/// Returns the body that curl gets.
+/// Runs curl and returns the response body.
 fn curl(args: &[&str]) -> String {
     let mut curl = Command::new("curl");
     curl.args(["--silent", "--show-error", "--fail", "--retry-connrefused", "--retry", "60"]).args(args);
@@ -77,13 +77,13 @@ fn two_processes(redis: &RedisServer, mail: &SmtpServer) -> [Process; 2] {
 async fn quorum_with_age_and_curl_yields_the_same_code_as_oathtool() {
     let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
     let [first, second] = two_processes(&redis, &mail);
-    let folder = tempfile::tempdir().expect("a folder");
+    let dir = tempfile::tempdir().expect("a directory");
     let status = Command::new("bash")
         .arg(scripts_dir().join("custodians.sh"))
         .env("FIRST", first.address.to_string())
         .env("SECOND", second.address.to_string())
         .env("HOST", "localhost:3000")
-        .current_dir(folder.path())
+        .current_dir(dir.path())
         .status();
     assert!(
         status.expect("bash is installed").success(),

@@ -12,9 +12,9 @@ use testkit::redis::RedisServer;
 
 use crate::interop::tool;
 
-const SHOP: &str = "JBSWY3DPEHPK3PXP";
-const BANK: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
-const GAME: &str = "MFRGGZDFMZTWQ2LKMFRGGZDFMZTWQ2LK";
+const SHOP_SECRET: &str = "JBSWY3DPEHPK3PXP";
+const BANK_SECRET: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+const GAME_SECRET: &str = "MFRGGZDFMZTWQ2LKMFRGGZDFMZTWQ2LK";
 
 /// The user hash of an unrelated vault in Postern's native format.
 const OTHER_ID: &str = "7xK3pQmB2nVtRz9cWyHd4e";
@@ -29,7 +29,7 @@ struct Device<'p> {
 
 impl<'p> Device<'p> {
     fn new(program: &'p Path, process: &Process, uuid: Option<&str>) -> Self {
-        let home = tempfile::tempdir().expect("a folder");
+        let home = tempfile::tempdir().expect("a directory");
         let api = format!("{}/api/v1/vault", process.origin());
         Self { home, program, api, uuid: uuid.map(str::to_owned) }
     }
@@ -93,20 +93,20 @@ async fn open2fa_cli_syncs_a_vault_between_two_devices() {
     let uuid = phone.generated_uuid();
     let laptop = Device::new(&program, &second, Some(&uuid));
     assert!(!laptop.run(&["remote", "pull"]).status.success(), "there is nothing yet");
-    for (key, name) in [(SHOP, "Shop"), (BANK, "Bank")] {
+    for (key, name) in [(SHOP_SECRET, "Shop"), (BANK_SECRET, "Bank")] {
         phone.run_ok(&["add", key, name]);
     }
     assert!(phone.run_ok(&["remote", "push"]).contains("Pushed 2 secret(s)"));
     assert!(phone.run_ok(&["remote", "push"]).contains("Pushed 2 secret(s)"), "pushing is idempotent");
-    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
+    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK_SECRET), ("Shop", SHOP_SECRET)]));
 
     laptop.run_ok(&["remote", "pull"]);
-    assert_eq!(laptop.list_secrets(&["list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
-    laptop.run_ok(&["add", GAME, "Game"]);
+    assert_eq!(laptop.list_secrets(&["list", "-s"]), pairs(&[("Bank", BANK_SECRET), ("Shop", SHOP_SECRET)]));
+    laptop.run_ok(&["add", GAME_SECRET, "Game"]);
     assert!(laptop.run_ok(&["remote", "push"]).contains("Pushed 3 secret(s)"));
-    assert!(laptop.run_ok(&["remote", "delete", SHOP]).contains("Deleted 1 secret(s)"));
-    assert!(laptop.run_ok(&["remote", "delete", SHOP]).contains("Deleted 0 secret(s)"), "already deleted");
-    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Game", GAME)]));
+    assert!(laptop.run_ok(&["remote", "delete", SHOP_SECRET]).contains("Deleted 1 secret(s)"));
+    assert!(laptop.run_ok(&["remote", "delete", SHOP_SECRET]).contains("Deleted 0 secret(s)"), "already deleted");
+    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK_SECRET), ("Game", GAME_SECRET)]));
     phone.run_ok(&["remote", "pull"]);
     assert_eq!(phone.list_secrets(&["list", "-s"]).len(), 3);
     assert!(phone.run_ok(&["remote", "info", "-s"]).contains("Remote Secrets: 2"));

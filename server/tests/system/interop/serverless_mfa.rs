@@ -23,33 +23,33 @@ const OTHER_SECRET: &str = "1ED18444-7238-410B-A536-D6C15A3C";
 const ORIGIN: &str = "https://login.shop.example";
 const APP_ID: &str = "https://login.shop.example/app-id.json";
 
-/// A folder with an export of each table, and a file with the secret.
+/// A directory containing the DynamoDB table exports and the API secret.
 struct Tables {
-    folder: TempDir,
+    dir: TempDir,
     key: &'static str,
 }
 
 impl Tables {
     fn write(key: &'static str, secret: &str, records: &Value) -> Self {
-        let folder = tempfile::tempdir().expect("a folder");
+        let dir = tempfile::tempdir().expect("a directory");
         let mut records = records.clone();
         records["key"] = key.into();
         records["secret"] = secret.into();
         records["email"] = "ops@shop.example".into();
-        std::fs::write(folder.path().join("records"), records.to_string()).expect("a file");
-        std::fs::write(folder.path().join("secret"), format!("{secret}\n")).expect("a file");
-        let records = std::fs::File::open(folder.path().join("records")).expect("a file");
+        std::fs::write(dir.path().join("records"), records.to_string()).expect("a file");
+        std::fs::write(dir.path().join("secret"), format!("{secret}\n")).expect("a file");
+        let records = std::fs::File::open(dir.path().join("records")).expect("a file");
         let status = Command::new("node")
             .arg(scripts_dir().join("serverless_mfa.mjs"))
-            .current_dir(folder.path())
+            .current_dir(dir.path())
             .stdin(records)
             .status();
         assert!(status.expect("node is installed").success());
-        Self { folder, key }
+        Self { dir, key }
     }
 
     fn path(&self, name: &str) -> String {
-        self.folder.path().join(name).to_string_lossy().into_owned()
+        self.dir.path().join(name).to_string_lossy().into_owned()
     }
 
     /// Returns a `postern clients import` command for all tables.
@@ -61,7 +61,7 @@ impl Tables {
     }
 }
 
-fn report(command: &mut Command) -> Value {
+fn run_json(command: &mut Command) -> Value {
     let output = command.output().expect("the binary is built");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).expect("JSON")
@@ -105,7 +105,7 @@ async fn killed_import_of_1000_users_completes_on_retry() {
     first.wait().expect("an exit status");
     assert_eq!(progress, "500 of 1000 users\n");
 
-    let summary = report(&mut tables.import(&postern));
+    let summary = run_json(&mut tables.import(&postern));
     let number = |name: &str| summary[name].as_u64().expect(name);
     assert_eq!(number("totp") + number("webauthn") + number("existing"), 1000, "{summary}");
     assert!(number("existing") >= 500 && number("of_other_keys") == 1, "{summary}");
@@ -120,7 +120,7 @@ async fn killed_import_of_1000_users_completes_on_retry() {
     }
 }
 
-/// The security keys of the broker's users.
+/// The test users' security keys.
 struct Authenticators {
     key: Authenticator,
     synced: Authenticator,
@@ -149,7 +149,7 @@ impl Authenticators {
         }
     }
 
-    /// A credential as the Go service's library writes it today.
+    /// Serialises a credential in the Go WebAuthn library's current format.
     fn credential(key: &Authenticator) -> Value {
         let client_data = json!({ "type": "webauthn.create", "challenge": "", "origin": ORIGIN }).to_string();
         json!({
@@ -161,7 +161,7 @@ impl Authenticators {
         })
     }
 
-    /// A credential in the format of the library's early versions.
+    /// Serialises a credential in the Go WebAuthn library's legacy format.
     fn old_credential(key: &Authenticator) -> Value {
         json!({
             "ID": BASE64.encode(&key.id), "PublicKey": BASE64.encode(&cose_key(key)), "AttestationType": "none",
@@ -170,7 +170,7 @@ impl Authenticators {
     }
 }
 
-/// A `COSE_Key` with its members in no order, as the first versions of the Go service stored them.
+/// Encodes a `COSE_Key` in non-canonical order, as early versions of the Go service did.
 fn cose_key(key: &Authenticator) -> Vec<u8> {
     let point = point(key);
     let before_x = [0xa5, 0x03, 0x26, 0x20, 0x01, 0x01, 0x02, 0x21, 0x58, 0x20];
@@ -193,7 +193,11 @@ fn spawn_broker(postern: &Process) -> Child {
 fn idp_id_broker_requests_work_for_imported_and_new_users() {
     let mut authenticators = Authenticators {
         key: Authenticator { count: 3, ..Authenticator::new(1) },
-        synced: Authenticator { counts: false, backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(2) },
+        synced: Authenticator {
+            increments_counter: false,
+            backup: BACKUP_ELIGIBLE | BACKED_UP,
+            ..Authenticator::new(2)
+        },
         token: U2fToken::new(3),
         new: Authenticator::new(4),
     };
@@ -211,7 +215,7 @@ fn idp_id_broker_requests_work_for_imported_and_new_users() {
         }),
     );
     let postern = Process::start(&[]);
-    let summary = report(&mut tables.import(&postern));
+    let summary = run_json(&mut tables.import(&postern));
     assert_eq!(
         (&summary["totp"], &summary["webauthn"], &summary["without_factor"]),
         (&json!(1), &json!(3), &json!(1)),
@@ -230,11 +234,12 @@ fn idp_id_broker_requests_work_for_imported_and_new_users() {
 
     // The users can be exported and imported into another portal.
     let secret = tables.path("secret");
-    let pair = ["--api-key", OTHER_KEY, "--secret-file", &secret];
-    let exported = postern.command(&["clients", "export"]).args(pair).output().expect("the binary is built");
+    let credential_args = ["--api-key", OTHER_KEY, "--secret-file", &secret];
+    let exported = postern.command(&["clients", "export"]).args(credential_args).output().expect("the binary is built");
     std::fs::write(tables.path("users.jsonl"), exported.stdout).expect("a file");
     let other = Process::start(&[]);
-    let import = |command: &mut Command| report(command.args(pair).args(["--json", &tables.path("users.jsonl")]));
+    let import =
+        |command: &mut Command| run_json(command.args(credential_args).args(["--json", &tables.path("users.jsonl")]));
     let summary = import(&mut other.command(&["clients", "import"]));
     assert_eq!(
         (&summary["totp"], &summary["webauthn"], &summary["unread"]),

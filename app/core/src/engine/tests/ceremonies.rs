@@ -1,4 +1,4 @@
-//! Tests the storage of WebAuthn and U2F ceremonies, and attempts at security keys.
+//! Tests for WebAuthn and U2F ceremony storage and security key attempts.
 
 use super::*;
 use crate::engine::ceremony::CeremonyKind::{Authentication, Registration, U2fAuthentication, U2fRegistration};
@@ -6,13 +6,13 @@ use crate::engine::ceremony::{KeyAttempt, begin_key_attempt, store, take};
 use crate::model::KeyResponseError;
 use crate::rules::limits::CEREMONY_LIFETIME;
 
-/// Begins an attempt that only key 1 may answer.
+/// Begins an attempt for which only security key 1 is eligible.
 async fn begin(context: &Context) -> Result<KeyAttempt<u8>> {
     begin_key_attempt(context, ("ada", Authentication), "hash", |key| key.credential_id == [1], NOW).await
 }
 
 #[tokio::test]
-async fn ceremony_is_found_once_and_only_by_its_slot_kind_and_challenge() {
+async fn ceremony_is_single_use_and_bound_to_user_kind_and_challenge() {
     let records = Context::new(&[]).await.records;
     let kinds = [Registration, Authentication, U2fRegistration, U2fAuthentication];
     for (number, kind) in (0_u8..).zip(kinds) {
@@ -37,7 +37,7 @@ async fn expired_ceremony_is_not_found() {
 }
 
 #[tokio::test]
-async fn more_than_60_challenges_in_one_slot_are_rate_limited() {
+async fn challenges_are_rate_limited_per_user() {
     let records = Context::new(&[]).await.records;
     let request = |slot| store(&records, (slot, Registration), "hash", &7_u8, NOW);
     for _ in 0..60 {

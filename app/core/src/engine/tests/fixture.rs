@@ -1,4 +1,4 @@
-//! A verification context, a kind of factor and a store with injected faults, for the tests of the engine.
+//! Engine test fixtures: verification contexts, a fake factor and a fault-injecting store.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -15,12 +15,12 @@ use crate::seal::Sealer;
 use crate::testing::{MemoryStore, SeededEntropy};
 
 pub const NOW: Timestamp = Timestamp::from_secs(1_000_000);
-pub const WAIT: Duration = Duration::from_secs(30);
+pub const BACKOFF: Duration = Duration::from_secs(30);
 pub const HOLDER_TTL: Duration = Duration::from_hours(1);
 pub const CODE: FactorKind = FactorKind::new("single-code");
 pub const HINT: Hint = Hint::Clock { ahead_secs: 60 };
 
-/// A kind of factor that accepts one code once. Its state is the code, followed by `!` after it was used.
+/// A fake factor with one single-use code. Its state is the code, with `!` appended once used.
 struct SingleCode;
 
 impl Factor for SingleCode {
@@ -92,7 +92,7 @@ pub fn internal_error<T>(result: Result<T>) -> InternalError {
     }
 }
 
-/// A store in memory whose operations fail on request.
+/// An in-memory store with fault injection.
 #[derive(Default)]
 pub struct FaultyStore {
     inner: MemoryStore,
@@ -132,7 +132,7 @@ impl port::StoreDecorator for FaultyStore {
     }
 }
 
-/// A context with the trait's default hooks. The third failure in a row starts a wait, and the fourth a lockout.
+/// A context with the default hooks. Backoff starts at the third consecutive failure, and lockout at the fourth.
 pub struct Context {
     pub store: Arc<FaultyStore>,
     pub records: Records,
@@ -143,7 +143,7 @@ pub struct Context {
 }
 
 impl Context {
-    /// Stores a holder with these factors.
+    /// Stores a user with these factors.
     pub async fn new(factors: &[FactorRecord]) -> Self {
         let store = Arc::<FaultyStore>::default();
         let sealer = Arc::new(Sealer::with_key(&Secret::new([1; 32])));
@@ -187,7 +187,7 @@ impl VerificationContext for Context {
     }
 
     fn policy(&self, _: Timestamp) -> Policy {
-        Policy { free_attempts: 3, first_wait: WAIT, blocked_at: 4, ..crate::rules::limits::FACTOR }
+        Policy { free_attempts: 3, first_wait: BACKOFF, blocked_at: 4, ..crate::rules::limits::FACTOR }
     }
 
     fn expires_at(&self, _: &Holder, now: Timestamp) -> Option<Timestamp> {
@@ -205,16 +205,15 @@ impl VerificationContext for Context {
     }
 }
 
-/// A context that overrides the hooks: it lifts lockouts, excludes factor 9, and collects
-/// reports to the owner.
+/// A context whose hooks lift lockouts, exclude factor 9 and record notifications.
 pub struct HookedContext {
     pub inner: Context,
-    pub reports: Mutex<Vec<String>>,
+    pub notifications: Mutex<Vec<String>>,
 }
 
 impl HookedContext {
     pub async fn new(factors: &[FactorRecord]) -> Self {
-        Self { inner: Context::new(factors).await, reports: Mutex::default() }
+        Self { inner: Context::new(factors).await, notifications: Mutex::default() }
     }
 }
 
@@ -258,7 +257,7 @@ impl VerificationContext for HookedContext {
     }
 
     async fn on_cloned_key(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
-        self.reports.lock().expect("a lock").push(format!("{name} cloned"));
+        self.notifications.lock().expect("a lock").push(format!("{name} cloned"));
         Ok(self.inner.store.ping().await?)
     }
 
@@ -269,7 +268,7 @@ impl VerificationContext for HookedContext {
         notice: Notice,
         _: Timestamp,
     ) -> Result<(), InternalError> {
-        self.reports.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
+        self.notifications.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
         Ok(self.inner.store.ping().await?)
     }
 
@@ -278,7 +277,7 @@ impl VerificationContext for HookedContext {
     }
 }
 
-/// Submits the code of [`code`]`(number)`.
+/// Submits `number` as a six-digit code.
 pub async fn submit<C: VerificationContext>(
     context: &C,
     number: u8,
@@ -288,7 +287,7 @@ pub async fn submit<C: VerificationContext>(
         .await
 }
 
-/// Submits an assertion of [`key`]`(number)` with the signature counter `count`.
+/// Submits an assertion from security key `number` with signature counter `count`.
 pub async fn submit_assertion<C: VerificationContext>(
     context: &C,
     number: u8,

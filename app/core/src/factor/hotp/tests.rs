@@ -1,13 +1,13 @@
-//! HOTP against the published codes (RFC 4226) and the rules of this portal.
+//! HOTP tests: RFC 4226 test vectors, replay protection and resynchronisation.
 
 use super::*;
 
-/// Counters whose codes, by the secret of RFC 4226, have leading zeros.
-const ZEROS: [(u64, &str, &str); 3] =
+/// Counters whose codes have leading zeros with the RFC 4226 test secret.
+const LEADING_ZERO_VECTORS: [(u64, &str, &str); 3] =
     [(36, "003784", "64003784"), (44, "000152", "01000152"), (62, "005080", "47005080")];
 
 /// Counters that do not fit into 31, 32 or 53 bits, with codes computed by oathtool.
-const LARGE: [(u64, &str, &str); 5] = [
+const LARGE_COUNTER_VECTORS: [(u64, &str, &str); 5] = [
     (1 << 31, "197202", "04197202"),
     (1 << 32, "999456", "55999456"),
     (1 << 53, "860690", "86860690"),
@@ -33,7 +33,7 @@ fn code(text: &str) -> Code {
     text.parse().expect("a code")
 }
 
-fn code_of(state: &State, counter: u64) -> String {
+fn code_at(state: &State, counter: u64) -> String {
     state.key.code(counter).expose().clone()
 }
 
@@ -41,8 +41,8 @@ fn now() -> Timestamp {
     Timestamp::from_secs(0)
 }
 
-fn verify(state: &State, answer: &str) -> Verdict {
-    Hotp.verify(&state.write(), &Submission::Code(&code(answer)), now()).expect("a readable state")
+fn verify(state: &State, input: &str) -> Verdict {
+    Hotp.verify(&state.write(), &Submission::Code(&code(input)), now()).expect("a readable state")
 }
 
 fn verify_pair(state: &State, first: &str, second: &str) -> Verdict {
@@ -76,7 +76,7 @@ fn restore_invalidates_codes_within_the_look_ahead() {
 }
 
 #[test]
-fn published_codes_are_accepted_in_order_and_once() {
+fn rfc_test_vectors_are_accepted_and_single_use() {
     let mut state = state_at(0);
     for (counter, published) in (0..).zip(RFC_CODES) {
         assert_eq!(state.counter, counter);
@@ -88,7 +88,7 @@ fn published_codes_are_accepted_in_order_and_once() {
 
 #[test]
 fn leading_zeros_are_significant_and_large_counters_do_not_overflow() {
-    for (counter, six, eight) in ZEROS.into_iter().chain(LARGE) {
+    for (counter, six, eight) in LEADING_ZERO_VECTORS.into_iter().chain(LARGE_COUNTER_VECTORS) {
         let state = state_at(counter);
         assert_eq!(accepted(verify(&state, six)).counter, counter + 1, "{counter}");
         let long = State { key: OathKey { digits: 8, ..state.key.clone() }, ..state };
@@ -103,17 +103,17 @@ fn only_codes_within_the_look_ahead_are_accepted() {
         for next in [20, 1 << 31, 1 << 53] {
             let state = with_look_ahead(state_at(next), threshold);
             for ahead in 0..=threshold {
-                let after = accepted(verify(&state, &code_of(&state, next + ahead)));
+                let after = accepted(verify(&state, &code_at(&state, next + ahead)));
                 assert_eq!(after.counter, next + ahead + 1);
             }
-            assert_wrong(&verify(&state, &code_of(&state, next + threshold + 1)));
-            assert_wrong(&verify(&state, &code_of(&state, next - REPLAY_WINDOW - 1)));
+            assert_wrong(&verify(&state, &code_at(&state, next + threshold + 1)));
+            assert_wrong(&verify(&state, &code_at(&state, next - REPLAY_WINDOW - 1)));
         }
     }
 }
 
 #[test]
-fn skipped_code_is_refused_as_replayed() {
+fn skipped_code_is_rejected_as_replayed() {
     let state = accepted(verify(&state_at(0), RFC_CODES[4]));
     for skipped in &RFC_CODES[..5] {
         assert_replayed(&verify(&state, skipped));
@@ -126,8 +126,8 @@ fn skipped_code_is_refused_as_replayed() {
 fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
     for (first, second) in [(103_424, 103_427), (2_386, 2_394)] {
         let mut state = state_at(first);
-        let shared = code_of(&state, first);
-        assert_eq!(code_of(&state, second), shared);
+        let shared = code_at(&state, first);
+        assert_eq!(code_at(&state, second), shared);
         state = accepted(verify(&state, &shared));
         assert_eq!(state.counter, first + 1, "the counter stays in sync");
         while state.counter <= second {
@@ -136,73 +136,73 @@ fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
             if counter == second {
                 break;
             }
-            state = accepted(verify(&state, &code_of(&state, counter)));
+            state = accepted(verify(&state, &code_at(&state, counter)));
         }
-        let next = code_of(&state, second + 1);
+        let next = code_at(&state, second + 1);
         assert_eq!(accepted(verify(&state, &next)).counter, second + 2, "the next code is accepted");
     }
 }
 
 #[test]
-fn last_counters_neither_overflow_nor_are_accepted_twice() {
+fn maximum_counter_does_not_overflow_or_allow_replay() {
     let last = u64::MAX;
     let state = state_at(last - 1);
-    let exhausted = accepted(verify(&state, &code_of(&state, last - 1)));
+    let exhausted = accepted(verify(&state, &code_at(&state, last - 1)));
     assert_eq!(exhausted.counter, last);
-    assert_replayed(&verify(&exhausted, &code_of(&exhausted, last - 1)));
+    assert_replayed(&verify(&exhausted, &code_at(&exhausted, last - 1)));
     for _ in 0..2 {
-        assert_wrong(&verify(&exhausted, &code_of(&exhausted, last)));
-        assert_wrong(&verify_pair(&exhausted, &code_of(&exhausted, last), &code_of(&exhausted, 0)));
+        assert_wrong(&verify(&exhausted, &code_at(&exhausted, last)));
+        assert_wrong(&verify_pair(&exhausted, &code_at(&exhausted, last), &code_at(&exhausted, 0)));
     }
     let near_max = state_at(last - 3);
     assert_eq!(
-        accepted(verify_pair(&near_max, &code_of(&near_max, last - 3), &code_of(&near_max, last - 2))).counter,
+        accepted(verify_pair(&near_max, &code_at(&near_max, last - 3), &code_at(&near_max, last - 2))).counter,
         last - 1
     );
-    assert_wrong(&verify_pair(&near_max, &code_of(&near_max, last - 1), &code_of(&near_max, last)));
+    assert_wrong(&verify_pair(&near_max, &code_at(&near_max, last - 1), &code_at(&near_max, last)));
     assert!(Hotp.diagnose(&exhausted.write(), &Submission::Code(&code("00000000")), now()).is_none());
 }
 
 #[test]
-fn resync_accepts_two_consecutive_codes_of_the_next_hundred() {
+fn resync_requires_consecutive_codes_within_window() {
     let state = state_at(1_000);
     for first in [1_000, 1_001, 1_050, 1_098] {
-        let after = accepted(verify_pair(&state, &code_of(&state, first), &code_of(&state, first + 1)));
+        let after = accepted(verify_pair(&state, &code_at(&state, first), &code_at(&state, first + 1)));
         assert_eq!(after.counter, first + 2);
     }
     for (first, second) in
         [(1_099, 1_100), (1_200, 1_201), (1_050, 1_052), (1_051, 1_050), (1_050, 1_050), (999, 1_000)]
     {
-        assert_wrong(&verify_pair(&state, &code_of(&state, first), &code_of(&state, second)));
+        assert_wrong(&verify_pair(&state, &code_at(&state, first), &code_at(&state, second)));
     }
-    assert_replayed(&verify_pair(&state, &code_of(&state, 998), &code_of(&state, 999)));
+    assert_replayed(&verify_pair(&state, &code_at(&state, 998), &code_at(&state, 999)));
 }
 
 #[test]
 fn resync_consumes_both_codes() {
     let state = state_at(0);
-    let (first, second) = (code_of(&state, 40), code_of(&state, 41));
+    let (first, second) = (code_at(&state, 40), code_at(&state, 41));
     assert_wrong(&verify(&state, &first));
     let state = accepted(verify_pair(&state, &first, &second));
     assert_replayed(&verify(&state, &first));
     assert_replayed(&verify(&state, &second));
     assert_replayed(&verify_pair(&state, &first, &second));
-    accepted(verify(&state, &code_of(&state, 42)));
+    accepted(verify(&state, &code_at(&state, 42)));
 }
 
 #[test]
-fn hint_names_a_wrong_counter_or_an_ignored_setting() {
+fn diagnose_detects_counter_drift_and_ignored_parameters() {
     let configured =
         State { key: OathKey { algorithm: Algorithm::SHA256, digits: 8, ..state_at(0).key }, ..state_at(500) };
-    let hint = |answer: &str| Hotp.diagnose(&configured.write(), &Submission::Code(&code(answer)), now());
+    let hint = |input: &str| Hotp.diagnose(&configured.write(), &Submission::Code(&code(input)), now());
     let counter = |app_at| Some(Hint::Counter { app_at, expected: 500 });
-    assert_eq!(hint(&code_of(&configured, 511)), counter(511));
-    assert_eq!(hint(&code_of(&configured, 599)), counter(599));
-    assert_eq!(hint(&code_of(&configured, 600)), None);
-    assert_eq!(hint(&code_of(&configured, 0)), counter(0));
+    assert_eq!(hint(&code_at(&configured, 511)), counter(511));
+    assert_eq!(hint(&code_at(&configured, 599)), counter(599));
+    assert_eq!(hint(&code_at(&configured, 600)), None);
+    assert_eq!(hint(&code_at(&configured, 0)), counter(0));
     let default_app = state_at(500);
     let setting = Some(Hint::Setting { algorithm: "SHA1".to_owned(), digits: 6, period: None });
-    assert_eq!(hint(&code_of(&default_app, 500)), setting);
+    assert_eq!(hint(&code_at(&default_app, 500)), setting);
     assert_eq!(hint("00000000"), None);
 }
 

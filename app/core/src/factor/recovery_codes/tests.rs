@@ -18,7 +18,7 @@ fn fast_hash(secret: &[u8], salt: &[u8], cost: Argon2Params) -> Result<Secret<[u
     Ok(Secret::new(hash.finalize().into()))
 }
 
-/// Returns a source of bytes that are the same in every run.
+/// Returns a deterministic pseudorandom byte source.
 fn random(seed: u64) -> impl FnMut(&mut [u8]) {
     let mut block = 0_u64;
     move |bytes| {
@@ -28,15 +28,15 @@ fn random(seed: u64) -> impl FnMut(&mut [u8]) {
     }
 }
 
-fn set(seed: u64) -> (Vec<RecoveryCode>, State) {
-    let new_set = draw(random(seed));
+fn generate_set(seed: u64) -> (Vec<RecoveryCode>, State) {
+    let new_set = generate_code_set(random(seed));
     let Ok(state) = new_set.state(fast_hash, NOW);
     (new_set.codes().cloned().collect(), state)
 }
 
 fn verify(state: &State, code: &RecoveryCode) -> Verdict {
-    let Ok(answer) = state.hash_input(code).hash_with(fast_hash);
-    RecoveryCodes.verify(&state.write(), &Submission::Recovery(&answer), NOW).expect("a readable state")
+    let Ok(hashed) = state.hash_input(code).hash_with(fast_hash);
+    RecoveryCodes.verify(&state.write(), &Submission::Recovery(&hashed), NOW).expect("a readable state")
 }
 
 fn accepted_state(verdict: Verdict) -> State {
@@ -46,7 +46,7 @@ fn accepted_state(verdict: Verdict) -> State {
 
 #[test]
 fn each_code_is_accepted_once_and_the_others_stay_valid() {
-    let (codes, mut state) = set(1);
+    let (codes, mut state) = generate_set(1);
     for (used, code) in codes.iter().enumerate() {
         assert_eq!(state.remaining(), 10 - used);
         state = accepted_state(verify(&state, code));
@@ -57,9 +57,9 @@ fn each_code_is_accepted_once_and_the_others_stay_valid() {
 }
 
 #[test]
-fn code_of_another_set_is_wrong_even_with_a_known_prefix() {
-    let (_, state) = set(1);
-    let (others, _) = set(2);
+fn unknown_code_is_rejected_even_with_known_prefix() {
+    let (_, state) = generate_set(1);
+    let (others, _) = generate_set(2);
     for code in &others {
         assert!(matches!(verify(&state, code), Verdict::Wrong));
     }
@@ -69,7 +69,7 @@ fn code_of_another_set_is_wrong_even_with_a_known_prefix() {
 
 #[test]
 fn wrong_code_with_used_prefix_is_not_reported_as_replayed() {
-    let (codes, state) = set(1);
+    let (codes, state) = generate_set(1);
     let state = accepted_state(verify(&state, &codes[0]));
     let guess = format!("{}{}", codes[0].prefix(), "0".repeat(16)).parse().expect("a code");
     assert!(matches!(verify(&state, &guess), Verdict::Wrong));
@@ -79,7 +79,7 @@ fn wrong_code_with_used_prefix_is_not_reported_as_replayed() {
 fn set_has_ten_codes_with_unique_prefixes() {
     let mut seen = BTreeSet::new();
     for seed in 0..50 {
-        let (codes, state) = set(seed);
+        let (codes, state) = generate_set(seed);
         assert_eq!(codes.iter().map(RecoveryCode::prefix).collect::<BTreeSet<_>>().len(), CODES_PER_SET);
         assert_eq!(state.entries.iter().map(|entry| entry.salt).collect::<BTreeSet<_>>().len(), CODES_PER_SET);
         seen.extend(codes.iter().map(|code| code.grouped().expose().clone()));
@@ -89,9 +89,9 @@ fn set_has_ten_codes_with_unique_prefixes() {
 
 #[test]
 fn code_with_duplicate_prefix_is_regenerated() {
-    // Each code comes twice.
+    // This generator yields every code twice.
     let mut draws = 0_u8;
-    let new_set = draw(|bytes| {
+    let new_set = generate_code_set(|bytes| {
         if bytes.len() == 20 {
             draws += 1;
             bytes.fill(draws / 2);
@@ -101,8 +101,8 @@ fn code_with_duplicate_prefix_is_regenerated() {
 }
 
 #[test]
-fn code_is_hashed_at_the_cost_of_its_set() {
-    let (codes, state) = set(1);
+fn verification_uses_stored_argon2_params() {
+    let (codes, state) = generate_set(1);
     let higher_cost = State { cost: Argon2Params { memory_kib: 40_000, ..state.cost }, ..state.clone() };
     assert!(matches!(verify(&state, &codes[0]), Verdict::Correct { .. }));
     assert!(matches!(verify(&higher_cost, &codes[0]), Verdict::Wrong));
@@ -110,8 +110,8 @@ fn code_is_hashed_at_the_cost_of_its_set() {
 
 #[test]
 fn unknown_and_known_prefixes_have_equal_hashing_cost() {
-    let (codes, state) = set(1);
-    let (others, _) = set(2);
+    let (codes, state) = generate_set(1);
+    let (others, _) = generate_set(2);
     let costs = [&codes[0], &others[0]].map(|code| {
         let cost = std::cell::Cell::new(None);
         let Ok(_) = state.hash_input(code).hash_with(|secret, salt, params| {
@@ -124,8 +124,8 @@ fn unknown_and_known_prefixes_have_equal_hashing_cost() {
 }
 
 #[test]
-fn answer_of_another_kind_is_wrong() {
-    let (_, state) = set(1);
+fn otp_submission_is_rejected() {
+    let (_, state) = generate_set(1);
     let code: Code = "482913".parse().expect("a code");
     let verdict = RecoveryCodes.verify(&state.write(), &Submission::Code(&code), NOW).expect("a readable state");
     assert!(matches!(verdict, Verdict::Wrong));
@@ -180,12 +180,12 @@ mod parsing {
     }
 
     #[test]
-    fn every_character_is_drawn_equally_often_and_parsed_back() {
+    fn generated_codes_are_unbiased_and_round_trip() {
         let mut next = 0_u8;
         let mut counts = std::collections::BTreeMap::new();
-        // Every byte value, twenty times.
+        // 256 codes of 20 bytes cover each byte value 20 times.
         for _ in 0..256 {
-            let code = RecoveryCode::draw(&mut |bytes| {
+            let code = RecoveryCode::generate(&mut |bytes| {
                 for byte in bytes {
                     *byte = next;
                     next = next.wrapping_add(1);

@@ -1,4 +1,4 @@
-//! Registration and authentication ceremonies (7.1, 7.2), run by `webauthn-rs`.
+//! Registration and authentication ceremonies (WebAuthn §7.1, 7.2), run by `webauthn-rs`.
 //!
 //! `begin` returns the state to store and the options for the browser. The caller takes the state out of the store
 //! before it verifies the response, so that a challenge is used at most once. The checks that the library omits run
@@ -36,12 +36,12 @@ const PUBLIC_KEY: &str = "public-key";
 /// Neither requests nor enforces user verification.
 const PRESENCE_ONLY: UserVerificationPolicy = UserVerificationPolicy::Discouraged_DO_NOT_USE;
 
-/// The user that a new credential is for (5.4.3), as the key and the browser show it.
+/// The user account for a new credential (WebAuthn §5.4.3).
 #[derive(Clone, Debug)]
 pub struct UserEntity {
-    /// The `user.id`: random, the same for all keys of a holder, and without any meaning (14.6.1).
+    /// The WebAuthn user handle: random, opaque and shared by all of a user's credentials (WebAuthn §14.6.1).
     pub handle: Vec<u8>,
-    /// Distinguishes the user's accounts, for instance by an email address.
+    /// The account identifier, such as an email address.
     pub name: String,
     /// The name that the user chose.
     pub display_name: String,
@@ -90,12 +90,12 @@ pub const fn discourage_user_verification(options: &mut RequestChallengeResponse
     options.public_key.user_verification = PRESENCE_ONLY;
 }
 
-/// A registration that waits for its response.
+/// A pending WebAuthn registration.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RegistrationCeremony {
     /// The challenge in base64url. `state` has it too, but does not expose it.
     challenge: String,
-    /// The site that the new credential is for.
+    /// The relying party.
     pub rp: RelyingParty,
     #[serde(with = "serde_bytes")]
     user_handle: Vec<u8>,
@@ -119,10 +119,10 @@ impl RegistrationCeremony {
             })
             .map_err(|error| LibraryError::new("starting a registration", &error))?;
 
-        // The edits are requests to the browser, on which the library's state does not depend.
+        // These options only affect the browser, so changing them leaves the library's state valid.
         let mut options = PublicKeyCredentialCreationOptions { hints: None, extensions: None, ..creation.public_key };
         options.user.id.clone_from(&user.handle);
-        options.exclude_credentials = Some(registered.iter().map(excluded).collect());
+        options.exclude_credentials = Some(registered.iter().map(exclude_descriptor).collect());
         options.pub_key_cred_params.retain(|offered| cose::ALGORITHMS.iter().any(|alg| *alg as i64 == offered.alg));
         if let Some(selection) = &mut options.authenticator_selection {
             selection.resident_key = Some(ResidentKeyRequirement::Preferred);
@@ -135,23 +135,23 @@ impl RegistrationCeremony {
         Ok((ceremony, CreationChallengeResponse { public_key: CreationOptions { options, extensions } }))
     }
 
-    /// Returns the hash under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     pub fn challenge_hash(&self) -> String {
         hash_challenge(&self.challenge)
     }
 }
 
-/// Verifies a registration (7.1) and returns the new credential. The caller must check that the credential id is not
-/// registered already (7.1.26).
+/// Verifies a registration (WebAuthn §7.1) and returns the new credential. The caller must check that the credential id
+/// is not registered already (WebAuthn §7.1.26).
 ///
 /// # Errors
 /// Returns the first check that the response fails, or an internal error of the library.
 pub fn verify_registration(
     ceremony: &RegistrationCeremony,
-    answer: &RegistrationResponse,
+    input: &RegistrationResponse,
 ) -> Result<State, KeyVerificationError> {
     let RegistrationCeremony { challenge, rp, user_handle, state } = ceremony;
-    let RegistrationResponse { id, raw_id, kind, response, .. } = answer;
+    let RegistrationResponse { id, raw_id, kind, response, .. } = input;
     ensure(kind == PUBLIC_KEY, KeyResponseError::TypeMismatch)?;
     parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.create", challenge, &rp.origin)?;
     let data = attested_data(&response.attestation_object)?;
@@ -190,19 +190,19 @@ pub fn verify_registration(
         rp_id: rp.id.clone(),
         origin: rp.origin.clone(),
         aaguid,
-        discoverable: answer.is_discoverable(),
+        discoverable: input.is_discoverable(),
         ..State::default()
     })
 }
 
-/// An authentication that waits for its response.
+/// A pending WebAuthn authentication.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AuthenticationCeremony {
     /// The challenge in base64url. `state` has it too, but does not expose it.
     challenge: String,
-    /// The site that requested the authentication.
+    /// The relying party.
     pub rp: RelyingParty,
-    /// The app id for which U2F keys may sign (10.1.1).
+    /// The `appid` extension value for legacy U2F keys (WebAuthn §10.1.1).
     pub app_id: Option<AppId>,
     state: LibraryState,
 }
@@ -215,7 +215,7 @@ enum LibraryState {
 }
 
 impl AuthenticationCeremony {
-    /// Begins an authentication with any of `keys`. U2F keys can respond if all of them have the same app id.
+    /// Begins an authentication with any of `keys`. U2F keys can respond if all of them have the same AppID.
     ///
     /// # Errors
     /// Fails if `rp` is invalid.
@@ -226,7 +226,7 @@ impl AuthenticationCeremony {
             None => start_security_key(&rp),
         }
         .map_err(|error| LibraryError::new("starting an authentication", &error))?;
-        options.public_key.allow_credentials = keys.iter().map(allowed).collect();
+        options.public_key.allow_credentials = keys.iter().map(allow_descriptor).collect();
         options.public_key.user_verification = UserVerificationPolicy::Preferred;
         options.public_key.hints = None;
         Ok((Self { challenge: BASE64URL_NOPAD.encode(&options.public_key.challenge), rp, app_id, state }, options))
@@ -246,7 +246,7 @@ impl AuthenticationCeremony {
         Ok((Self { challenge, rp, app_id: None, state: LibraryState::Discoverable(state) }, options))
     }
 
-    /// Returns the hash under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     pub fn challenge_hash(&self) -> String {
         hash_challenge(&self.challenge)
     }
@@ -259,8 +259,8 @@ fn start_security_key(rp: &RelyingParty) -> WebauthnResult<(RequestChallengeResp
     Ok((options, LibraryState::SecurityKey(state)))
 }
 
-/// Adds the credential that responded to the state. The library has no setter, so this edits the serialised form. If
-/// that form changes, the list stays empty and every response is rejected.
+/// Adds `credential` to the allowed credentials in `state`. The library has no setter, so this edits the serialised
+/// state. If its format changes, verification fails closed.
 fn with_credential(
     state: &SecurityKeyAuthentication,
     credential: &Credential,
@@ -281,29 +281,29 @@ fn start_with_app_id(rp: &RelyingParty, app_id: &AppId) -> WebauthnResult<(Reque
     Ok((options, LibraryState::AppId(state)))
 }
 
-/// Verifies an authentication (7.2) except for the signature counter, which the engine compares when it updates the
-/// record. `key` is the stored credential that the response names.
+/// Verifies an authentication (WebAuthn §7.2) except for the signature counter, which the engine compares when it
+/// updates the record. `key` is the stored credential that the response names.
 ///
 /// # Errors
 /// Returns the first check that the response fails, or an internal error if `key` is corrupt or the library fails.
 pub fn verify_assertion(
     ceremony: &AuthenticationCeremony,
     key: &State,
-    answer: &AuthenticationResponse,
+    input: &AuthenticationResponse,
 ) -> Result<Assertion, KeyVerificationError> {
-    let data = check_assertion(ceremony, key, answer)?;
+    let data = check_assertion(ceremony, key, input)?;
     let credential = to_credential(key, data.backup_eligible)?;
     let assertion = PublicKeyCredential {
         id: String::new(),
         raw_id: credential.cred_id.clone(),
         response: AuthenticatorAssertionResponseRaw {
-            authenticator_data: answer.response.authenticator_data.0.clone(),
-            client_data_json: answer.response.client_data_json.0.clone(),
-            signature: answer.response.signature.0.clone(),
+            authenticator_data: input.response.authenticator_data.0.clone(),
+            client_data_json: input.response.client_data_json.0.clone(),
+            signature: input.response.signature.0.clone(),
             user_handle: None,
         },
         extensions: AuthenticationExtensionsClientOutputs { appid: Some(key.app_id.is_some()), ..Default::default() },
-        type_: answer.kind.clone(),
+        type_: input.kind.clone(),
     };
     let rp = &ceremony.rp;
     let finish = || match &ceremony.state {
@@ -325,28 +325,29 @@ pub fn verify_assertion(
     })
 }
 
-/// Makes the checks of 7.2 that the library omits, or for which Postern has another policy.
+/// Runs the assertion checks (WebAuthn §7.2) that `webauthn-rs` omits or handles differently.
 fn check_assertion<'a>(
     ceremony: &AuthenticationCeremony,
     key: &State,
-    answer: &'a AuthenticationResponse,
+    input: &'a AuthenticationResponse,
 ) -> Result<AuthenticatorData<'a>, KeyResponseError> {
     let AuthenticationCeremony { challenge, rp, app_id, .. } = ceremony;
-    let AuthenticationResponse { id, raw_id, kind, response, client_extension_results: extensions } = answer;
+    let AuthenticationResponse { id, raw_id, kind, response, client_extension_results: extensions } = input;
     ensure(kind == PUBLIC_KEY, KeyResponseError::TypeMismatch)?;
     ensure(id == raw_id, KeyResponseError::CredentialIdMismatch)?;
     let is_in_scope = if key.app_id.is_some() { key.app_id == *app_id } else { key.rp_id == rp.id };
     ensure(raw_id.0 == key.credential_id && is_in_scope, KeyResponseError::UnknownKey)?;
-    ensure(answer.user_handle().is_none_or(|handle| handle == key.user_handle), KeyResponseError::UserHandleMismatch)?;
+    ensure(input.user_handle().is_none_or(|handle| handle == key.user_handle), KeyResponseError::UserHandleMismatch)?;
     parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.get", challenge, &rp.origin)?;
 
     let data = AuthenticatorData::read(&response.authenticator_data.0)?;
     ensure(data.attested.is_none(), KeyResponseError::TrailingBytes)?;
     ensure(data.backup_eligible || !data.backed_up, KeyResponseError::InvalidBackupFlags)?;
-    // A key becomes backup eligible when a password manager starts to sync it. The reverse is rejected (7.2.18).
+    // A key becomes backup eligible when a password manager starts to sync it. The reverse is rejected (WebAuthn
+    // §7.2.18).
     ensure(data.backup_eligible || !key.backup_eligible, KeyResponseError::BackupWithdrawn)?;
-    // The library would also accept a U2F key that signed for the relying party. For other keys the `appid` output is
-    // ignored, because old browsers set it whenever a U2F key is plugged in.
+    // The library would also accept a U2F signature over the RP ID. For non-U2F keys the `appid` output is ignored,
+    // because old browsers set it whenever a U2F key is plugged in.
     if let Some(app_id) = &key.app_id {
         ensure(extensions.as_ref().is_some_and(|outputs| outputs.appid == Some(true)), KeyResponseError::AppIdUnused)?;
         ensure(response.authenticator_data.0.starts_with(&app_id.hash()), KeyResponseError::RpIdMismatch)?;
@@ -395,9 +396,9 @@ fn to_credential(key: &State, backup_eligible: bool) -> Result<Credential, Libra
     })
 }
 
-/// Separates invalid responses from internal errors. The errors that are not listed concern attestation statements and
-/// their certificates: they become `unlisted`, or internal errors if the response has no statement.
-fn classify(error: &WebauthnError, unlisted: Option<KeyResponseError>) -> KeyVerificationError {
+/// Classifies a library error as an invalid response or an internal failure. Unmatched errors concern attestation and
+/// map to `fallback`, or to an internal error if that is `None`.
+fn classify(error: &WebauthnError, fallback: Option<KeyResponseError>) -> KeyVerificationError {
     use WebauthnError as E;
     let reason = match error {
         E::InvalidRPIDHash => Some(KeyResponseError::RpIdMismatch),
@@ -414,31 +415,31 @@ fn classify(error: &WebauthnError, unlisted: Option<KeyResponseError>) -> KeyVer
         | E::ParseNOMFailure
         | E::ParseInsufficientBytesAvailable
         | E::MissingAttestationCredentialData => Some(KeyResponseError::Malformed),
-        // Postern's own checks of these have passed, so the library disagrees with them.
+        // These conditions were already checked, so a failure here is an internal error.
         E::Configuration
         | E::InvalidClientDataType
         | E::MismatchedChallenge
         | E::InvalidRPOrigin
         | E::CredentialCrossOrigin
         | E::CredentialAlteredAlgFromRequest => None,
-        _ => unlisted,
+        _ => fallback,
     };
     reason.map_or_else(|| LibraryError::new("verifying a response", error).into(), KeyVerificationError::from)
 }
 
-/// Returns the app id of the U2F keys among `keys`, or `None` if they differ: a browser accepts only one.
+/// Returns the AppID of the U2F keys among `keys`, or `None` if they differ: a browser accepts only one.
 fn shared_app_id(keys: &[State]) -> Option<AppId> {
     let mut app_ids = keys.iter().filter_map(|key| key.app_id.as_ref());
     let first = app_ids.next()?;
     app_ids.all(|other| other == first).then(|| first.clone())
 }
 
-fn excluded(key: &State) -> PublicKeyCredentialDescriptor {
-    let AllowCredentials { type_, id, transports } = allowed(key);
+fn exclude_descriptor(key: &State) -> PublicKeyCredentialDescriptor {
+    let AllowCredentials { type_, id, transports } = allow_descriptor(key);
     PublicKeyCredentialDescriptor { type_, id, transports }
 }
 
-fn allowed(key: &State) -> AllowCredentials {
+fn allow_descriptor(key: &State) -> AllowCredentials {
     let known: Vec<AuthenticatorTransport> = key.transports.iter().filter_map(|name| name.parse().ok()).collect();
     let transports = (!known.is_empty()).then_some(known);
     AllowCredentials { type_: PUBLIC_KEY.to_owned(), id: key.credential_id.clone(), transports }

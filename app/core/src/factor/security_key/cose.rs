@@ -1,4 +1,4 @@
-//! Public keys as `COSE_Key` (RFC 9052 7), the format in which they are stored.
+//! Public keys as `COSE_Key` (RFC 9052 §7), the format in which they are stored.
 
 use serde::Deserialize;
 use serde_cbor_2::{Deserializer, Value};
@@ -24,7 +24,7 @@ pub(super) fn decode_stored(bytes: &[u8]) -> Result<COSEKey, LibraryError> {
     key.map_err(|error| LibraryError::new("decoding a stored public key", &error))
 }
 
-/// Returns a public key if its algorithm was offered and its curve belongs to that algorithm (5.8.5).
+/// Parses a COSE key, rejecting unsupported algorithms and mismatched curves (WebAuthn §5.8.5).
 fn supported_key(public_key: &Value) -> Result<COSEKey, KeyResponseError> {
     let key = COSEKey::try_from(public_key).map_err(|_| KeyResponseError::Algorithm)?;
     let is_supported = match (&key.type_, &key.key) {
@@ -35,8 +35,7 @@ fn supported_key(public_key: &Value) -> Result<COSEKey, KeyResponseError> {
     if is_supported { Ok(key) } else { Err(KeyResponseError::Algorithm) }
 }
 
-/// Returns a public key in the form in which it is stored: CTAP2 canonical CBOR with only the members that its
-/// algorithm needs.
+/// Re-encodes a public key for storage as CTAP2 canonical CBOR, with only the required parameters.
 ///
 /// The canonical form is the shortest. Input of the same length with the same members therefore has no duplicate
 /// members, indefinite lengths, tags or overlong numbers.
@@ -66,7 +65,7 @@ pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyResponseError> 
     if is_canonical { Ok(bytes) } else { Err(KeyResponseError::PublicKeyForm) }
 }
 
-/// Encodes an uncompressed point on P-256 (SEC 1 2.3.3) as a canonical ES256 key (RFC 9053 2.1, 7.1.1).
+/// Encodes an uncompressed point on P-256 (SEC 1 2.3.3) as a canonical ES256 key (RFC 9053 §2.1, 7.1.1).
 pub(super) fn from_point(point: &[u8; 65]) -> Vec<u8> {
     const BEFORE_X: [u8; 10] = [0xa5, 0x01, 0x02, 0x03, 0x26, 0x20, 0x01, 0x21, 0x58, 0x20];
     const BEFORE_Y: [u8; 3] = [0x22, 0x58, 0x20];

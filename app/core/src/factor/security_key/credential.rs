@@ -10,58 +10,57 @@ use super::response::{Bytes, MAX_ID_BYTES, transports};
 use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
 use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Holder, Timestamp};
 
-/// The name of this kind.
+/// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("security-key");
 
-/// The stored state of a credential (the credential record of section 4).
+/// A stored WebAuthn credential record.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::struct_excessive_bools, reason = "the flags of a credential are independent of each other")]
 pub struct State {
     /// The credential id: 1 to 1,023 bytes, unique within its relying party.
     #[serde(with = "serde_bytes")]
     pub credential_id: Vec<u8>,
-    /// A `COSE_Key` (RFC 9052 7) in canonical form, with only the members that its algorithm needs.
+    /// A `COSE_Key` (RFC 9052 §7) in canonical form, with only the members that its algorithm needs.
     #[serde(with = "serde_bytes")]
     pub public_key: Vec<u8>,
-    /// The signature counter of the last accepted assertion (6.1.1). Many keys always send 0.
+    /// The signature counter of the last accepted assertion (WebAuthn §6.1.1). Many keys always send 0.
     pub count: u32,
     /// Whether the user was verified, by PIN or biometrics, at the registration.
     pub verified_at_registration: bool,
     /// Whether the user was verified at the last use.
     pub verified: bool,
-    /// Whether the credential may be copied to other devices (6.1.3). This can become true, and then stays true.
+    /// The backup eligibility (BE) flag (WebAuthn §6.1.3). Once set, it is never cleared.
     pub backup_eligible: bool,
-    /// Whether it was copied to other devices at the last use.
+    /// The backup state (BS) flag at last use.
     pub backed_up: bool,
-    /// How the key can be reached (5.8.4), as the browser reported it. At most 8.
+    /// Up to 8 authenticator transports (WebAuthn §5.8.4), as reported by the browser.
     pub transports: Vec<String>,
-    /// The `user.id` of the registration.
+    /// The WebAuthn user handle (`user.id`).
     #[serde(with = "serde_bytes")]
     pub user_handle: Vec<u8>,
-    /// The relying party's id.
+    /// The RP ID.
     pub rp_id: String,
-    /// The origin of the registration. For imported keys, that of the relying party.
+    /// The origin used at registration. Derived from the RP ID for imported credentials.
     pub origin: String,
     /// The model of the key (AAGUID). All zeros if the key did not report it.
     #[serde(with = "serde_bytes")]
     pub aaguid: [u8; 16],
-    /// Set for keys that were registered by raw U2F: the app that they belong to. Such keys have no relying party, and
-    /// their `rp_id` and `origin` are empty.
+    /// The AppID of a legacy U2F credential. If set, `rp_id` and `origin` are empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub app_id: Option<AppId>,
-    /// Whether the credential can sign in alone, if the browser reported it at the registration.
+    /// Whether the credential is discoverable (a passkey), if the browser reported this.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub discoverable: Option<bool>,
-    /// The ID of a vault, which the browser encrypted with a secret that only this key can give it (10.1.4).
+    /// The vault ID, encrypted in the browser with this credential's PRF output (WebAuthn §10.1.4).
     #[serde(default, with = "serde_bytes", skip_serializing_if = "Option::is_none")]
     pub wrapped_vault_id: Option<WrappedVaultId>,
 }
 
-/// A nonce of 12 bytes, a UUID as text, and a tag of 16 bytes.
+/// An encrypted vault ID: 12-byte nonce, 36-byte UUID ciphertext and 16-byte authentication tag.
 pub type WrappedVaultId = [u8; 64];
 
 impl State {
-    /// Decodes the stored form.
+    /// Deserialises the stored factor state.
     ///
     /// # Errors
     /// Fails if the stored state is corrupt.
@@ -69,12 +68,12 @@ impl State {
         read(KIND, state)
     }
 
-    /// Encodes the stored form.
+    /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
     }
 
-    /// Returns the physical form of the key, derived from its transports.
+    /// Infers the authenticator's form factor from its transports.
     pub fn form(&self) -> KeyForm {
         let has = |name: &str| self.transports.iter().any(|transport| transport == name);
         if has("internal") && !has("usb") {
@@ -87,18 +86,18 @@ impl State {
     }
 }
 
-/// The physical form of a key, as its owner sees it.
+/// An authenticator's form factor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyForm {
-    /// A separate device that is plugged in or held near the computer.
+    /// A roaming authenticator, such as a USB or NFC security key.
     Token,
-    /// Part of the device that the browser runs on.
+    /// A platform authenticator.
     BuiltIn,
-    /// A phone nearby.
+    /// A phone connected over the hybrid transport.
     Phone,
 }
 
-/// Returns the security keys of a holder.
+/// Returns the user's security keys, excluding suspended ones.
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
@@ -106,7 +105,7 @@ pub fn usable_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
     holder.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
-/// Returns the security keys of a holder, including suspended ones.
+/// Returns the user's security keys, including suspended ones.
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
@@ -114,8 +113,8 @@ pub fn all_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
     holder.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
-/// Returns the fingerprint by which an approval names a key: 80 bits of the SHA-256 of its public key and credential
-/// id, as in `1A2B-3C4D-5E6F-7A8B-9C0D`. `None` if the factor is not a readable security key.
+/// Returns a security key's fingerprint, such as `1A2B-3C4D-5E6F-7A8B-9C0D`: the first 80 bits of the SHA-256 of its
+/// public key and credential ID. Returns `None` for other factor kinds and corrupt state.
 pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
     let key = (factor.kind == KIND).then(|| State::read(&factor.state))?.ok()?;
     let hash = Sha256::new_with_prefix(key.public_key).chain_update(key.credential_id).finalize();
@@ -149,9 +148,8 @@ impl Factor for SecurityKey {
         Ok(State::read(state)?.credential_id == assertion.credential_id)
     }
 
-    /// Compares the signature counter (7.2.22). The counter of a device-bound key must have increased since the last
-    /// assertion, unless both are zero. Copies of a synced key count separately or not at all, so its counter never
-    /// leads to a refusal.
+    /// Checks the signature counter (WebAuthn §7.2.22). For device-bound credentials it must increase or stay at zero.
+    /// Synced credentials are exempt, because their copies do not share a counter.
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
         let Submission::Assertion(assertion) = submission else { return Ok(Verdict::Wrong) };
         let state = State::read(state)?;
@@ -175,8 +173,7 @@ impl Factor for SecurityKey {
     }
 }
 
-/// Returns whether the counter of an assertion is above the stored one, or both are zero because the key does not
-/// count.
+/// Returns whether the signature counter increased, or is unsupported (always zero).
 const fn counter_increased(state: &State, assertion: &Assertion) -> bool {
     assertion.count > state.count || (assertion.count == 0 && state.count == 0)
 }
@@ -186,23 +183,23 @@ const fn counter_increased(state: &State, assertion: &Assertion) -> bool {
 pub struct PortableKey {
     /// The credential id, or the key handle of a U2F key.
     pub id: Bytes,
-    /// A `COSE_Key` (RFC 9052 7). A U2F key can also have the 65 bytes of an uncompressed point on P-256.
+    /// A `COSE_Key` (RFC 9052 §7). A U2F key can also have the 65 bytes of an uncompressed point on P-256.
     pub public_key: Bytes,
-    /// The relying party's id. Absent for U2F keys.
+    /// The RP ID. Absent for U2F keys.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rp_id: Option<String>,
-    /// The app id of a U2F key.
+    /// The AppID of a U2F key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub app_id: Option<AppId>,
-    /// The `user.id` of the registration.
+    /// The WebAuthn user handle (`user.id`).
     pub user_handle: Bytes,
     /// The signature counter of the last accepted assertion.
     #[serde(default)]
     pub count: u32,
-    /// Whether the credential may be copied to other devices.
+    /// The backup eligibility (BE) flag: whether the credential can be synced.
     #[serde(default)]
     pub backup_eligible: bool,
-    /// How the key can be reached.
+    /// The authenticator transports, such as `usb` or `nfc`.
     #[serde(default, deserialize_with = "transports")]
     pub transports: Vec<String>,
     /// The model of the key, 16 bytes. Absent if the key did not report it.
@@ -216,10 +213,10 @@ pub enum PortableKeyError {
     /// The credential id is empty or has more than 1,023 bytes.
     #[error("its id does not have 1 to 1023 bytes")]
     Id,
-    /// The public key cannot be parsed, or has another algorithm.
+    /// The public key is malformed or uses an unsupported algorithm.
     #[error("its public key is not one for ES256 or RS256")]
     PublicKey,
-    /// It names no relying party and no app id, or both, or its relying party's id is not a domain.
+    /// The RP ID is invalid, or the key does not have exactly one of RP ID and AppID.
     #[error("it does not belong to one relying party or one U2F app")]
     Site,
 }
@@ -296,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn key_is_the_same_after_an_export() {
+    fn credential_round_trips_through_export() {
         for (site, value) in [("rp_id", "shop.example"), ("app_id", "https://shop.example/app-id.json")] {
             let state = key(site, value, point()).expect("a key");
             let state = State { count: 7, backup_eligible: true, transports: vec!["usb".to_owned()], ..state };
@@ -306,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn key_that_could_never_be_verified_is_refused() {
+    fn import_rejects_invalid_public_key_or_rp_id() {
         let rp = |public_key| key("rp_id", "shop.example", public_key);
         // OKP, EdDSA, Ed25519.
         let ed25519 = [&[0xa4, 0x01, 0x01, 0x03, 0x27, 0x20, 0x06, 0x21, 0x58, 0x20][..], &[7; 32]].concat();

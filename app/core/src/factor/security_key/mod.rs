@@ -1,4 +1,4 @@
-//! Security keys and passkeys. Section numbers without a prefix refer to WebAuthn Level 3.
+//! Security keys and passkeys. WebAuthn section numbers refer to Level 3.
 //!
 //! `response` parses what the browser sends, `ceremony` verifies it with `webauthn-rs`, and `credential` holds the
 //! stored record and the signature counter rule. [`u2f`] is the older protocol, which some clients still use.

@@ -1,5 +1,5 @@
-//! The scope of a credential: a WebAuthn relying party (5.1.3) or a U2F app id (FIDO AppID and Facet Specification
-//! 3.1).
+//! The scope of a credential: a WebAuthn relying party (WebAuthn §5.1.3) or a U2F AppID (FIDO AppID and Facet
+//! Specification 3.1).
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,38 +11,37 @@ use url::{Host, Url};
 
 const MAX_APP_ID_BYTES: usize = 512;
 
-/// The site that a credential is created for (5.4.2).
+/// A relying party: the site a credential is scoped to (WebAuthn §5.4.2).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RelyingParty {
-    /// A domain: the host of `origin`, or a parent domain of it.
+    /// The RP ID: the host of `origin` or one of its parent domains.
     pub id: String,
     /// The name that browsers show.
     pub name: String,
-    /// `scheme://host[:port]`, exactly as browsers write it.
+    /// `scheme://host[:port]`, as serialised by browsers.
     pub origin: String,
 }
 
 /// Error returned when a relying party is not acceptable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RelyingPartyError {
-    /// The id is not a domain in lower case.
+    /// The RP ID is not a lowercase domain name.
     #[error("a relying party's id is a domain in lower case, without scheme and port")]
     Id,
-    /// The origin is neither `https://` nor `http://localhost` nor an Android app, or is not in the form that browsers
-    /// write, or its host is neither the id nor a subdomain of it.
+    /// The origin is insecure, not canonical, or outside the RP ID's domain.
     #[error("an origin is https://host[:port] or http://localhost[:port], and its host is the id or a subdomain of it")]
     Origin,
 }
 
 impl RelyingParty {
-    /// Returns the relying party whose id is the origin's own host. `origin` is `scheme://host[:port]`.
+    /// Creates a relying party, using the host of `origin` (`scheme://host[:port]`) as the RP ID.
     pub fn from_origin(name: &str, origin: &str) -> Self {
         let authority = origin.split_once("://").map_or(origin, |(_, authority)| authority);
         let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
         Self { id: host.to_owned(), name: name.to_owned(), origin: origin.to_owned() }
     }
 
-    /// Validates a relying party that a client names.
+    /// Validates a client-supplied relying party.
     ///
     /// # Errors
     /// Fails if `id` is not a domain, or `origin` is not a secure origin on that domain or a subdomain of it.
@@ -65,28 +64,27 @@ impl RelyingParty {
     }
 }
 
-/// Returns whether an origin is that of an Android app: the SHA-256 of its certificate, as unpadded base64url. The
-/// platform checks that the app belongs to the relying party.
+/// Returns whether `origin` is an Android app origin (`android:apk-key-hash:` plus a base64url SHA-256). Android itself
+/// checks that the app belongs to the relying party.
 fn is_android_app(origin: &str) -> bool {
     let hash = origin.strip_prefix("android:apk-key-hash:").map(|hash| BASE64URL_NOPAD.decode(hash.as_bytes()));
     hash.is_some_and(|hash| hash.is_ok_and(|hash| hash.len() == 32))
 }
 
 /// Returns whether a domain is a host name: labels of ASCII letters, digits, underscores and inner dashes (RFC 1123
-/// 2.1). URLs allow more (`*`, `!`), but browsers do not sign for such hosts.
+/// §2.1). URLs allow more (`*`, `!`), but browsers do not sign for such hosts.
 fn is_host_name(domain: &str) -> bool {
-    let is_name = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
+    let is_word_byte = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
     let is_label = |label: &str| {
         let (first, last) = (label.bytes().next(), label.bytes().last());
         label.len() <= 63
-            && [first, last].into_iter().all(|end| end.is_some_and(is_name))
-            && label.bytes().all(|byte| is_name(byte) || byte == b'-')
+            && [first, last].into_iter().all(|end| end.is_some_and(is_word_byte))
+            && label.bytes().all(|byte| is_word_byte(byte) || byte == b'-')
     };
     domain.split('.').all(is_label)
 }
 
-/// An app id, exactly as its app wrote it. Facet lists, which name further origins, are not supported: the pages of the
-/// app must have the origin of its app id.
+/// A U2F AppID, kept verbatim. Facet lists are not supported, so pages must be same-origin with the AppID.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct AppId {
@@ -94,16 +92,16 @@ pub struct AppId {
     origin: String,
 }
 
-/// Error returned when a text is not an acceptable app id.
+/// Error returned when the input is not an acceptable AppID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AppIdError {
-    /// It has more than 512 bytes.
+    /// The AppID is longer than 512 bytes.
     #[error("an appId has at most {MAX_APP_ID_BYTES} bytes")]
     TooLong,
-    /// It is not a URL, or contains characters other than visible ASCII.
+    /// The AppID is not a URL in visible ASCII.
     #[error("an appId is a URL, in ASCII and without spaces")]
     NotAUrl,
-    /// It is neither `https://` nor `http://localhost`.
+    /// The AppID uses neither `https://` nor `http://localhost`.
     #[error("an appId begins with https:// or http://localhost")]
     NotSecure,
     /// The URL has a user name or a password.
@@ -112,18 +110,17 @@ pub enum AppIdError {
 }
 
 impl AppId {
-    /// Returns the text as the app wrote it.
+    /// Returns the AppID verbatim.
     pub fn as_str(&self) -> &str {
         &self.text
     }
 
-    /// Returns the origin, `scheme://host[:port]`, exactly as browsers write it.
+    /// Returns the origin, `scheme://host[:port]`, as serialised by browsers.
     pub fn origin(&self) -> &str {
         &self.origin
     }
 
-    /// Returns the application parameter, by which keys identify the app: the SHA-256 of the text (U2F Raw Message
-    /// Formats 4.1).
+    /// Returns the U2F application parameter: the SHA-256 of the AppID (U2F Raw Message Formats §4.1).
     pub(super) fn hash(&self) -> [u8; 32] {
         Sha256::digest(self.text.as_bytes()).into()
     }
@@ -178,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn origin_on_the_id_or_a_subdomain_is_accepted() {
+    fn origin_matching_rp_id_or_subdomain_is_accepted() {
         for (id, origin) in [
             ("example.org", "https://example.org"),
             ("example.org", "https://login.example.org:8443"),
@@ -191,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_and_origins_that_browsers_refuse_are_refused() {
+    fn invalid_rp_ids_and_origins_are_rejected() {
         for id in [
             "",
             "Example.org",
@@ -226,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn secure_url_is_an_app_id_with_an_origin() {
+    fn app_id_parses_secure_url_and_derives_origin() {
         for (text, origin) in [
             ("https://app.example.org", "https://app.example.org"),
             ("https://app.example.org/app-id.json", "https://app.example.org"),

@@ -1,4 +1,5 @@
-//! Parsers for what browsers send: the JSON response (5.1.8), client data (5.8.1) and authenticator data (6.1).
+//! Parsers for what browsers send: the JSON response (WebAuthn §5.1.8), client data (WebAuthn §5.8.1) and authenticator
+//! data (WebAuthn §6.1).
 //!
 //! They are stricter than those of `webauthn-rs`, which accepts cross-origin assertions, reserved flags and trailing
 //! bytes. Members that repeat other data (`authenticatorData` and `publicKey` of a registration) are ignored.
@@ -13,7 +14,7 @@ use super::cose::split_cbor;
 use super::error::ensure;
 use crate::model::KeyResponseError;
 
-/// The maximum length of a credential id (7.1.25).
+/// The maximum length of a credential id (WebAuthn §7.1.25).
 pub(super) const MAX_ID_BYTES: usize = 1023;
 const MAX_TRANSPORTS: usize = 8;
 const MAX_TRANSPORT_BYTES: usize = 16;
@@ -52,7 +53,7 @@ pub struct RegistrationResponse {
     #[serde(rename = "type")]
     pub(super) kind: String,
     pub(super) response: AttestationResponse,
-    /// Outputs of extensions, which are not signed. Anything is accepted, as they are hints.
+    /// Client extension outputs. They are unsigned hints, so they are not validated.
     #[serde(default)]
     client_extension_results: serde_json::Value,
 }
@@ -97,7 +98,7 @@ pub(super) struct AssertionResponse {
 }
 
 impl RegistrationResponse {
-    /// Returns whether the credential is discoverable, if the browser reports it (10.1.3).
+    /// Returns whether the credential is discoverable, if the browser reports it (WebAuthn §10.1.3).
     pub(super) fn is_discoverable(&self) -> Option<bool> {
         self.client_extension_results.pointer("/credProps/rk")?.as_bool()
     }
@@ -105,12 +106,12 @@ impl RegistrationResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    /// [`KeyResponseError::Malformed`] if a JSON field is missing, duplicated or of the wrong type.
     pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
-    /// Returns the hash of the challenge, under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     ///
     /// # Errors
     /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
@@ -123,12 +124,12 @@ impl AuthenticationResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    /// [`KeyResponseError::Malformed`] if a JSON field is missing, duplicated or of the wrong type.
     pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
-    /// Returns the hash of the challenge, under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     ///
     /// # Errors
     /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
@@ -151,12 +152,12 @@ pub(super) fn parse_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, KeyRespo
     serde_json::from_slice(json).map_err(|_| KeyResponseError::Malformed)
 }
 
-/// Returns the name under which a ceremony is stored: the SHA-256 of its encoded challenge, in unpadded base64url.
+/// Returns a ceremony's lookup key: the SHA-256 of its encoded challenge, in unpadded base64url.
 pub(super) fn hash_challenge(challenge: &str) -> String {
     BASE64URL_NOPAD.encode(&Sha256::digest(challenge.as_bytes()))
 }
 
-/// Deserialises transports (5.2.1.1). Keeps unknown names; drops malformed, repeated and surplus ones.
+/// Deserialises transports (WebAuthn §5.2.1.1). Keeps unknown names; drops malformed, repeated and surplus ones.
 pub(super) fn transports<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     let mut names = Vec::new();
     for name in Option::<Vec<String>>::deserialize(deserializer)?.unwrap_or_default() {
@@ -182,8 +183,7 @@ pub(super) struct ClientData {
 }
 
 impl ClientData {
-    /// Checks that the data was created for this ceremony, by a page of exactly this origin, and not in a frame inside
-    /// another site (7.1.7-11, 7.2.10-14).
+    /// Checks the type, challenge and origin, and rejects cross-origin iframes (WebAuthn §7.1.7-11, 7.2.10-14).
     pub fn check(&self, kind: &str, challenge: &str, origin: &str) -> Result<(), KeyResponseError> {
         ensure(self.kind == kind, KeyResponseError::TypeMismatch)?;
         ensure(self.challenge == challenge, KeyResponseError::NoCeremony)?;
@@ -197,21 +197,21 @@ const BACKUP_ELIGIBLE: u8 = 0x08;
 const BACKED_UP: u8 = 0x10;
 const ATTESTED: u8 = 0x40;
 const EXTENSIONS: u8 = 0x80;
-/// Bits 1 and 5.
+/// The reserved flag bits, 1 and 5.
 const RESERVED: u8 = 0x22;
 
 /// The data that the authenticator signs.
 #[derive(Debug)]
 pub(super) struct AuthenticatorData<'a> {
-    /// Whether the credential may be copied to other devices (6.1.3).
+    /// The backup eligibility (BE) flag: whether the credential can be synced (WebAuthn §6.1.3).
     pub backup_eligible: bool,
-    /// Whether it has been copied to other devices.
+    /// The backup state (BS) flag: whether the credential is currently synced.
     pub backed_up: bool,
     /// Present in registrations only.
     pub attested: Option<AttestedCredential<'a>>,
 }
 
-/// A new credential: the attested credential data (6.5.1).
+/// A new credential: the attested credential data (WebAuthn §6.5.1).
 #[derive(Debug)]
 pub(super) struct AttestedCredential<'a> {
     pub aaguid: [u8; 16],
@@ -221,8 +221,7 @@ pub(super) struct AttestedCredential<'a> {
 }
 
 impl<'a> AuthenticatorData<'a> {
-    /// Fails if a reserved flag is set, if a part that a flag announces is missing or malformed, or if there are
-    /// trailing bytes.
+    /// Parses authenticator data, rejecting reserved flags, missing or malformed sections, and trailing bytes.
     pub fn read(bytes: &'a [u8]) -> Result<Self, KeyResponseError> {
         let (header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or(KeyResponseError::Malformed)?;
         let flags = header[32];
@@ -258,8 +257,8 @@ impl<'a> AttestedCredential<'a> {
     }
 }
 
-/// Returns the authenticator data inside an attestation object (6.5.4). A statement of format `none` must be empty
-/// (8.7); the library checks the other formats.
+/// Returns the authenticator data inside an attestation object (WebAuthn §6.5.4). A statement of format `none` must be
+/// empty (WebAuthn §8.7); the library checks the other formats.
 pub(super) fn attested_data(object: &Bytes) -> Result<Vec<u8>, KeyResponseError> {
     let (Value::Map(mut object), trailing) = split_cbor(&object.0)? else { return Err(KeyResponseError::Malformed) };
     ensure(trailing.is_empty(), KeyResponseError::TrailingBytes)?;

@@ -42,7 +42,7 @@ fn verify(stored: u32, received: u32) -> Verdict {
 }
 
 #[test]
-fn counter_that_does_not_increase_is_refused_unless_both_are_zero() {
+fn sign_count_must_increase_or_stay_zero() {
     for (stored, received, is_accepted) in [
         (0, 0, true),
         (0, 1, true),
@@ -63,14 +63,14 @@ fn counter_that_does_not_increase_is_refused_unless_both_are_zero() {
 }
 
 #[test]
-fn accepted_answer_updates_only_the_counter_and_the_flags() {
+fn valid_assertion_updates_only_counter_and_flags() {
     let Verdict::Correct { state } = verify(4, 5) else { panic!("not accepted") };
     let updated = State::read(&state).expect("a readable state");
     assert_eq!(updated, State { count: 5, verified: false, ..key(4) });
 }
 
 #[test]
-fn counter_of_a_synced_key_that_does_not_increase_is_accepted_with_a_notice() {
+fn synced_passkey_with_stale_counter_is_accepted_with_notice() {
     let now = Timestamp::from_secs(1_000_000_000);
     for (stored, received, increased) in
         [(0, 0, true), (0, 1, true), (1, 2, true), (1, 0, false), (7, 7, false), (900, 3, false)]
@@ -86,7 +86,7 @@ fn counter_of_a_synced_key_that_does_not_increase_is_accepted_with_a_notice() {
 }
 
 #[test]
-fn key_that_becomes_synced_is_accepted_with_a_notice_and_stays_synced() {
+fn newly_backup_eligible_key_is_updated_with_notice() {
     let (before, received) = (key(5).write(), assertion(0, true));
     let submission = Submission::Assertion(&received);
     assert_eq!(SecurityKey.notice(&before, &submission).expect("a readable state"), Some(Notice::BecameSynced));
@@ -122,7 +122,7 @@ fn relying_party_id_is_the_host_of_the_origin() {
 }
 
 #[test]
-fn form_of_a_key_follows_from_its_transports() {
+fn form_factor_is_inferred_from_transports() {
     let form = |transports: &[&str]| {
         State { transports: transports.iter().map(|name| (*name).to_owned()).collect(), ..key(0) }.form()
     };
@@ -134,7 +134,7 @@ fn form_of_a_key_follows_from_its_transports() {
 }
 
 #[test]
-fn app_id_is_stored_only_if_there_is_one() {
+fn absent_app_id_is_not_serialised() {
     let old = key(3).write();
     assert!(!old.expose().windows(6).any(|window| window == b"app_id"));
     assert_eq!(State::read(&old).expect("a readable state"), key(3));
@@ -143,22 +143,22 @@ fn app_id_is_stored_only_if_there_is_one() {
 }
 
 #[test]
-fn stored_form_of_a_key_is_unchanged() {
+fn credential_serialisation_is_stable() {
     let u2f_key = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(70_000) };
-    for (hex, state) in [(STORED, key(3)), (STORED_U2F_KEY, u2f_key)] {
+    for (hex, state) in [(SERIALISED_KEY, key(3)), (SERIALISED_U2F_KEY, u2f_key)] {
         let stored = data_encoding::HEXLOWER.decode(hex.as_bytes()).expect("hexadecimal");
         assert_eq!(State::read(&FactorState::new(stored.clone())).expect("a readable state"), state);
         assert_eq!(data_encoding::HEXLOWER.encode(state.write().expose()), hex);
     }
 }
 
-const STORED: &str = "8cad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
+const SERIALISED_KEY: &str = "8cad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
 636f756e7403b876657269666965645f61745f726567697374726174696f6ec3a87665726966696564c3af6261636b75705f\
 656c696769626c65c2a96261636b65645f7570c2aa7472616e73706f72747392a3757362a36e6663ab757365725f68616e64\
 6c65c4200909090909090909090909090909090909090909090909090909090909090909a572705f6964b0646f6f722e6578\
 616d706c652e6f7267a66f726967696eb868747470733a2f2f646f6f722e6578616d706c652e6f7267a6616167756964c410\
 00000000000000000000000000000000";
-const STORED_U2F_KEY: &str = "8dad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
+const SERIALISED_U2F_KEY: &str = "8dad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
 636f756e74ce00011170b876657269666965645f61745f726567697374726174696f6ec3a87665726966696564c3af626163\
 6b75705f656c696769626c65c2a96261636b65645f7570c2aa7472616e73706f72747392a3757362a36e6663ab757365725f\
 68616e646c65c4200909090909090909090909090909090909090909090909090909090909090909a572705f6964b0646f6f\

@@ -1,5 +1,5 @@
 //! Raw FIDO U2F (version 1.2), for keys registered before WebAuthn and for clients that still use its JavaScript API.
-//! Such a key is stored like any other credential, with the app id that it belongs to. Section numbers without a prefix
+//! Such a key is stored like any other credential, with the AppID that it belongs to. Section numbers without a prefix
 //! refer to U2F Raw Message Formats.
 
 use data_encoding::BASE64URL_NOPAD;
@@ -23,23 +23,23 @@ use crate::model::KeyResponseError;
 /// The only protocol version (FIDO U2F JavaScript API 3.1).
 pub const VERSION: &str = "U2F_V2";
 
-/// A registration or an authentication that waits for its response.
+/// A pending U2F registration or authentication.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Ceremony {
     /// 32 random bytes.
     #[serde(with = "serde_bytes")]
     pub challenge: Vec<u8>,
-    /// The app that requested it.
+    /// The AppID of the requesting application.
     pub app_id: AppId,
 }
 
 impl Ceremony {
-    /// Returns the hash under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     pub fn challenge_hash(&self) -> String {
         hash_challenge(&self.challenge_text())
     }
 
-    /// Returns the challenge in unpadded base64url, as it is sent and as client data repeats it.
+    /// Returns the challenge in its wire format, unpadded base64url.
     pub fn challenge_text(&self) -> String {
         BASE64URL_NOPAD.encode(&self.challenge)
     }
@@ -66,12 +66,12 @@ impl RawRegisterResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    /// [`KeyResponseError::Malformed`] if a JSON field is missing, duplicated or of the wrong type.
     pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
-    /// Returns the hash of the challenge, under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     ///
     /// # Errors
     /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
@@ -84,12 +84,12 @@ impl RawSignResponse {
     /// Parses the JSON text.
     ///
     /// # Errors
-    /// [`KeyResponseError::Malformed`] if a member is missing, repeated or of the wrong type.
+    /// [`KeyResponseError::Malformed`] if a JSON field is missing, duplicated or of the wrong type.
     pub fn parse(json: &str) -> Result<Self, KeyResponseError> {
         parse_json(json.as_bytes())
     }
 
-    /// Returns the hash of the challenge, under which the ceremony is stored.
+    /// Returns the challenge hash, which is the ceremony's lookup key.
     ///
     /// # Errors
     /// [`KeyResponseError::Malformed`] if the client data cannot be parsed.
@@ -98,7 +98,7 @@ impl RawSignResponse {
     }
 }
 
-/// Verifies a registration (4.3) and returns the new credential. `user_handle` is the user handle that WebAuthn
+/// Verifies a registration (U2F §4.3) and returns the new credential. `user_handle` is the user handle that WebAuthn
 /// assertions of this key will contain.
 ///
 /// Verifies the attestation signature but not the certificate chain, so every make of key is accepted. The caller must
@@ -124,7 +124,7 @@ pub fn verify_registration(
     })
 }
 
-/// Verifies an authentication (5.4) except for the signature counter. `key` is the stored credential that was
+/// Verifies an authentication (U2F §5.4) except for the signature counter. `key` is the stored credential that was
 /// requested.
 ///
 /// # Errors
@@ -152,7 +152,7 @@ struct ClientData {
     origin: String,
 }
 
-/// Checks that client data (7) is for this ceremony and the app id's origin. Returns its hash, the challenge parameter.
+/// Checks the client data's type, challenge and origin, and returns its hash (the U2F challenge parameter).
 fn check_client_data(typ: &str, ceremony: &Ceremony, json: &Bytes) -> Result<[u8; 32], KeyResponseError> {
     let data: ClientData = parse_json(&json.0)?;
     ensure(data.typ == typ, KeyResponseError::TypeMismatch)?;
@@ -169,12 +169,12 @@ fn public_key(key: &State) -> Result<VerifyingKey, LibraryError> {
     VerifyingKey::from_sec1_bytes(&[&[0x04], &point.x[..], &point.y].concat()).map_err(|error| unreadable(&error))
 }
 
-/// The first byte of every registration; it has no meaning (4.3).
+/// The reserved first byte of a registration response (U2F §4.3).
 const RESERVED: u8 = 0x05;
-/// The user-presence bit (5.4). The other bits of its byte are reserved.
-const PRESENT: u8 = 0x01;
+/// The user-presence bit (U2F §5.4). The other bits of its byte are reserved.
+const USER_PRESENT: u8 = 0x01;
 
-/// Registration Response Message: Success (4.3).
+/// Registration Response Message: Success (U2F §4.3).
 struct RegistrationMessage<'a> {
     public_key: &'a [u8; 65],
     key_handle: &'a [u8],
@@ -182,7 +182,7 @@ struct RegistrationMessage<'a> {
     signature: &'a [u8],
 }
 
-/// Authentication Response Message: Success (5.4).
+/// Authentication Response Message: Success (U2F §5.4).
 struct AuthenticationMessage<'a> {
     presence: u8,
     count: [u8; 4],
@@ -204,7 +204,7 @@ impl<'a> RegistrationMessage<'a> {
         Ok(Self { public_key, key_handle, attestation_key, signature })
     }
 
-    /// Checks that the certificate's key signed this message for this app and this client data, both given as SHA-256.
+    /// Verifies the attestation signature. `app` and `client_data` are SHA-256 hashes.
     fn verify(&self, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyResponseError> {
         let Self { public_key, key_handle, attestation_key, signature } = self;
         let signed = [&[0][..], app, client_data, key_handle, &public_key[..]].concat();
@@ -216,8 +216,8 @@ impl<'a> AuthenticationMessage<'a> {
     fn read(bytes: &'a [u8]) -> Result<Self, KeyResponseError> {
         let (presence, rest) = bytes.split_first().ok_or(KeyResponseError::Malformed)?;
         let (count, signature) = rest.split_first_chunk::<4>().ok_or(KeyResponseError::Malformed)?;
-        ensure(presence & !PRESENT == 0, KeyResponseError::ReservedFlags)?;
-        ensure(presence & PRESENT != 0, KeyResponseError::UserNotPresent)?;
+        ensure(presence & !USER_PRESENT == 0, KeyResponseError::ReservedFlags)?;
+        ensure(presence & USER_PRESENT != 0, KeyResponseError::UserNotPresent)?;
         Ok(Self { presence: *presence, count: *count, signature })
     }
 
@@ -225,7 +225,7 @@ impl<'a> AuthenticationMessage<'a> {
         u32::from_be_bytes(self.count)
     }
 
-    /// Checks that `key` signed this message for this app and this client data, both given as SHA-256.
+    /// Verifies the assertion signature with `key`. `app` and `client_data` are SHA-256 hashes.
     fn verify(&self, key: &VerifyingKey, app: &[u8; 32], client_data: &[u8; 32]) -> Result<(), KeyResponseError> {
         let Self { presence, count, signature } = self;
         let signed = [app, &[*presence][..], count, client_data].concat();
@@ -233,7 +233,7 @@ impl<'a> AuthenticationMessage<'a> {
     }
 }
 
-/// Returns the public key of a certificate (RFC 5280 4.1). Ignores the certificate's own signature: its issuer is not
+/// Returns the public key of a certificate (RFC 5280 §4.1). Ignores the certificate's own signature: its issuer is not
 /// checked, and some early keys encode the signature with a wrong number of unused bits.
 fn certificate_key(certificate: &Any<'_>) -> Option<VerifyingKey> {
     certificate.header.assert_tag(Tag::Sequence).ok()?;
@@ -241,7 +241,7 @@ fn certificate_key(certificate: &Any<'_>) -> Option<VerifyingKey> {
     p256_key(&certificate.subject_pki)
 }
 
-/// Returns the public key of a certificate if it is on P-256 (RFC 5480 2).
+/// Returns the public key of a certificate if it is on P-256 (RFC 5480 §2).
 fn p256_key(key: &SubjectPublicKeyInfo<'_>) -> Option<VerifyingKey> {
     let curve = key.algorithm.parameters.as_ref()?.as_oid().ok()?;
     let is_p256 = key.algorithm.algorithm == OID_KEY_TYPE_EC_PUBLIC_KEY && curve == OID_EC_P256;

@@ -12,14 +12,14 @@ pub use target::{InvalidTarget, Target};
 
 use path::CanonicalPath;
 
-/// The rules, in the order in which an operator wrote them. The first that matches a request decides.
+/// The access rules in configuration order. The first match wins.
 #[derive(Clone, Debug, Default)]
 pub struct Rules(Vec<Rule>);
 
 /// A rule: the requests that it matches, and who may send them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
-    /// The hosts; at least one.
+    /// The host patterns. Never empty.
     pub hosts: Vec<HostPattern>,
     /// The path prefixes. Empty matches every path.
     pub paths: Vec<PathPrefix>,
@@ -32,7 +32,7 @@ pub struct Rule {
 /// Who may send a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// Everybody, without signing in.
+    /// No sign-in is required.
     Public,
     /// Sessions of accounts that meet this requirement.
     Restricted(Requirement),
@@ -47,16 +47,16 @@ pub enum HostPattern {
     Wildcard(String),
 }
 
-/// Error returned when a text is not a host name, nor one with `*.` before it.
+/// Error returned when parsing a [`HostPattern`] fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a host is like wiki.example.org or *.example.org")]
 pub struct InvalidHost;
 
 impl HostPattern {
-    /// Parses a host name in any case, or `*.` and a host name.
+    /// Parses a case-insensitive host name with an optional `*.` prefix.
     ///
     /// # Errors
-    /// Fails if the text has any other form.
+    /// Fails if the input is malformed.
     pub fn parse(text: &str) -> Result<Self, InvalidHost> {
         let name = |text| target::host_name(text).ok_or(InvalidHost);
         match text.strip_prefix("*.") {
@@ -65,7 +65,7 @@ impl HostPattern {
         }
     }
 
-    /// Returns the host name, for a pattern the domain.
+    /// Returns the host name without any `*.` prefix.
     pub fn name(&self) -> &str {
         let (Self::Exact(name) | Self::Wildcard(name)) = self;
         name
@@ -75,14 +75,16 @@ impl HostPattern {
     pub fn covers(&self, host: &str) -> bool {
         match self {
             Self::Exact(name) => name == host,
-            Self::Wildcard(domain) => is_below(host, domain),
+            Self::Wildcard(domain) => is_subdomain(host, domain),
         }
     }
 
     fn covers_all_of(&self, other: &Self) -> bool {
         match other {
             Self::Exact(name) => self.covers(name),
-            Self::Wildcard(domain) => matches!(self, Self::Wildcard(own) if own == domain || is_below(domain, own)),
+            Self::Wildcard(domain) => {
+                matches!(self, Self::Wildcard(pattern) if pattern == domain || is_subdomain(domain, pattern))
+            }
         }
     }
 }
@@ -96,27 +98,27 @@ impl fmt::Display for HostPattern {
     }
 }
 
-/// Returns whether a host is a domain or below it.
+/// Returns whether `host` is `domain` or one of its subdomains.
 pub fn is_within(host: &str, domain: &str) -> bool {
-    host == domain || is_below(host, domain)
+    host == domain || is_subdomain(host, domain)
 }
 
-/// Returns whether a host is below a domain: `a.example.org` is below `example.org`, which is not below itself.
-fn is_below(host: &str, domain: &str) -> bool {
+/// Returns whether `host` is a strict subdomain of `domain`.
+fn is_subdomain(host: &str, domain: &str) -> bool {
     host.strip_suffix(domain).is_some_and(|rest| rest.ends_with('.'))
 }
 
-/// The method of a request, in capitals (RFC 9110 9.1).
+/// An upper-case HTTP method (RFC 9110 §9.1).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Method(String);
 
-/// Error returned when a text is not a method.
+/// Error returned when parsing an HTTP method fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a method is like GET, in capitals")]
 pub struct InvalidMethod;
 
 impl Method {
-    /// Returns the method with which browsers load pages.
+    /// Returns the `GET` method.
     pub fn get() -> Self {
         Self("GET".to_owned())
     }
@@ -124,24 +126,24 @@ impl Method {
     /// Parses a method of 1 to 32 capital letters and dashes.
     ///
     /// # Errors
-    /// Fails if the text has any other form.
+    /// Fails if the input is malformed.
     pub fn parse(text: &str) -> Result<Self, InvalidMethod> {
         let is_method = (1..=32).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_uppercase() || b == b'-');
         if is_method { Ok(Self(text.to_owned())) } else { Err(InvalidMethod) }
     }
 
-    /// Returns whether this is GET. Only such a request can be sent again after a redirect to the portal.
+    /// Returns whether this is `GET`, the only method that can be repeated after a sign-in redirect.
     pub fn is_get(&self) -> bool {
         self.0 == "GET"
     }
 
-    /// Returns whether a rule for this method covers another one: GET covers HEAD, which applications answer alike.
+    /// Returns whether a rule for this method applies to `other`. `GET` also matches `HEAD`.
     fn covers(&self, other: &Self) -> bool {
         self == other || (self.is_get() && other.0 == "HEAD")
     }
 }
 
-/// Why no rule decides a request, which is therefore refused.
+/// The reason a request matched no rule and is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unmatched {
     /// No rule matches the request.
@@ -151,7 +153,7 @@ pub enum Unmatched {
 }
 
 impl Rules {
-    /// Wraps rules.
+    /// Creates a rule set from rules in priority order.
     pub const fn new(rules: Vec<Rule>) -> Self {
         Self(rules)
     }
@@ -161,10 +163,10 @@ impl Rules {
         self.0.iter()
     }
 
-    /// Returns the requirements of a request, each of which must be met; none if it is public.
+    /// Returns all requirements that the request must meet. The list is empty for public requests.
     ///
-    /// The first matching rule decides a canonical path. An application may route any other path anywhere, so that
-    /// needs the requirements of all paths of the host.
+    /// For a canonical path, the first matching rule wins. A non-canonical path could be routed anywhere, so it must
+    /// meet the requirements of every path on the host.
     ///
     /// # Errors
     /// Fails if no rule covers the request.
@@ -193,8 +195,8 @@ impl Rules {
         Err(if covered.is_empty() { Unmatched::NoRule } else { Unmatched::AmbiguousPath })
     }
 
-    /// Returns the positions of shadowed rules, each with that of the earlier rule that covers all of it or makes one
-    /// of its restricted hosts or paths public.
+    /// Returns `(shadowed, earlier)` rule index pairs. A rule is shadowed if an earlier rule fully covers it or makes
+    /// part of it public.
     pub fn unreachable(&self) -> Vec<(usize, usize)> {
         let covering = |(index, rule): (usize, &Rule)| {
             let earlier = self.0[..index].iter().position(|earlier| earlier.shadows(rule));
@@ -212,7 +214,7 @@ impl Rule {
         }
     }
 
-    /// Returns how many segments of a path the rule names; `None` if it does not match.
+    /// Returns the segment count of the longest matching path prefix, or `None` if none matches.
     fn matched_depth(&self, path: &CanonicalPath<'_>) -> Option<usize> {
         let depths = self.paths.iter().filter(|prefix| path.is_inside(prefix)).map(PathPrefix::depth);
         if self.paths.is_empty() { Some(0) } else { depths.max() }
@@ -220,20 +222,20 @@ impl Rule {
 
     fn applies_to(&self, host: &str, method: &Method) -> bool {
         self.hosts.iter().any(|pattern| pattern.covers(host))
-            && (self.methods.is_empty() || self.methods.iter().any(|own| own.covers(method)))
+            && (self.methods.is_empty() || self.methods.iter().any(|pattern| pattern.covers(method)))
     }
 
     fn shadows(&self, later: &Self) -> bool {
         // A partial overlap counts if it would make a restricted host or path public.
         let makes_public = self.requirement().is_none() && later.requirement().is_some();
-        let is_enough = |covered: usize, total: usize| covered > 0 && (makes_public || covered == total);
-        let hosts = later.hosts.iter().filter(|host| self.hosts.iter().any(|own| own.covers_all_of(host)));
-        let paths = later.paths.iter().filter(|path| self.paths.iter().any(|own| own.covers_all_of(path)));
-        let methods = later.methods.iter().filter(|method| self.methods.iter().any(|own| own.covers(method)));
+        let is_shadowed = |covered: usize, total: usize| covered > 0 && (makes_public || covered == total);
+        let hosts = later.hosts.iter().filter(|host| self.hosts.iter().any(|pattern| pattern.covers_all_of(host)));
+        let paths = later.paths.iter().filter(|path| self.paths.iter().any(|pattern| pattern.covers_all_of(path)));
+        let methods = later.methods.iter().filter(|method| self.methods.iter().any(|pattern| pattern.covers(method)));
         let has_all_paths = self.paths.is_empty() || self.paths.iter().any(|path| path.depth() == 0);
-        is_enough(hosts.count(), later.hosts.len())
-            && (has_all_paths || is_enough(paths.count(), later.paths.len()))
-            && (self.methods.is_empty() || is_enough(methods.count(), later.methods.len()))
+        is_shadowed(hosts.count(), later.hosts.len())
+            && (has_all_paths || is_shadowed(paths.count(), later.paths.len()))
+            && (self.methods.is_empty() || is_shadowed(methods.count(), later.methods.len()))
     }
 }
 

@@ -1,14 +1,13 @@
 //! Path matching. Applications and proxies disagree about escapes, doubled slashes, parameters and case, so a path can
 //! look public to one and lead to an admin page in another.
 //!
-//! This module does not predict how a path is normalised. It recognises the paths that leave no room for it, in time
-//! linear in their length.
+//! Instead of predicting how a path will be normalised, this module detects unambiguous paths, in linear time.
 
 use std::borrow::Cow;
 
 use percent_encoding::percent_decode_str;
 
-/// Characters that can change the structure of a decoded path, then Unicode compatibility forms of them and of `.`.
+/// Path delimiters, followed by the Unicode compatibility forms of those delimiters and of `.`.
 const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}\
                           \u{fe6a}\u{ff05}\u{37e}\u{fe54}\u{ff1b}\u{fe56}\u{ff1f}\u{fe5f}\u{ff03}";
 
@@ -16,13 +15,13 @@ const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathPrefix(Vec<String>);
 
-/// Error returned when a text is not a literal, canonical path.
+/// Error returned when the input is not a literal, canonical path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidPrefix {
-    /// It is not a canonical path.
+    /// The prefix is not a canonical path.
     #[error("a path is like /admin, without escapes, parameters, doubled slashes and dots at the end of a name")]
     Malformed,
-    /// It looks like a glob, a regular expression, a route template or a list.
+    /// The prefix looks like a glob, regular expression, route template or list.
     #[error("patterns are not supported")]
     Pattern,
 }
@@ -42,7 +41,7 @@ impl PathPrefix {
         names.map(parse).collect::<Option<_>>().map(Self).ok_or(InvalidPrefix::Malformed)
     }
 
-    /// Returns whether all paths that begin with `other` begin with this one.
+    /// Returns whether `self` is a prefix of `other`.
     pub fn covers_all_of(&self, other: &Self) -> bool {
         other.0.starts_with(&self.0)
     }
@@ -53,7 +52,7 @@ impl PathPrefix {
     }
 }
 
-/// A path that every program splits into the same segments.
+/// A path that all proxies and applications split into the same segments.
 pub(super) struct CanonicalPath<'a>(Vec<Segment<'a>>);
 
 impl<'a> CanonicalPath<'a> {
@@ -67,20 +66,24 @@ impl<'a> CanonicalPath<'a> {
         prefix.depth() <= self.0.len() && self.0.iter().zip(&prefix.0).all(|(segment, name)| segment.equals(name))
     }
 
-    /// Returns whether the path is certainly not below `prefix`. Its first `configured` segments equal those of a rule,
-    /// so their special characters are the operator's and not a disguise.
+    /// Returns whether the path is outside `prefix` under any normalisation. The first `configured` segments match a
+    /// configured rule, so special characters in them are trusted.
     pub(super) fn is_outside(&self, prefix: &PathPrefix, configured: usize) -> bool {
         let mut pairs = self.0.iter().zip(&prefix.0).enumerate();
         let Some((index, (segment, name))) = pairs.find(|(_, (segment, name))| !segment.equals(name)) else {
             return self.0.len() < prefix.depth();
         };
-        if index < configured || segment.raw.bytes().all(is_plain) {
+        if index < configured || segment.raw.bytes().all(is_unreserved_or_at) {
             // Some applications ignore case, and Windows ignores trailing dots.
             let letters = segment.decoded.trim_end_matches('.').chars().flat_map(char::to_lowercase);
             return letters.ne(name.chars().flat_map(char::to_lowercase));
         }
-        // Any other character may be decoded, folded or cut off, so only a difference before it is certain.
-        let mut plain = segment.raw.bytes().zip(name.bytes()).take_while(|(a, b)| is_plain(*a) && is_plain(*b));
+        // Special characters may be decoded, case-folded or truncated, so compare only up to the first one.
+        let mut plain = segment
+            .raw
+            .bytes()
+            .zip(name.bytes())
+            .take_while(|(a, b)| is_unreserved_or_at(*a) && is_unreserved_or_at(*b));
         plain.any(|(a, b)| !a.eq_ignore_ascii_case(&b))
     }
 }
@@ -96,22 +99,22 @@ impl<'a> Segment<'a> {
         (raw.is_ascii() && is_single_segment(&decoded)).then_some(Self { raw, decoded })
     }
 
-    /// Returns whether this is `name`, with escapes only for the bytes that cannot be sent otherwise.
+    /// Returns whether the segment equals `name` and has no unnecessary percent-encoding.
     fn equals(&self, name: &str) -> bool {
         let encoded_len = |byte: u8| if byte.is_ascii_graphic() { 1 } else { 3 };
         self.decoded == name && self.raw.len() == name.bytes().map(encoded_len).sum::<usize>()
     }
 }
 
-/// Returns whether a decoded name can neither split, vanish nor lead to the parent folder.
+/// Returns whether a decoded segment is safe from being split, dropped or treated as `..` by normalisation.
 fn is_single_segment(name: &str) -> bool {
     name.contains(|c: char| !c.is_whitespace() && !matches!(c, '.' | '+' | '\u{feff}'))
         && !name.starts_with("..")
         && !name.contains(|c: char| c.is_control() || DELIMITERS.contains(c))
 }
 
-/// Returns whether a byte is unreserved (RFC 3986 2.3) or `@`.
-fn is_plain(byte: u8) -> bool {
+/// Returns whether a byte is unreserved (RFC 3986 §2.3) or `@`.
+fn is_unreserved_or_at(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"-._~@".contains(&byte)
 }
 

@@ -12,16 +12,16 @@ use crate::rules::step_up;
 pub struct Requirement {
     /// The minimum level: 1 to 3.
     pub level: u8,
-    /// The maximum age of a proof of that level; `None`: any time.
+    /// How recently the user must have verified a factor of that level. `None` means no limit.
     pub max_age: Option<Duration>,
     /// The allowed accounts. Empty allows every account.
     pub members: Vec<Member>,
 }
 
-/// Accounts that a rule names.
+/// An entry in a rule's list of allowed accounts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Member {
-    /// One address, or all of a domain.
+    /// An email address or a whole email domain.
     Listed(AllowListEntry),
     /// All accounts of a group.
     Group(GroupName),
@@ -47,18 +47,18 @@ pub struct SessionProofs<'a> {
     pub has_second_factor: bool,
     /// The level of the session.
     pub level: Level,
-    /// The factors that it verified.
+    /// The session's factor verifications.
     pub proofs: &'a [Proof],
 }
 
 /// The reason why a session does not meet a requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortfall {
-    /// The rule does not name the account. No factor changes that.
+    /// The account is not on the rule's allow list, so step-up cannot help.
     Account,
     /// The session needs this level.
     Level(u8),
-    /// The session needs a more recent proof of this grade.
+    /// The session must re-authenticate at this assurance level.
     Fresh(Grade),
 }
 
@@ -66,10 +66,10 @@ impl Requirement {
     /// Checks that a session meets the requirement at `now`.
     ///
     /// # Errors
-    /// Returns what the session lacks.
+    /// Returns the first unmet condition.
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
         let is_member = || {
-            let address = session.address.lookup_form();
+            let address = session.address.normalized();
             self.members.iter().any(|member| member.includes(&address, session.groups))
         };
         if !self.members.is_empty() && !is_member() {
@@ -78,7 +78,7 @@ impl Requirement {
         if session.level.number() < self.level {
             return Err(Shortfall::Level(self.level));
         }
-        // If the account has a second factor, an email code is not a fresh proof, even in a trusted browser.
+        // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
         let grade = Grade::for_level(self.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
         let is_fresh = |max_age| step_up::grade_within(max_age, session.proofs, now) >= Some(grade);
         if self.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }

@@ -1,9 +1,9 @@
-//! The URL of a request to an application behind the gate, as a reverse proxy reports it.
+//! The original request URL, as reported by the reverse proxy for forward auth.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The maximum length of a host name (RFC 1035 2.3.4).
+/// The maximum length of a host name (RFC 1035 §2.3.4).
 const MAX_HOST_LEN: usize = 253;
 
 /// A URL of an application: `https://wiki.example.org/page?query`.
@@ -17,8 +17,7 @@ pub struct Target {
     path_and_query: String,
 }
 
-/// Error returned when a proxy reports something that is not a URL, or not one that every application reads in the
-/// same way.
+/// Error returned when the forwarded URL is malformed or ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not the address of an application")]
 pub struct InvalidTarget;
@@ -29,7 +28,7 @@ impl Target {
     /// # Errors
     /// Fails if a part is malformed.
     pub fn new(scheme: &str, authority: &str, path_and_query: &str) -> Result<Self, InvalidTarget> {
-        // Traefik reports the schemes of WebSocket.
+        // Traefik reports `ws` or `wss` for WebSocket requests.
         let is_https = match scheme {
             "https" | "wss" => true,
             "http" | "ws" => false,
@@ -50,7 +49,7 @@ impl Target {
         Ok(Self { is_https, host, port, path_and_query: path_and_query.to_owned() })
     }
 
-    /// Returns whether the browser reaches the application by https.
+    /// Returns whether the scheme is HTTPS.
     pub const fn is_https(&self) -> bool {
         self.is_https
     }
@@ -65,20 +64,19 @@ impl Target {
         self.path_and_query.split('?').next().unwrap_or_default()
     }
 
-    /// Returns another URL of the same application.
+    /// Replaces the path and query.
     #[must_use]
     pub fn with_path(self, path_and_query: &str) -> Self {
         Self { path_and_query: path_and_query.to_owned(), ..self }
     }
 
-    /// Returns the URL with https, at the same port.
+    /// Upgrades the scheme to HTTPS, keeping any explicit port.
     #[must_use]
     pub fn with_https(self) -> Self {
         Self { is_https: true, ..self }
     }
 
-    /// Returns the URL without its query and, if it is still longer than `max_len` bytes, without its path. A URL
-    /// that is short enough stays as it is.
+    /// Drops the query, and then the path, as needed to fit them within `max_len` bytes.
     #[must_use]
     pub fn shortened(mut self, max_len: usize) -> Self {
         if self.path_and_query.len() > max_len {

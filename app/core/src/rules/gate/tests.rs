@@ -46,7 +46,7 @@ fn rules_are_listed_in_their_configured_order() {
 }
 
 #[test]
-fn first_rule_that_matches_host_path_and_method_decides() {
+fn first_matching_rule_wins() {
     for (method, address, expected) in [
         ("GET", "https://wiki.example.org/public/a?b", 0),
         ("POST", "https://WIKI.example.org:8443/public", 0),
@@ -62,7 +62,7 @@ fn first_rule_that_matches_host_path_and_method_decides() {
 }
 
 #[test]
-fn host_pattern_is_displayed_in_lower_case_and_named_without_its_wildcard() {
+fn host_pattern_is_lowercased_and_name_omits_wildcard() {
     for text in ["Example.org", "*.Example.org"] {
         let pattern = HostPattern::parse(text).expect(text);
         assert_eq!((pattern.name(), pattern.to_string()), ("example.org", text.to_lowercase()));
@@ -70,7 +70,7 @@ fn host_pattern_is_displayed_in_lower_case_and_named_without_its_wildcard() {
 }
 
 #[test]
-fn only_a_domain_and_its_subdomains_are_within_it() {
+fn is_within_matches_only_domain_and_subdomains() {
     for host in ["example.org", "a.example.org", "a.b.example.org"] {
         assert!(is_within(host, "example.org"), "{host}");
     }
@@ -90,7 +90,7 @@ fn method_is_valid_only_with_1_to_32_capitals_and_dashes() {
 }
 
 #[test]
-fn request_without_a_rule_is_refused() {
+fn request_matching_no_rule_is_denied() {
     for (method, address) in [
         ("POST", "https://files.example.org/"),
         ("GET", "https://example.org/"),
@@ -112,7 +112,7 @@ fn levels(prefixes: &[(&str, u8)], path: &str) -> Result<Vec<u8>, Unmatched> {
 }
 
 #[test]
-fn non_canonical_path_needs_the_requirements_of_all_paths() {
+fn non_canonical_path_must_satisfy_every_rule_for_host() {
     let paths = "/;%2fx/admin //x/admin /\\x/admin /x/../admin /x/%2e%2e/admin /x/..;/admin /x/.%20/a /./admin \
                  /%61dmin /%2561dmin /ADMIN /admin. /admin%20 /admin::$DATA /adm%C4%B1n /admin%C2%A0 /admin%3fx \
                  /x%00 /x/%c0%ae /x/%E2%80%A5/admin /x/%zz /x/\u{fc} /f/50%2510.txt";
@@ -124,7 +124,7 @@ fn non_canonical_path_needs_the_requirements_of_all_paths() {
 }
 
 #[test]
-fn non_canonical_path_ignores_shadowed_rules_and_those_of_other_hosts_and_methods() {
+fn non_canonical_path_ignores_shadowed_and_inapplicable_rules() {
     assert_eq!(levels(&[("/a", 2), ("/a/b", 3), ("/", 1), ("/c", 3)], "//"), Ok(vec![2, 1]));
     assert_eq!(level("OPTIONS", "https://files.example.org//"), Ok(0));
     assert_eq!(level("POST", "https://files.example.org//"), Err(Unmatched::NoRule));
@@ -132,7 +132,7 @@ fn non_canonical_path_ignores_shadowed_rules_and_those_of_other_hosts_and_method
 }
 
 #[test]
-fn canonical_path_needs_only_its_own_rule() {
+fn canonical_path_must_satisfy_only_matching_rule() {
     let prefixes = [("/admin/", 3), ("/\u{fc}ber uns", 2), ("/", 1)];
     for (level, paths) in [
         (3, "/admin /admin/ /admin/users/7"),
@@ -147,7 +147,7 @@ fn canonical_path_needs_only_its_own_rule() {
 }
 
 proptest! {
-    /// An application may read a path in any of these ways, and serves what it finds there.
+    /// No combination of percent-decoding and slash merging may bypass the `/admin` rule.
     #[test]
     fn path_that_normalises_to_admin_requires_admin_level(
         parts in proptest::collection::vec(
@@ -162,7 +162,7 @@ proptest! {
     ) {
         let path = format!("/{}", parts.concat());
         let Ok(target) = format!("https://wiki.example.org{path}").parse::<Target>() else { return Ok(()) };
-        let served = serve(target.path(), decodings, merges_slashes);
+        let served = normalize_like_backend(target.path(), decodings, merges_slashes);
         if let Ok(required_level) = level("GET", &target.to_string()) {
             prop_assert!(required_level == 3 || served.first().is_none_or(|first| first != "admin"), "{} {:?}", path, served);
             prop_assert!(required_level > 0 || served.first().is_some_and(|first| first == "public"), "{} {:?}", path, served);
@@ -170,9 +170,8 @@ proptest! {
     }
 }
 
-/// Reads a path like an application that decodes it so many times and then resolves dots. Independent of the code under
-/// test.
-fn serve(path: &str, decodings: usize, merges_slashes: bool) -> Vec<String> {
+/// Simulates an application that percent-decodes the path `decodings` times and then resolves dot segments.
+fn normalize_like_backend(path: &str, decodings: usize, merges_slashes: bool) -> Vec<String> {
     let mut text = path.to_owned();
     for _ in 0..decodings {
         let mut parts = text.split('%');
@@ -216,7 +215,7 @@ fn rule_is_unreachable_only_if_its_hosts_paths_and_methods_are_all_covered() {
 }
 
 #[test]
-fn public_rule_shadows_a_restricted_rule_by_one_host_or_path() {
+fn public_rule_shadows_restricted_rule_on_partial_overlap() {
     let is_shadowed = |public: &[&str], restricted_paths: &[&str]| {
         let later = rule(&["a.example.org", "b.example.org"], restricted_paths, &[], restricted(2));
         Rules::new(vec![rule(&["a.example.org"], public, &[], Access::Public), later]).unreachable() == [(1, 0)]
@@ -266,6 +265,6 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     assert_eq!(check(requirement(2, None, &["group:staff"]), &[staff]), Ok(()));
     assert_eq!(check(requirement(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
     assert_eq!(check(requirement(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
-    // The email code is more recent, but does not count beside a second factor.
+    // The more recent email code is ignored because the account has a second factor.
     assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(Grade::Code)));
 }

@@ -1,4 +1,4 @@
-//! Requirements for attempts: they are counted before they are verified, by [`Policy::attempt`].
+//! Conformance tests for attempt counters; see [`Policy::attempt`].
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ async fn throttle_state(store: &SharedStore, now: Timestamp) -> ThrottleState {
     store.throttle_state(&key("count"), now).await.expect("store call")
 }
 
-/// Makes attempts at random times, with occasional resets, and compares every result with that of the pure function.
+/// Runs randomly timed attempts and resets, checking each result against [`Policy::attempt`].
 async fn assert_matches_policy(store: &SharedStore, policy: &Policy, steps: usize, seed: u64) {
     let rng = SeededEntropy::new(seed);
     let (mut now, mut expected, mut expires_at) = (NOW, ThrottleState::NONE, NOW);
@@ -85,7 +85,7 @@ pub async fn allowed_attempt_returns_the_record(store: SharedStore) {
     assert_eq!(attempt(&store, &POLICY, NOW + MINUTE).await, (Attempt::Allowed(3), None), "the record has expired");
 }
 
-pub async fn attempt_during_a_wait_is_not_counted(store: SharedStore) {
+pub async fn attempt_during_backoff_is_not_counted(store: SharedStore) {
     write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     for n in 1..=POLICY.free_attempts {
         assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Allowed(n));
@@ -97,7 +97,7 @@ pub async fn attempt_during_a_wait_is_not_counted(store: SharedStore) {
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: POLICY.free_attempts, not_before: until });
 }
 
-pub async fn wait_ends_to_the_millisecond(store: SharedStore) {
+pub async fn backoff_has_millisecond_precision(store: SharedStore) {
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
@@ -107,7 +107,7 @@ pub async fn wait_ends_to_the_millisecond(store: SharedStore) {
     assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Wait(until + POLICY.first_wait * 2));
 }
 
-pub async fn locked_count_stays_locked_until_it_is_reset(store: SharedStore) {
+pub async fn lockout_persists_until_reset(store: SharedStore) {
     write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     let policy = Policy { blocked_at: 3, ..POLICY };
     for n in 1..=3 {
@@ -129,7 +129,7 @@ pub async fn attempt_count_expires_after_its_ttl(store: SharedStore) {
     assert_eq!(attempt(&store, &POLICY, last + POLICY.ttl).await.0, Attempt::Allowed(1));
 }
 
-pub async fn reading_a_count_does_not_change_it(store: SharedStore) {
+pub async fn reading_attempt_counter_does_not_change_it(store: SharedStore) {
     for _ in 0..10 {
         assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE);
     }
@@ -138,7 +138,7 @@ pub async fn reading_a_count_does_not_change_it(store: SharedStore) {
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: 1, not_before: NOW });
 }
 
-pub async fn reset_clears_a_count(store: SharedStore) {
+pub async fn reset_clears_attempt_counter(store: SharedStore) {
     store.reset_attempts(&key("count")).await.expect("resetting a missing count succeeds");
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
@@ -174,7 +174,7 @@ pub async fn counts_are_independent(store: SharedStore) {
 
 const YEAR: Duration = Duration::from_hours(24 * 365);
 
-pub async fn wait_written_by_a_clock_that_was_ahead_is_shortened(store: SharedStore) {
+pub async fn future_dated_backoff_is_clamped(store: SharedStore) {
     for n in 1..=POLICY.free_attempts {
         assert_eq!(attempt(&store, &POLICY, NOW + YEAR).await.0, Attempt::Allowed(n));
     }
@@ -200,7 +200,7 @@ pub async fn future_dated_lockout_expires_after_its_ttl(store: SharedStore) {
     assert_eq!(attempt(&store, &policy, NOW + policy.ttl).await.0, Attempt::Allowed(1));
 }
 
-pub async fn refunded_attempt_lifts_only_its_own_wait(store: SharedStore) {
+pub async fn refunded_attempt_cancels_only_its_own_backoff(store: SharedStore) {
     let refund_attempt = async |attempt| store.refund_attempt(&key("count"), attempt, NOW).await.expect("store call");
     refund_attempt(1).await;
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE, "there was nothing to refund");

@@ -1,4 +1,4 @@
-//! Requirements for the job queue: a job has at most one worker at a time, and is not lost before it expires.
+//! Conformance tests for the job queue: leases are exclusive, and jobs are kept until they expire.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -53,7 +53,7 @@ pub async fn leased_job_is_hidden_until_its_lease_expires(store: SharedStore) {
     assert_eq!(expect_lease(&store, NOW + LEASE).await.id, first.id);
 }
 
-pub async fn leases_of_a_job_are_numbered(store: SharedStore) {
+pub async fn each_lease_increments_lease_count(store: SharedStore) {
     enqueue(&store, 1, NOW).await;
     for number in 1..=10 {
         let job = expect_lease(&store, NOW + LEASE * number).await;
@@ -74,7 +74,7 @@ pub async fn postponed_job_is_leased_when_it_is_due(store: SharedStore) {
     assert_eq!(expect_lease(&store, NOW).await.lease_count, 3, "the due time can move earlier");
 }
 
-pub async fn job_due_for_longest_is_leased_first(store: SharedStore) {
+pub async fn most_overdue_job_is_leased_first(store: SharedStore) {
     for value in 1..=3 {
         enqueue(&store, value, NOW).await;
     }
@@ -119,7 +119,7 @@ pub async fn expired_jobs_do_not_hide_a_live_one(store: SharedStore) {
     assert_eq!(expect_lease(&store, NOW + MINUTE).await.value, [1]);
 }
 
-pub async fn lanes_are_leased_independently(store: SharedStore) {
+pub async fn queue_priorities_are_independent(store: SharedStore) {
     for value in [1, 2] {
         enqueue_in(&store, Lane::Bulk, value, NOW).await;
     }
@@ -137,7 +137,7 @@ pub async fn lanes_are_leased_independently(store: SharedStore) {
     assert_eq!(lease_from(&store, Lane::Bulk, NOW + MINUTE).await.expect("a job").value[0], 2, "its lease ran out");
 }
 
-pub async fn job_due_later_is_not_leased_before(store: SharedStore) {
+pub async fn job_is_not_leased_before_due_time(store: SharedStore) {
     let due = NOW + MINUTE;
     store.enqueue(job(Lane::Bulk, vec![1], NOW + MINUTE * 60, due), NOW).await.expect("store call");
     assert_eq!(lease_from(&store, Lane::Bulk, due - MILLISECOND).await, None);
@@ -145,7 +145,7 @@ pub async fn job_due_later_is_not_leased_before(store: SharedStore) {
     assert_eq!((job.value[0], job.lease_count), (1, 1));
 }
 
-pub async fn job_postponed_by_a_clock_that_was_ahead_is_due(store: SharedStore) {
+pub async fn job_delayed_beyond_maximum_is_due_immediately(store: SharedStore) {
     let ahead = NOW + MINUTE * 60 * 24 * 365;
     for value in 1..=3 {
         store.enqueue(job(Lane::Urgent, vec![value], ahead + MINUTE * 60, NOW), NOW).await.expect("store call");

@@ -1,11 +1,11 @@
-//! Requirements for the keys, values and timestamps of every kind of value.
+//! Conformance tests for edge cases in store keys, values and timestamps.
 
 use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, WINDOW, key, value, write_ok};
 use crate::model::Timestamp;
 use crate::port::{Count, Expect, Key, Lane, LogEntry, NewJob, Tally, Write};
 use crate::rules::throttle::Attempt;
 
-/// Texts that an implementation might use to build its own keys.
+/// Strings that could collide with a backend's internal key encoding.
 const KEY_FRAGMENTS: [&str; 14] = ["", ":", "{", "}", "}:", ":{", "}:r:", "%", "%7D", "\0", "a", "r", "a:b", "\u{e9}"];
 
 fn job(value: &[u8], now: Timestamp) -> NewJob {
@@ -17,7 +17,7 @@ pub async fn similar_keys_do_not_collide(store: SharedStore) {
         let pairs = KEY_FRAGMENTS.iter().flat_map(|slot| KEY_FRAGMENTS.iter().map(move |name| (slot, name)));
         pairs.flat_map(|(slot, name)| [Key::new(slot, name), Key::new(format!("{slot}a"), format!("{name}a"))])
     };
-    // Each distinct key holds its own number. Some keys are in the list twice; they hold the later number.
+    // Each key stores its index in the list. For duplicate keys, the last write wins.
     let mut expected = std::collections::BTreeMap::new();
     for (number, key) in keys().enumerate() {
         let bytes = number.to_be_bytes().to_vec();
@@ -47,7 +47,7 @@ pub async fn value_kinds_with_the_same_key_do_not_collide(store: SharedStore) {
     assert_eq!(store.tally(&tally).await.expect("store call"), None);
 }
 
-/// Writes and reads a value by every method that stores values.
+/// Round-trips a value through every method that stores values.
 async fn assert_unchanged(store: &SharedStore, bytes: &[u8]) {
     let shared_key = key("same");
     write_ok(store, Write::new(shared_key.clone(), Expect::Anything, bytes.to_vec(), Some(NOW + MINUTE)), NOW).await;
@@ -77,7 +77,7 @@ pub async fn empty_value_is_kept(store: SharedStore) {
     assert_unchanged(&store, b"").await;
 }
 
-pub async fn megabyte_is_returned_unchanged(store: SharedStore) {
+pub async fn one_megabyte_value_round_trips(store: SharedStore) {
     let megabyte: Vec<u8> = (0..1_048_576_u32).map(|n| (n.wrapping_mul(2_654_435_761) >> 24) as u8).collect();
     assert_unchanged(&store, &megabyte).await;
 }

@@ -1,4 +1,4 @@
-//! Requirements for logs, which keep their newest entries.
+//! Conformance tests for capped logs.
 
 use super::{MILLISECOND, MINUTE, NOW, SharedStore, key, run_concurrently};
 use crate::model::Timestamp;
@@ -56,7 +56,7 @@ pub async fn log_keeps_its_newest_entries(store: SharedStore) {
     assert_eq!(recent(&store, 100, NOW).await, [13]);
 }
 
-pub async fn expired_log_is_empty_and_can_begin_again(store: SharedStore) {
+pub async fn expired_log_is_empty_and_accepts_new_entries(store: SharedStore) {
     append(&store, 1, 100, Some(NOW + MINUTE), NOW).await;
     assert_eq!(recent(&store, 100, NOW + MINUTE - MILLISECOND).await, [1]);
     assert!(recent(&store, 100, NOW + MINUTE).await.is_empty());

@@ -1,4 +1,4 @@
-//! Requirements for single records: reading, conditional writing, deleting, taking.
+//! Conformance tests for record load, compare-and-set, delete and take.
 
 use std::collections::HashSet;
 
@@ -14,7 +14,7 @@ pub async fn record_is_returned_until_it_expires(store: SharedStore) {
     assert_eq!(value(&store, &key("a"), NOW + MINUTE).await, None);
 }
 
-pub async fn record_without_expiry_stays(store: SharedStore) {
+pub async fn record_without_ttl_never_expires(store: SharedStore) {
     write_ok(&store, Write::new(key("a"), Expect::Absent, b"one".to_vec(), None), NOW).await;
     assert_eq!(value(&store, &key("a"), NOW + MINUTE * 60 * 24 * 36_500).await, Some(b"one".to_vec()));
 }
@@ -33,14 +33,14 @@ pub async fn records_are_returned_in_the_order_of_their_keys(store: SharedStore)
     assert!(store.load_each(&[], NOW).await.expect("store call").is_empty());
 }
 
-pub async fn write_expecting_absence_conflicts_with_a_record(store: SharedStore) {
+pub async fn insert_conflicts_with_existing_record(store: SharedStore) {
     write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
     let again = store.write(write("a", Expect::Absent, b"two"), NOW).await.expect("store call");
     assert_eq!(again, WriteOutcome::Conflict);
     assert_eq!(value(&store, &key("a"), NOW).await, Some(b"one".to_vec()));
 }
 
-pub async fn write_expecting_a_revision_conflicts_with_any_other(store: SharedStore) {
+pub async fn write_conflicts_on_revision_mismatch(store: SharedStore) {
     let missing = store.write(write("a", Expect::Revision(Revision(1)), b"zero"), NOW).await.expect("store call");
     assert_eq!(missing, WriteOutcome::Conflict);
     let first = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;

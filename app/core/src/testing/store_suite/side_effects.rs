@@ -1,4 +1,4 @@
-//! Requirements for the side effects of a write.
+//! Conformance tests for the atomic side effects of a write.
 
 use super::{MINUTE, NOW, POLICY, SharedStore, key, run_concurrently, value, write, write_ok};
 use crate::port::{Expect, Key, LogEntry, Revision, SideEffects, Tally, WriteOutcome};
@@ -19,7 +19,7 @@ async fn events(store: &SharedStore) -> Vec<Vec<u8>> {
     store.recent(&key("log"), 100, NOW).await.expect("store call")
 }
 
-pub async fn write_resets_a_count_and_logs_an_event(store: SharedStore) {
+pub async fn write_resets_attempt_counter_and_logs_event(store: SharedStore) {
     two_failures(&store).await;
     write_ok(&store, write("record", Expect::Absent, b"one").effects(effects(b"event")), NOW).await;
     assert_eq!(store.throttle_state(&key("count"), NOW).await.expect("store call"), ThrottleState::NONE);
@@ -71,7 +71,7 @@ async fn revision(store: &SharedStore, key: &Key) -> Revision {
     store.load(key, NOW).await.expect("store call").expect("a record").revision
 }
 
-pub async fn write_changes_other_records_in_the_same_step(store: SharedStore) {
+pub async fn write_updates_other_records_atomically(store: SharedStore) {
     let first = write_ok(
         &store,
         write("a", Expect::Absent, b"one").effects(records([("b", Some(b"")), ("c", Some(b"c"))])),
@@ -121,7 +121,7 @@ pub async fn fifty_concurrent_increments_stop_at_the_limit(store: SharedStore) {
     assert_eq!(results.iter().flatten().count(), 33);
 }
 
-pub async fn fifty_concurrent_changes_of_a_sum_all_count(store: SharedStore) {
+pub async fn concurrent_counter_updates_are_not_lost(store: SharedStore) {
     let change = Tally { key: key("tally"), delta: 2, limit: u64::MAX };
     run_concurrently(50, |_| {
         let (store, change) = (store.clone(), change.clone());

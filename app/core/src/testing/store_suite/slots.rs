@@ -1,4 +1,4 @@
-//! Requirements for scans, for listing slots, for recognising an empty store and for filling it.
+//! Conformance tests for scans, slot listing, emptiness checks and imports.
 
 use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, WINDOW, run_concurrently, write_ok};
 use crate::model::Timestamp;
@@ -31,7 +31,7 @@ pub async fn slot_listing_filters_by_record_name_and_expiry(store: SharedStore) 
     assert_eq!(slots(&store, "there", NOW).await, ["elsewhere"]);
 }
 
-pub async fn slots_ignore_counts_windows_logs_and_jobs(store: SharedStore) {
+pub async fn slot_listing_ignores_non_record_values(store: SharedStore) {
     let shared_key = Key::new("slot", "here");
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
@@ -42,7 +42,7 @@ pub async fn slots_ignore_counts_windows_logs_and_jobs(store: SharedStore) {
     assert!(slots(&store, "here", NOW).await.is_empty());
 }
 
-/// Includes names and slots that an implementation might confuse with a pattern or a part of its own keys.
+/// Covers names and slots that a backend could mistake for glob patterns or key delimiters.
 pub async fn slots_with_special_characters_are_returned_unchanged(store: SharedStore) {
     let special = ["", "*", "?", "[a]", "a", "\\", "{", "}", "}:r:a", "%", "%7D", "a*", "^", "-", "\0", "\u{e9}"];
     for name in special {
@@ -125,7 +125,7 @@ pub async fn scan_and_import_round_trip(store: SharedStore) {
     assert_eq!(named, [StoredValue { key: shared_key.clone(), content: Content::Record(record, Some(expires_at)) }]);
     assert_eq!(scan(&store, Scope::Everything, expires_at).await.len(), 5, "a record and a log have expired");
 
-    // Into the same store, emptied by deleting what was scanned.
+    // Delete the scanned values, then import them back into the same store.
     for value in &all {
         store.delete(&value.key, Expect::Anything, NOW).await.expect("store call");
     }

@@ -1,4 +1,4 @@
-//! Requirements for sliding windows, which are exact at the limit and at both ends.
+//! Conformance tests for sliding-window rate limits, including boundary conditions.
 
 use std::time::Duration;
 
@@ -20,14 +20,14 @@ pub async fn full_window_returns_retry_time(store: SharedStore) {
     assert_eq!(other, Count::Within(1), "another key has a window of its own");
 }
 
-pub async fn refused_event_is_not_counted(store: SharedStore) {
+pub async fn rate_limited_event_is_not_counted(store: SharedStore) {
     for _ in 0..WINDOW.limit + 20 {
         count(&store, &WINDOW, NOW).await;
     }
     assert_eq!(count(&store, &WINDOW, NOW + WINDOW.span).await, Count::Within(1));
 }
 
-pub async fn reading_a_window_does_not_count(store: SharedStore) {
+pub async fn reading_rate_limit_does_not_consume_it(store: SharedStore) {
     let full_until = async |now| store.full_until(&key("window"), &WINDOW, now).await.expect("store call");
     assert_eq!(full_until(NOW).await, None, "nothing was ever counted");
     for n in 1..=WINDOW.limit {
@@ -89,7 +89,7 @@ pub async fn fifty_concurrent_events_fill_a_window_exactly(store: SharedStore) {
     assert_eq!(results.iter().filter(|c| **c == Count::Over(NOW + WINDOW.span)).count(), 46);
 }
 
-pub async fn window_follows_the_rule_in_a_random_sequence(store: SharedStore) {
+pub async fn window_matches_reference_model_for_random_events(store: SharedStore) {
     let rng = SeededEntropy::new(7);
     let window = Window { limit: 7, span: Duration::from_secs(10) };
     let (mut now, mut times) = (NOW, Vec::new());
@@ -118,7 +118,7 @@ pub async fn lowered_limit_delays_retry_time(store: SharedStore) {
     assert_eq!(count(&store, &lowered, retry_at).await, Count::Within(2));
 }
 
-pub async fn window_written_by_a_clock_that_was_ahead_empties_in_time(store: SharedStore) {
+pub async fn future_dated_window_events_are_clamped_to_now(store: SharedStore) {
     let year = Duration::from_hours(24 * 365);
     for n in 1..=WINDOW.limit {
         assert_eq!(count(&store, &WINDOW, NOW + year).await, Count::Within(n));

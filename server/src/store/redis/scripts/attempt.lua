@@ -1,7 +1,7 @@
--- Implements `Policy::attempt` in postern-core; the suite compares the two step by step.
+-- Implements `Policy::attempt` in postern-core; the store tests check that they agree.
 -- KEYS: the count; the record to load. ARGV: now; blocked_at; free; new expiry of the count; its ttl;
--- then the waits in ms after failure number free, free + 1, ...; the last one holds for all that follow.
--- A count is failures (4 bytes), the end of the wait and the expiry (8 bytes each, ms, signed).
+-- then the backoff in ms after failure number free, free + 1, ...; the last one holds for all that follow.
+-- A count is failures (4 bytes), the backoff deadline and the expiry (8 bytes each, ms, signed).
 -- Returns {'go', failures, record or false}, {'wait', until, false} or {'blocked', 0, false}.
 local now, free, max_expiry = tonumber(ARGV[1]), tonumber(ARGV[3]), tonumber(ARGV[4])
 local failures, not_before = 0, 0
@@ -19,7 +19,7 @@ local count = redis.call('GET', KEYS[1])
 if count then
   local stored_failures, stored_not_before, expires_at = struct.unpack('>I4i8i8', count)
   if expires_at > now then
-    -- Clamps times that were written by a clock that was ahead.
+    -- Clamp future timestamps caused by clock skew.
     failures, not_before = stored_failures, math.min(stored_not_before, now + wait_after(stored_failures))
     if not_before < stored_not_before or expires_at > max_expiry then
       save(math.min(expires_at, max_expiry))

@@ -1,8 +1,8 @@
--- Implements `Window::count` in postern-core; the suite compares the two step by step.
+-- Implements `Window::count` in postern-core; the store tests check that they agree.
 -- KEYS: the window, a sorted set of times. ARGV: now; span; limit; a unique member name; the ttl.
 -- Returns {1, number of events} or {0, when the next event is allowed}.
 local now, span, limit = tonumber(ARGV[1]), tonumber(ARGV[2]), tonumber(ARGV[3])
--- Clamps future times, written by a clock that was ahead.
+-- Clamp future timestamps caused by clock skew.
 for _, ahead in ipairs(redis.call('ZRANGEBYSCORE', KEYS[1], '(' .. ARGV[1], '+inf')) do
   redis.call('ZADD', KEYS[1], 'XX', ARGV[1], ahead)
 end

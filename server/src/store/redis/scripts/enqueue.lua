@@ -1,4 +1,4 @@
--- KEYS: the lane's schedule; the last id. ARGV: due time; expiry and value; TTL; key prefix of jobs (same slot).
+-- KEYS: the job schedule; the last id. ARGV: due time; expiry and value; TTL; key prefix of jobs (same slot).
 -- A job is its lease count (4 bytes), its expiry (8 bytes, ms, signed) and its value.
 -- Ids follow the server's clock in microseconds, so they are not reused after the last id has expired. They have
 -- 16 digits, so that jobs with the same due time are leased in order of arrival.

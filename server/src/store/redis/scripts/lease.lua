@@ -1,4 +1,4 @@
--- KEYS: the lane's schedule. ARGV: now; end of the lease; latest valid due time; key prefix of jobs; maximum number of
+-- KEYS: the job schedule. ARGV: now; end of the lease; latest valid due time; key prefix of jobs; maximum number of
 -- expired jobs to remove; key prefix of quarantined jobs (same slot), which keep their TTL.
 -- Returns {id, job}, {} if no job is due, {'corrupt', id} after quarantining one, or {''} if it must be called again.
 local now = tonumber(ARGV[1])

@@ -2,7 +2,7 @@
 
 -- `last`: index of the last entry to keep, -1 for none. `ttl`: '' if the log does not expire.
 local function append(log, entry, last, ttl, now)
-  -- A corrupt log restarts, so that it does not block the writes that it records.
+  -- Reset a corrupt log, so that it cannot block the writes being logged.
   local newest = redis.pcall('LINDEX', log, 0)
   if newest and (type(newest) ~= 'string' or #newest < 8 or struct.unpack('>i8', newest) <= now) then
     redis.call('DEL', log)

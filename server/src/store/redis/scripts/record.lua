@@ -1,4 +1,4 @@
--- A record is its revision (8 bytes, opaque), its expiry (8 bytes, ms, signed, most significant first), its value.
+-- Record layout: revision (8 opaque bytes), expiry (big-endian i64, Unix ms), value.
 
 -- Returns the revision of a record, or nil if it is missing or has expired. A corrupt record has a revision that
 -- matches no condition, so only unconditional writes and deletes replace it.

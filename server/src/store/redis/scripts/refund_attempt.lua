@@ -1,5 +1,5 @@
--- Implements `ThrottleState::without` in postern-core.
--- KEYS: the count, packed as in attempt.lua. ARGV: now; the attempt.
+-- Implements `ThrottleState::refund` in postern-core. KEYS: the attempt counter, packed as in attempt.lua. ARGV: now;
+-- the attempt number.
 local count = redis.call('GET', KEYS[1])
 if not count then
   return 0

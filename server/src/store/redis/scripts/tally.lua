@@ -1,5 +1,5 @@
--- Implements `Tally::after` of postern-core. KEYS: the sum. ARGV: the amount to add; the maximum.
--- Returns the new sum, or -1 if it would exceed the maximum. A sum of 0 is deleted.
+-- Implements `Tally::apply` in postern-core. KEYS: the sum. ARGV: the amount to add; the maximum. Returns the new sum,
+-- or -1 if it would exceed the maximum. A sum of 0 is deleted.
 local by = tonumber(ARGV[1])
 local sum = tonumber(redis.call('GET', KEYS[1]) or 0)
 if not sum then

@@ -1,6 +1,5 @@
-//! The published examples (U2F Raw Message Formats 1.2, 8), byte for byte. Only the messages are verified, because
-//! [`AppId`](super::AppId) refuses the app id of one example, which is not https, and Postern does not support the
-//! facets of the other.
+//! Test vectors from U2F Raw Message Formats 1.2, §8. Only the raw messages are verified, because one example has a
+//! non-HTTPS [`AppId`](super::AppId) and the other needs facet support.
 
 use data_encoding::HEXLOWER;
 use p256::ecdsa::VerifyingKey;
@@ -28,7 +27,7 @@ const SIGN_APP: &str = "https://gstatic.com/securitykey/a/example.com";
 const SIGN_CLIENT: &str = r#"{"typ":"navigator.id.getAssertion","challenge":"opsXqUifDriAAmWclinfbS0e-USY0CgyJHe_Otd7z8o","cid_pubkey":{"kty":"EC","crv":"P-256","x":"HzQwlfXX7Q4S5MtCCnZUNBw3RMzPO9tOyWjBqRl4tJ8","y":"XVguGFLIZx1fXg3wNqfdbn75hi4-_7-BxhMljw42Ht4"},"origin":"http://example.com"}"#;
 const SIGN_KEY: &str = "04d368f1b665bade3c33a20f1e429c7750d5033660c019119d29aa4ba7abc04aa7c80a46bbe11ca8cb5674d74f31f8a903f6bad105fb\
     6ab74aefef4db8b0025e1d";
-const SIGNED: &str = "0100000001304402204b5f0cd17534cedd8c34ee09570ef542a353df4436030ce43d406de870b847780220267bb998fac9b7266eb60e7c\
+const SIGN_RESPONSE: &str = "0100000001304402204b5f0cd17534cedd8c34ee09570ef542a353df4436030ce43d406de870b847780220267bb998fac9b7266eb60e7c\
     b0b5eabdfd5ba9614f53c7b22272ec10047a923f";
 
 fn hex(text: &str) -> Vec<u8> {
@@ -53,7 +52,7 @@ fn verify_sign(bytes: &[u8]) -> Result<(), KeyResponseError> {
 }
 
 #[test]
-fn published_registration_verifies() {
+fn registration_test_vector_verifies() {
     let bytes = registration();
     let registered = RegistrationMessage::read(&bytes).expect("a registration");
     assert_eq!(HEXLOWER.encode(registered.public_key), REGISTERED_KEY);
@@ -65,20 +64,20 @@ fn published_registration_verifies() {
 }
 
 #[test]
-fn published_authentication_verifies() {
-    let bytes = hex(SIGNED);
+fn authentication_test_vector_verifies() {
+    let bytes = hex(SIGN_RESPONSE);
     assert_eq!(AuthenticationMessage::read(&bytes).expect("a signature").count(), 1);
     assert_eq!(verify_sign(&bytes), Ok(()));
 }
 
 #[test]
-fn signature_is_refused_for_another_app_client_data_or_key() {
+fn signature_is_rejected_for_another_app_client_data_or_key() {
     let bytes = registration();
     let registered = RegistrationMessage::read(&bytes).expect("a registration");
     let [app, client] = [sha256(REGISTER_APP), sha256(REGISTER_CLIENT)];
     assert_eq!(registered.verify(&sha256("http://example.com/"), &client), Err(KeyResponseError::InvalidAttestation));
     assert_eq!(registered.verify(&app, &sha256(SIGN_CLIENT)), Err(KeyResponseError::InvalidAttestation));
-    let bytes = hex(SIGNED);
+    let bytes = hex(SIGN_RESPONSE);
     let signed = AuthenticationMessage::read(&bytes).expect("a signature");
     let key = VerifyingKey::from_sec1_bytes(&hex(SIGN_KEY)).expect("a key");
     let other = VerifyingKey::from_sec1_bytes(&hex(REGISTERED_KEY)).expect("a key");
@@ -89,8 +88,8 @@ fn signature_is_refused_for_another_app_client_data_or_key() {
 }
 
 #[test]
-fn truncated_message_is_refused() {
-    let (registration, signed) = (registration(), hex(SIGNED));
+fn truncated_message_is_rejected() {
+    let (registration, signed) = (registration(), hex(SIGN_RESPONSE));
     for end in 0..registration.len() {
         assert!(verify_registration(&registration[..end]).is_err(), "{end}");
     }
@@ -100,16 +99,16 @@ fn truncated_message_is_refused() {
 }
 
 #[test]
-fn message_with_a_trailing_byte_is_refused() {
+fn message_with_a_trailing_byte_is_rejected() {
     for byte in [0, 1, 0x30, 0xff] {
         assert_eq!(verify_registration(&[&registration()[..], &[byte]].concat()), Err(KeyResponseError::TrailingBytes));
-        assert_eq!(verify_sign(&[&hex(SIGNED)[..], &[byte]].concat()), Err(KeyResponseError::TrailingBytes));
+        assert_eq!(verify_sign(&[&hex(SIGN_RESPONSE)[..], &[byte]].concat()), Err(KeyResponseError::TrailingBytes));
     }
 }
 
 #[test]
-fn authentication_with_a_flipped_bit_is_refused() {
-    let original = hex(SIGNED);
+fn authentication_with_a_flipped_bit_is_rejected() {
+    let original = hex(SIGN_RESPONSE);
     for index in 0..original.len() {
         for bit in 0..8 {
             let mut bytes = original.clone();
@@ -121,7 +120,7 @@ fn authentication_with_a_flipped_bit_is_refused() {
 
 /// Only the public key of the certificate is used, so a changed bit elsewhere in the certificate can be accepted.
 #[test]
-fn registration_with_a_flipped_bit_is_refused_unless_the_certificate_key_is_unchanged() {
+fn registration_bit_flip_is_rejected_outside_unused_certificate_fields() {
     let original = registration();
     let certificate = 131..131 + CERTIFICATE.len() / 2;
     let key = &CERTIFICATE[CERTIFICATE.find("2a8648ce3d0301070342").expect("a curve and a point")..][..152];
@@ -161,7 +160,7 @@ fn certificate_with_a_wrong_number_of_unused_bits_is_accepted() {
 }
 
 #[test]
-fn unknown_members_are_ignored_and_missing_ones_are_refused() {
+fn parser_ignores_unknown_fields_and_rejects_missing_fields() {
     let read = RawSignResponse::parse;
     assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","errorCode":0,"version":"U2F_V2"}"#).is_ok());
     assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":null}"#).is_ok());

@@ -1,4 +1,4 @@
-//! Programs with an app password behind real reverse proxies, and a calendar of Radicale that curl uses with one.
+//! App passwords behind real reverse proxies, including CalDAV access to Radicale.
 
 use std::net::SocketAddr;
 use std::process::Command;
@@ -11,19 +11,19 @@ use tokio::net::TcpStream;
 use crate::interop::gate::{ADA, DEBIAN_NGINX, Proxy, portal, sign_in};
 use crate::interop::{ChildGuard, tool};
 
-const CREATE: &str = "/forms/account/app-password";
+const CREATE_ACTION: &str = "/forms/account/app-password";
 
-/// Creates an app password for the host of the application.
-async fn create(browser: &mut Browser) -> String {
+/// Creates an app password for `wiki.example.org`.
+async fn create_app_password(browser: &mut Browser) -> String {
     let page = browser.open("/account/app-password").await;
     let token = page.attribute("input[name=submission]", "value").expect("a token");
     let fields = [("submission", &*token), ("name", "Calendar"), ("host", "wiki.example.org"), ("lasts", "30")];
-    browser.post_form(CREATE, &fields).await.texts("#app-password").concat()
+    browser.post_form(CREATE_ACTION, &fields).await.texts("#app-password").concat()
 }
 
 /// Checks how a proxy handles app passwords and the application's own `Authorization` header.
 pub async fn check_app_password(proxy: &Proxy, browser: &mut Browser, gate_cookie: &str) {
-    let password = create(browser).await;
+    let password = create_app_password(browser).await;
     let basic =
         |password: &str| format!("Authorization: Basic {}", BASE64.encode(format!("ada:{password}").as_bytes()));
     for line in ["GET /x", "PROPFIND /x", "PUT /x"] {
@@ -39,40 +39,40 @@ pub async fn check_app_password(proxy: &Proxy, browser: &mut Browser, gate_cooki
     assert_eq!(bearer.header("authorization"), ["Bearer a.b.c"], "{bearer:?}");
     let wrong = basic(&format!("{password}A"));
     for headers in [&[][..], &[&*wrong], &[&*wrong, "Accept: text/html"]] {
-        let refused = proxy.send("GET /x", headers, "").await;
+        let rejected = proxy.send("GET /x", headers, "").await;
         let challenges =
-            refused.raw_text.to_lowercase().matches("\r\nwww-authenticate: basic realm=\"wiki.example.org\"").count();
-        assert_eq!((refused.status, challenges), (401, 1), "{headers:?}: {refused:?}");
+            rejected.raw_text.to_lowercase().matches("\r\nwww-authenticate: basic realm=\"wiki.example.org\"").count();
+        assert_eq!((rejected.status, challenges), (401, 1), "{headers:?}: {rejected:?}");
     }
 }
 
-/// Starts a calendar server that knows its user from the proxy.
+/// Starts a CalDAV server that trusts the proxy's `X-Remote-User` header.
 async fn radicale() -> (SocketAddr, ChildGuard, tempfile::TempDir) {
     let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
-    let folder = tempfile::tempdir().expect("a folder");
-    let storage = folder.path().join("collections");
+    let dir = tempfile::tempdir().expect("a directory");
+    let storage = dir.path().join("collections");
     let settings = format!(
         "[server]\nhosts = {address}\n[auth]\ntype = http_x_remote_user\n[storage]\nfilesystem_folder = {}\n\
          [logging]\nlevel = error\n",
         storage.display()
     );
-    let file = folder.path().join("radicale.ini");
+    let file = dir.path().join("radicale.ini");
     std::fs::write(&file, settings).expect("written");
     let python = tool("radicale/bin/python");
     let running = ChildGuard::start(Command::new(python).args(["-m", "radicale", "--config"]).arg(file));
     testkit::wait::until("the program listens", async || TcpStream::connect(address).await.is_ok()).await;
-    (address, running, folder)
+    (address, running, dir)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn calendar_app_uses_radicale_with_an_app_password() {
     let (app, _rules) = portal().await;
-    let (calendar, _running, _folder) = radicale().await;
+    let (calendar, _running, _dir) = radicale().await;
     let proxy = Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, calendar).await;
     let (mut browser, _) = sign_in(&app, &proxy).await;
-    let password = create(&mut browser).await;
+    let password = create_app_password(&mut browser).await;
     let port = proxy.address.port();
-    // As many calendar apps do, curl sends the password only after it was asked for one.
+    // Like many calendar apps, curl sends credentials only after a 401 challenge.
     let dav = |method: &str, path: &str, body: &str| {
         let mut curl = Command::new("curl");
         curl.args(["--silent", "--show-error", "--anyauth", "--user", &format!("ada:{password}")]);
