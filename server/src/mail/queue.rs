@@ -272,7 +272,7 @@ impl Queue {
                 self.finish(job.id).await;
             }
             Err(DeliveryError::RecipientDeferred(error)) => {
-                self.retry_later(&job, &email, expires_at, &error, now).await
+                self.retry_later(&job, &email, expires_at, &error, now).await;
             }
             Err(DeliveryError::Transient(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Probe);

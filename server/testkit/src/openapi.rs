@@ -50,7 +50,7 @@ impl OpenApi {
         let properties =
             schema["properties"].as_object().into_iter().flatten().map(|(name, member)| (name.as_str(), member));
         let parts = ["allOf", "oneOf"].into_iter().filter_map(|parts| schema[parts].as_array()).flatten();
-        properties.chain(parts.flat_map(|part| self.members(part))).collect()
+        properties.chain(parts.flat_map(|part| self.properties(part))).collect()
     }
 
     /// Asserts that a response conforms to its OpenAPI operation.

@@ -282,7 +282,7 @@ async fn enrolment_acknowledged_during_rotation_is_not_lost() {
                 new.verify(&phone.id, &phone.code(app.now())).await.done();
             }
             Err(UseCaseError::Refused(refusal)) => {
-                assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}")
+                assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}");
             }
             Err(UseCaseError::InternalError(error)) => panic!("{error}"),
         }

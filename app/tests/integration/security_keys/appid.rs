@@ -117,7 +117,7 @@ fn u2f_key_is_rejected_unless_appid_extension_result_is_true() {
     assert_eq!(extension_results(json!(null)), Err(KeyResponseError::AppIdUnused));
     assert_eq!(extension_results(json!({ "appid": "true" })), Err(KeyResponseError::Malformed));
     let without_extensions = verify_changed(|draft| {
-        drop(draft.envelope.as_object_mut().expect("a valid response").remove("clientExtensionResults"))
+        drop(draft.envelope.as_object_mut().expect("a valid response").remove("clientExtensionResults"));
     });
     assert_eq!(without_extensions, Err(KeyResponseError::AppIdUnused));
     assert!(extension_results(json!({ "appid": true, "credProps": {} })).is_ok());

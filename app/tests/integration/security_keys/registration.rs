@@ -103,7 +103,7 @@ async fn wrong_type_origin_or_rp_id_is_rejected() {
     }
     assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
     assert_rejected(KeyResponseError::CrossOrigin, |draft| {
-        draft.client_data["topOrigin"] = json!("https://evil.example")
+        draft.client_data["topOrigin"] = json!("https://evil.example");
     })
     .await;
     assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["topOrigin"] = json!(ORIGIN)).await;
@@ -147,7 +147,7 @@ async fn invalid_attestation_statement_is_rejected() {
     let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| {
-        (draft.format, draft.statement) = ("packed", statement())
+        (draft.format, draft.statement) = ("packed", statement());
     })
     .await;
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
@@ -282,7 +282,7 @@ async fn invalid_base64url_or_padded_challenge_is_rejected() {
     assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
     assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["rawId"] = json!("AAA*")).await;
     assert_rejected(KeyResponseError::NoCeremony, |draft| {
-        draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"]);
     })
     .await;
     for member in ["clientDataJSON", "attestationObject"] {

@@ -74,7 +74,7 @@ async fn wrong_type_origin_or_rp_id_is_rejected() {
     }
     assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
     assert_rejected(KeyResponseError::CrossOrigin, |draft| {
-        draft.client_data["topOrigin"] = json!("https://evil.example")
+        draft.client_data["topOrigin"] = json!("https://evil.example");
     })
     .await;
     assert_rejected(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "example.org".to_owned()).await;
@@ -98,7 +98,7 @@ async fn mismatched_credential_ids_are_rejected() {
 #[tokio::test]
 async fn user_handle_must_match_or_be_absent() {
     assert_rejected(KeyResponseError::UserHandleMismatch, |draft| {
-        draft.envelope["response"]["userHandle"] = json!("AAAA")
+        draft.envelope["response"]["userHandle"] = json!("AAAA");
     })
     .await;
     for missing in [false, true] {
@@ -243,7 +243,7 @@ async fn invalid_base64url_or_padded_challenge_is_rejected() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
     assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
     assert_rejected(KeyResponseError::NoCeremony, |draft| {
-        draft.client_data["challenge"] = padded(&draft.client_data["challenge"])
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"]);
     })
     .await;
     for member in ["clientDataJSON", "authenticatorData", "signature", "userHandle"] {
@@ -251,7 +251,7 @@ async fn invalid_base64url_or_padded_challenge_is_rejected() {
         assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(7)).await;
     }
     assert_rejected(KeyResponseError::Malformed, |draft| {
-        draft.envelope["response"]["authenticatorData"] = json!("AAAA")
+        draft.envelope["response"]["authenticatorData"] = json!("AAAA");
     })
     .await;
 }

@@ -103,23 +103,23 @@ fn response_challenge_hash_matches_ceremony() {
 #[test]
 fn wrong_type_challenge_or_origin_is_rejected() {
     assert_register_fails(KeyResponseError::TypeMismatch, |draft| {
-        draft.client_data["typ"] = json!("navigator.id.getAssertion")
+        draft.client_data["typ"] = json!("navigator.id.getAssertion");
     });
     assert_register_fails(KeyResponseError::TypeMismatch, |draft| draft.client_data["typ"] = json!("webauthn.create"));
     assert_register_fails(KeyResponseError::NoCeremony, |draft| draft.client_data["challenge"] = json!("AAAA"));
     assert_register_fails(KeyResponseError::Malformed, |draft| draft.client_data["typ"] = json!(null));
     assert_register_fails(KeyResponseError::Malformed, |draft| {
-        draft.client_data = json!("navigator.id.finishEnrollment")
+        draft.client_data = json!("navigator.id.finishEnrollment");
     });
     assert_sign_fails(KeyResponseError::TypeMismatch, |draft| {
-        draft.client_data["typ"] = json!("navigator.id.finishEnrollment")
+        draft.client_data["typ"] = json!("navigator.id.finishEnrollment");
     });
     assert_sign_fails(KeyResponseError::TypeMismatch, |draft| draft.client_data["typ"] = json!("webauthn.get"));
     assert_sign_fails(KeyResponseError::NoCeremony, |draft| {
-        draft.client_data["challenge"] = json!(format!("{}=", ceremony().challenge_text()))
+        draft.client_data["challenge"] = json!(format!("{}=", ceremony().challenge_text()));
     });
     assert_sign_fails(KeyResponseError::Malformed, |draft| {
-        drop(draft.client_data.as_object_mut().expect("client data").remove("origin"))
+        drop(draft.client_data.as_object_mut().expect("client data").remove("origin"));
     });
     for origin in [
         "https://evil.example",

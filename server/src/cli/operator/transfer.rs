@@ -1,5 +1,5 @@
-//! `postern clients import` and `export`. An import reads our own exports and those of DynamoDB tables, made by
-//! `aws dynamodb scan` or into S3.
+//! `postern clients import` and `export`. Imports read Postern exports, `aws dynamodb scan` output and DynamoDB S3
+//! exports.
 
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};

@@ -136,7 +136,7 @@ async fn create_users(clients: Clients, service: &Service, count: usize) -> Vec<
     let from = Network::from(std::net::IpAddr::from([192, 0, 2, 1]));
     let caller = Arc::new(clients.authenticate(from, &service.key, &service.secret).await.expect("a client"));
     run_concurrently(count, |number| {
-        let (clients, caller) = (clients.clone(), Arc::clone(&caller));
+        let caller = Arc::clone(&caller);
         async move {
             let enrolment = caller.begin_totp(Setting::default(), None, None).await.expect("a user");
             let phone = Phone::scan(enrolment.provisioning.uri.expose());
