@@ -11,7 +11,7 @@ export const referenceScenarios: Record<string, Scenario> = {
     await reference.open();
     await checkpoint("reference");
     await reference.sendRequest("Set up an authenticator app");
-    await reference.expandOperation("Verify a code of a user");
+    await reference.expandOperation("Verify a user's TOTP code");
     await checkpoint("reference-unfolded");
   },
 };
