@@ -30,6 +30,7 @@ pub(super) enum QuorumCommand {
     /// Shows how many custodians have joined a session
     Status {
         /// The id of the session, or its link
+        #[arg(allow_hyphen_values = true)]
         session: String,
     },
     /// Ends your session and deletes its shares
@@ -44,6 +45,7 @@ pub(super) enum DrillCommand {
     /// Answers a drill with your share, which does not leave this machine
     Answer {
         /// The id of the drill, or its link
+        #[arg(allow_hyphen_values = true)]
         drill: String,
         /// File with your share. Else it is typed, or read from standard input
         #[arg(long, value_name = "FILE")]
@@ -52,11 +54,13 @@ pub(super) enum DrillCommand {
     /// Starts a new drill, which all custodians have to answer
     Start {
         /// The id of the drill, or its link
+        #[arg(allow_hyphen_values = true)]
         drill: String,
     },
     /// Shows who has answered
     Status {
         /// The id of the drill, or its link
+        #[arg(allow_hyphen_values = true)]
         drill: String,
     },
 }
@@ -102,6 +106,7 @@ pub(super) struct AskArgs {
 #[derive(Debug, Args)]
 pub(super) struct JoinArgs {
     /// The id of the session, or its link
+    #[arg(allow_hyphen_values = true)]
     pub session: String,
     /// File with your share. Else it is typed, or read from standard input
     #[arg(long, value_name = "FILE")]
@@ -112,6 +117,7 @@ pub(super) struct JoinArgs {
 #[derive(Debug, Args)]
 pub(super) struct RequesterArgs {
     /// The id of the session, or its link
+    #[arg(allow_hyphen_values = true)]
     pub session: String,
     /// File with the private key of the session. Else it is typed, or read from standard input
     #[arg(long, value_name = "FILE")]
