@@ -90,7 +90,28 @@ pub struct OathKey {
     pub digits: u8,
 }
 
+/// The intermediate values in the computation of a code (RFC 4226 §5.3).
+#[derive(Clone)]
+pub struct Derivation {
+    /// The HMAC of the counter.
+    pub hmac: Vec<u8>,
+    /// The index of the four bytes that dynamic truncation selects: the low four bits of the last byte.
+    pub offset: usize,
+    /// Those four bytes as a big-endian number, without the top bit.
+    pub number: u32,
+    /// The last digits of `number`.
+    pub code: String,
+}
+
 impl OathKey {
+    /// Returns how the code for a counter is computed. The result reveals that code, but nothing about others.
+    pub fn derive(&self, counter: u64) -> Derivation {
+        let hmac = self.generator().sign(counter).as_ref().to_vec();
+        let offset = usize::from(hmac[hmac.len() - 1] & 0x0f);
+        let number = u32::from_be_bytes(std::array::from_fn(|index| hmac[offset + index])) & 0x7fff_ffff;
+        Derivation { hmac, offset, number, code: self.code(counter).expose().clone() }
+    }
+
     /// Returns the code for a counter, with its leading zeros.
     pub fn code(&self, counter: u64) -> Secret<String> {
         code(&self.generator(), counter)
@@ -131,6 +152,16 @@ mod tests {
         for (counter, code) in (0..).zip(test_vectors) {
             assert_eq!(key.code(counter).expose(), code);
         }
+    }
+
+    /// RFC 4226 Appendix D, counter 1.
+    #[test]
+    fn derivation_matches_rfc_intermediate_values() {
+        let key =
+            OathKey { secret: Secret::new(b"12345678901234567890".to_vec()), algorithm: Algorithm::SHA1, digits: 6 };
+        let Derivation { hmac, offset, number, code } = key.derive(1);
+        assert_eq!(data_encoding::HEXLOWER.encode(&hmac), "75a48a19d4cbe100644e8ac1397eea747a2d33ab");
+        assert_eq!((offset, number, code.as_str()), (11, 1_094_287_082, "287082"));
     }
 
     #[test]

@@ -111,7 +111,7 @@ impl State {
     }
 
     /// Returns the time step: T of RFC 6238 §4.2, with T0 = 0.
-    fn step(&self, at: Timestamp) -> u64 {
+    pub fn step(&self, at: Timestamp) -> u64 {
         at.unix_secs() / self.period
     }
 
