@@ -43,6 +43,8 @@ pub struct Settings {
     pub origin: String,
     /// The support contact, as free text.
     pub support: Option<String>,
+    /// Whether emails go to the demo outbox instead of a mail server.
+    pub is_demo: bool,
     pub sign_up: SignUp,
     /// Whether accounts must enrol a second factor before doing anything else.
     pub require_second_factor: bool,
@@ -66,6 +68,7 @@ impl Default for Settings {
             name: "Postern".to_owned(),
             origin: "http://localhost:3000".to_owned(),
             support: None,
+            is_demo: false,
             sign_up: SignUp::Open,
             require_second_factor: false,
             browser_trust: Some(Duration::from_hours(30 * 24)),

@@ -1,7 +1,6 @@
 import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
-import { texts } from "./texts.ts";
 import { t } from "./i18n.ts";
 import { FormClient } from "../fixtures/form-client.ts";
 
@@ -12,18 +11,6 @@ export class Phone extends BasePage {
 
   get entries() {
     return this.page.getByRole("list", { name: t("Entries") }).getByRole("listitem");
-  }
-
-  async scan() {
-    await this.press(texts.scanTotp);
-  }
-
-  async scanToken() {
-    await this.press(texts.scanHotp);
-  }
-
-  async shownCode(): Promise<string> {
-    return this.entries.first().locator(".digits").innerText();
   }
 
   /** The HOTP token's entry. */

@@ -1,69 +1,66 @@
-// The whole walkthrough with only the demo's own tools, as a new user of the program does it.
+// The demo's inbox and authenticator, as a new user of the program uses them.
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
+import { CODE_CLICKS, clickThrough } from "../pages/walkthrough.ts";
 
 for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("three factors can be verified with the demo outbox and authenticator", async ({ visitor }) => {
-      const { overview, emailCode, outbox, phone, totp, hotp } = visitor;
+    test("three factors are verified on their own pages, and the security key can be skipped", async ({ visitor }) => {
+      const { overview, securityKeys, page } = visitor;
       await overview.open();
-      await expect(visitor.page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
+      await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
       await expect(overview.method("Email code")).toContainText("Next step");
       await expect(overview.method("Authenticator app")).toContainText(texts.notSetUp);
       await overview.expectLevel(0, "no email address confirmed yet");
 
-      await overview.continueTo(texts.toEmailCode);
-      await emailCode.requestCode("ada@example.org");
-      await expect(emailCode.heading).toHaveText(texts.enterEmailCode);
-      await emailCode.followLink("outbox");
-      await expect(outbox.emails).toHaveCount(1);
-      const emailedCode = await outbox.newestCode();
-      await outbox.followLink(texts.backToEmailCode);
-      await emailCode.type(emailedCode);
-      await emailCode.expectMessage(texts.accepted);
-      await emailCode.expectHeading(texts.addressConfirmed);
-      await expect(visitor.page.getByText("ada@example.org", { exact: true })).toBeVisible();
-
-      await emailCode.followLink(texts.toTotp);
-      await totp.choose();
-      await totp.followLink(texts.toPhone);
-      await phone.scan();
-      await phone.expectMessage("Scanned.");
-      const appCode = await phone.shownCode();
-      await phone.followLink(texts.backToTotp);
-      await totp.type(appCode);
-      await totp.expectMessage(texts.accepted);
-      await totp.expectEnrolled();
-
-      await totp.followLink(texts.toHotp);
-      await hotp.choose();
-      await hotp.followLink(texts.toPhone);
-      await phone.scanToken();
-      const first = await phone.hotpCode();
-      await phone.followLink(texts.backToHotp);
-      await hotp.type(first);
-      await hotp.expectMessage(texts.accepted);
-      await hotp.expectEnrolled();
-      await hotp.expectCounter(1);
-
-      await overview.open();
+      await clickThrough(visitor, CODE_CLICKS);
+      await securityKeys.followLink("Skip this step");
+      await expect(overview.protection).toBeInViewport();
       await expect(overview.method("Security key")).toContainText("Next step");
       await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
       await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
       await expect(overview.method("Counter token")).toContainText(/Verified at \d\d:\d\d/);
       await overview.expectLevel(2, "email and a code, or a trusted browser");
     });
+
+    test("replaying the explained code is refused", async ({ visitor: { hotp } }) => {
+      await hotp.open();
+      await hotp.choose();
+      await hotp.press(texts.useCode);
+      await hotp.press("Replay this code");
+      await hotp.expectMessage(texts.usedOrSkipped);
+    });
   });
 }
+
+test("demo authenticator shows the codes of later time steps without a reload", async ({ visitor: { totp, page }, portal }) => {
+  await page.clock.install();
+  await totp.open();
+  await totp.choose();
+  const button = page.getByRole("button", { name: texts.useCode });
+  const first = await button.getAttribute("value");
+  await page.clock.fastForward(180_000);
+  portal.clock.advance(180);
+  await expect(button).not.toHaveAttribute("value", first ?? "");
+  await totp.press(texts.useCode);
+  await totp.expectEnrolled();
+});
+
+test("QR code comes before the code field on a phone", async ({ visitor: { totp, page } }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await totp.open();
+  await totp.choose();
+  const [qr, field] = [await totp.qr.boundingBox(), await totp.code.boundingBox()];
+  expect(qr?.y).toBeLessThan(field?.y ?? 0);
+});
 
 test("outbox and the demo authenticator show nothing from other sessions", async ({ visitor, newVisitor }) => {
   await visitor.requestEmailCode();
   await visitor.totp.open();
   await visitor.totp.choose();
   await visitor.phone.open();
-  await visitor.phone.scan();
   await expect(visitor.phone.entries).toHaveCount(1);
   const other = await newVisitor();
   await other.outbox.open();

@@ -34,8 +34,6 @@ for (const javaScriptEnabled of [true, false]) {
       const { hotp, phone } = visitor;
       await hotp.open();
       await hotp.choose();
-      await phone.open();
-      await phone.scanToken();
       const ahead = await phone.pressToken(20);
       await hotp.open();
       await hotp.type(ahead);

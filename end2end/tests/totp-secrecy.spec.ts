@@ -17,8 +17,6 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
 
   const before = visitor.monitor.responses.length;
   await phone.open();
-  await phone.scan();
-  await phone.open();
   await overview.open();
   const paired = visitor.monitor.responses.length;
   await totp.open();
@@ -46,8 +44,7 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
   expect(responses.filter(showsKey).map((response) => new URL(response.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
 
   for (const form of [...encodingsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
-  const [cookie] = await page.context().cookies();
-  expect(cookie).toBeUndefined();
+  expect((await page.context().cookies()).map(({ name }) => name)).toEqual(["postern-demo"]);
 });
 
 const showsKey = (response: RecordedResponse) => response.body.includes("otpauth://");

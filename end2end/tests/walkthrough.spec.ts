@@ -4,37 +4,15 @@ import { SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
+import { CODE_CLICKS, KEY_CLICKS, clickThrough } from "../pages/walkthrough.ts";
 
-test("walkthrough with the demo tools reaches level 3 and can be restarted", async ({ visitor }) => {
-  const { overview, emailCode, outbox, totp, hotp, phone, securityKeys: keys } = visitor;
+test("demo walkthrough reaches level 3 in 10 clicks and can be restarted", async ({ visitor }) => {
+  const { overview, securityKeys: keys } = visitor;
+  const clicks = [...CODE_CLICKS, ...KEY_CLICKS];
+  expect(clicks).toHaveLength(10);
   await SecurityKey.plugIn(visitor.page);
   await overview.open();
-  await overview.continueTo(texts.toEmailCode);
-  await emailCode.requestCode("ada@example.org");
-  await emailCode.followLink("outbox");
-  const emailedCode = await outbox.newestCode();
-  await outbox.followLink(texts.backToEmailCode);
-  await emailCode.type(emailedCode);
-
-  await emailCode.followLink(texts.toTotp);
-  await totp.choose();
-  await totp.followLink(texts.toPhone);
-  await phone.scan();
-  const appCode = await phone.shownCode();
-  await phone.followLink(texts.backToTotp);
-  await totp.type(appCode);
-
-  await totp.followLink(texts.toHotp);
-  await hotp.choose();
-  await hotp.followLink(texts.toPhone);
-  await phone.scanToken();
-  const first = await phone.hotpCode();
-  await phone.followLink(texts.backToHotp);
-  await hotp.type(first);
-
-  await hotp.followLink(texts.toSecurityKey);
-  await keys.register();
-  await keys.verify();
+  await clickThrough(visitor, clicks);
   await keys.expectMessage("works.");
   await overview.open();
   await isComplete(visitor);
@@ -53,13 +31,11 @@ test.describe("with external programs", () => {
     await expect.poll(() => mail?.emails.length).toBe(1);
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
 
-    await emailCode.followLink(texts.toTotp);
-    await totp.choose();
+    await emailCode.press(texts.toTotp);
     const app = TotpApp.fromUri(scan(await page.screenshot({ fullPage: true })));
     await totp.type(app.now());
 
-    await totp.followLink(texts.toHotp);
-    await hotp.choose();
+    await totp.press(texts.toHotp);
     const scanned = new URL(scan(await page.screenshot({ fullPage: true })));
     expect(scanned.searchParams.get("counter")).toBe("0");
     await hotp.type(hotpCode(scanned.searchParams.get("secret") ?? "", 0));
@@ -84,14 +60,15 @@ async function isComplete({ overview }: Visitor) {
 
 /** Deletes the session, and checks that nothing of it is left. */
 async function expectRestart({ overview, totp, page }: Visitor) {
-  const before = await page.context().cookies();
+  const sessionId = async () => (await page.context().cookies()).find(({ name }) => name === "postern")?.value;
+  const before = await sessionId();
   await overview.startOver();
   await overview.expectHeading(texts.walkthrough);
   await overview.expectLevel(0, "no email address confirmed yet");
   await expect(overview.method("Email code")).toContainText("Next step");
   for (const method of METHODS.slice(1)) await expect(overview.method(method)).toContainText(texts.notSetUp);
   await expect(overview.protection).toHaveCount(0);
-  expect((await page.context().cookies())[0]?.value).not.toBe(before[0]?.value);
+  expect(await sessionId()).not.toBe(before);
   await totp.open();
   await totp.choose();
 }

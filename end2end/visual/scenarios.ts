@@ -80,9 +80,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await totp.expand("Change settings");
     await checkpoint("totp-scan-unfolded");
     await phone.open();
-    await checkpoint("phone-waiting");
-    await phone.scan();
-    await checkpoint("phone-scanned");
+    await checkpoint("phone-pending");
     await totp.open();
     await totp.type("");
     await checkpoint("totp-code-missing");
@@ -112,10 +110,11 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("overview-all-passed");
     await totp.open();
     await checkpoint("totp-paired-later");
-    await totp.remove();
-    await checkpoint("totp-removed");
     await phone.open();
     await checkpoint("phone-entry");
+    await totp.open();
+    await totp.remove();
+    await checkpoint("totp-removed");
   },
 
   async "TOTP lockout"(visitor, checkpoint) {
@@ -174,9 +173,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await hotp.choose("36", "5");
     await checkpoint("hotp-scan");
     await phone.open();
-    await checkpoint("phone-both-waiting");
-    await phone.press("Scan both codes");
-    await checkpoint("phone-both-scanned");
+    await checkpoint("phone-both-pending");
     await hotp.open();
     await hotp.type("000000");
     await checkpoint("hotp-code-wrong");

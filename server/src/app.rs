@@ -144,7 +144,7 @@ impl App {
         }
 
         let mail = Arc::new(ReloadableTransport::new(match &config.mail {
-            Mail::Demo => Arc::new(Outbox(services.demo.clone())),
+            Mail::Demo => Arc::new(Outbox(services.demo.outbox.clone())),
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
         let (clock, emails) = (Arc::clone(&platform.clock), services.emails.clone());
@@ -315,6 +315,7 @@ async fn open_services(
         on_email_queued: Arc::new(move || email_queued.notify_one()),
     };
     let settings = Settings {
+        is_demo: config.is_demo(),
         name: config.portal_name.clone(),
         origin: config.public_origin.as_str().to_owned(),
         support: config.support_contact.clone(),

@@ -64,7 +64,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let RouterConfig { config, services, factors, .. } = dependencies;
     let gate = dependencies.gate.clone();
     let quorum = Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares);
-    Routes::from_iter([
+    let routes = Routes::from_iter([
         factors.routes(&services.holders),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         account::routes(&services.accounts, move || gate.has_applications()),
@@ -75,9 +75,9 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         ),
         vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js")),
         quorum::routes(quorum, dependencies.streams.clone()),
-        walkthrough::routes(services.holders.clone(), dependencies.is_demo.then(|| services.demo.clone())),
-    ])
-    .provide(factors.clone())
+        walkthrough::routes(services.holders.clone()),
+    ]);
+    if dependencies.is_demo { services.demo.attach(routes) } else { routes }.provide(factors.clone())
 }
 
 /// Returns all routes with their middleware.

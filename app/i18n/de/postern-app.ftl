@@ -24,7 +24,7 @@ layout-enlarge = Vergrößern
 layout-shrink = Verkleinern
 layout-submit-at = Nach { $digits } Ziffern automatisch absenden
 layout-demo = Demo
-layout-demo-text = Demo: E-Mails landen im { $outbox }. Haben Sie kein Telefon zur Hand, verwenden Sie den { $authenticator }. Nichts verlässt diesen Computer.
+layout-demo-text = Demo: Codes erscheinen neben jedem Formular, außerdem im { $outbox } und im { $authenticator }. Nichts verlässt diesen Computer.
     .outbox = Postausgang
     .authenticator = Demo-Authenticator
 
@@ -204,6 +204,7 @@ session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
 session-level-1 = Stufe 1 von 3: nur E-Mail.
 session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
 session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
+session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
 
 ## Factors
 
@@ -319,15 +320,13 @@ demo-outbox-back = Zurück zum E-Mail-Code
 ## Demo authenticator
 
 demo-authenticator-title = Demo-Authenticator
-demo-authenticator-intro = Er ersetzt die Authenticator-App auf Ihrem Telefon, aber nur in dieser Sitzung.
-demo-authenticator-waiting = Auf der Seite der Authenticator-App steht ein QR-Code.
-demo-authenticator-scan = Code der Authenticator-App scannen
-demo-authenticator-waiting-hotp = Auf der Seite des Zähler-Tokens steht ein QR-Code.
-demo-authenticator-scan-hotp = Code des Zähler-Tokens scannen
-demo-authenticator-waiting-both = Auf den Seiten der Authenticator-App und des Zähler-Tokens steht je ein QR-Code.
-demo-authenticator-scan-both = Beide Codes scannen
+demo-authenticator-intro = Er ersetzt die Authenticator-App auf Ihrem Telefon. Die Einträge bleiben in diesem Browser, wenn Sie sich abmelden.
+demo-authenticator-counter = Code für Zählerstand { $counter }.
+demo-authenticator-current = Aktuellen Code anzeigen
+demo-use-code = Diesen Code verwenden
+demo-inbox = Demo-Posteingang
 demo-authenticator-empty-heading = Noch keine Einträge
-demo-authenticator-empty = Lassen Sie sich auf der Seite der Authenticator-App oder des Zähler-Tokens einen QR-Code anzeigen. Scannen Sie ihn dann hier.
+demo-authenticator-empty = Richten Sie in diesem Browser eine Authenticator-App oder ein Token ein. Die Codes erscheinen dann hier.
 demo-authenticator-to-totp = Zur Authenticator-App
 demo-authenticator-to-hotp = Zum Zähler-Token
 demo-authenticator-back-totp = Zurück zur Authenticator-App
@@ -338,13 +337,8 @@ demo-authenticator-changes = Neuer Code in { $time }.
     .elapsed = Der Code hat gewechselt.
 demo-authenticator-press = Nächsten Code erzeugen
 demo-authenticator-press-label = Nächsten Code erzeugen: { $issuer }, { $account }
-demo-authenticator-created-from = Erzeugt mit Zählerstand { $counter }. Er bleibt, bis Sie den nächsten erzeugen.
 demo-authenticator-remove = Entfernen
 demo-authenticator-remove-label = { $issuer }, { $account } entfernen
-demo-authenticator-scanned = Gescannt.
-    .text = Geben Sie den Code unten auf der Seite ein, die den QR-Code zeigt.
-demo-authenticator-nothing-to-scan = Es gibt keinen QR-Code zu scannen.
-    .text = Lassen Sie sich zuerst auf der Seite der Authenticator-App oder des Zähler-Tokens einen anzeigen.
 
 ## Email code
 
@@ -367,7 +361,9 @@ email-code-attempts-left =
 email-code-expires = Der Code läuft in { $time } ab.
     .elapsed = Der Code ist abgelaufen. Fordern Sie einen neuen an.
 email-code-not-received = Keine E-Mail bekommen?
-email-code-check-spam = Sehen Sie im Spam-Ordner nach. Ein neuer Code ersetzt den alten.
+    .text = Sehen Sie im Spam-Ordner nach. Ein neuer Code ersetzt den alten.
+email-code-need-another = Brauchen Sie einen anderen Code?
+    .text = Ein neuer Code ersetzt den alten.
 email-code-resend = Neuen Code senden
 email-code-resend-in = Einen neuen Code können Sie in { $time } anfordern.
     .elapsed = Sie können jetzt einen neuen Code anfordern.
@@ -436,6 +432,16 @@ oath-restart = Einstellungen ändern oder von vorn beginnen
 oath-restart-text = Dieser Schlüssel wird gelöscht. Haben Sie ihn schon gescannt, löschen Sie den Eintrag auch in Ihrer App.
 oath-start-over = Von vorn beginnen
 oath-verify = Prüfen
+explain-heading = So wurde Ihr letzter Code berechnet
+explain-time-step = Beide Seiten teilen die Unixzeit durch { $period } Sekunden. Das ergab den Zeitschritt { $step }.
+explain-counter = Beide Seiten zählen die Codes. Der Zählerstand war { $counter }.
+explain-hmac = Aus dieser Zahl und dem geheimen Schlüssel des QR-Codes berechnen sie den HMAC-{ $algorithm }:
+explain-truncation = Die letzte Hexadezimalziffer ist der Offset, { $offset }. Die Kürzung nimmt dort die vier markierten Bytes und verwirft das höchste Bit. Das ergibt { $number }.
+explain-code = Die letzten { $digits } Ziffern sind der Code: { $code }.
+explain-window-totp = Die Zeitschritte um den aktuellen (0). Ausgefüllte Schritte werden angenommen, damit Uhren etwas abweichen dürfen. Durchgestrichene liegen nicht nach dem zuletzt verwendeten.
+explain-window-hotp = Die Zählerstände um den nächsten (0). Ausgefüllte werden angenommen, Sie können also bis zu { $ahead } Codes überspringen. Ein verwendeter Code entwertet sich selbst und alle früheren.
+explain-replay-text = Wer diesen Code gesehen hat, könnte ihn noch einmal eingeben. Probieren Sie es aus.
+explain-replay = Diesen Code wiederholen
 oath-name = Name
 oath-setting = Einstellungen
 oath-added = Hinzugefügt um
@@ -594,6 +600,9 @@ webauthn-no-scripts-text = Sicherheitsschlüssel brauchen JavaScript. Die andere
 webauthn-no-scripts-link = Andere Methode wählen
 webauthn-empty-intro = Ein Sicherheitsschlüssel funktioniert nur auf dieser Website. So kann ihn niemand mit einer gefälschten Seite missbrauchen.
 webauthn-kinds = Sie können einen Sicherheitsschlüssel mit USB oder NFC verwenden, Ihr Telefon oder Fingerabdruck, Gesicht oder PIN dieses Geräts.
+webauthn-no-key = Kein Sicherheitsschlüssel zur Hand?
+    .text = Ein Passkey funktioniert auch: auf diesem Gerät, in einem Passwortmanager oder auf Ihrem Telefon, wenn Sie es im Dialog des Browsers wählen. In Chrome können Sie auch in den Entwicklertools unter WebAuthn einen virtuellen Authenticator anlegen.
+webauthn-skip = Diesen Schritt überspringen
 webauthn-unverified-heading = Sicherheitsschlüssel ausprobieren
 webauthn-unverified-intro = Der Schlüssel ist registriert. Berühren Sie ihn noch einmal, um zu prüfen, ob er funktioniert.
 webauthn-verified-heading = Ihre Sicherheitsschlüssel

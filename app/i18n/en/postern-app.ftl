@@ -29,7 +29,7 @@ layout-enlarge = Enlarge
 layout-shrink = Make smaller
 layout-submit-at = Submit automatically after { $digits } digits
 layout-demo = Demo
-layout-demo-text = Demo: emails go to the { $outbox }. If you have no phone at hand, use the { $authenticator }. Nothing leaves this computer.
+layout-demo-text = Demo: codes appear beside each form, and also in the { $outbox } and the { $authenticator }. Nothing leaves this computer.
     .outbox = outbox
     .authenticator = demo authenticator
 
@@ -211,6 +211,7 @@ session-level-0 = Level 0 of 3: no email address confirmed yet.
 session-level-1 = Level 1 of 3: email only.
 session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
 session-level-3 = Level 3 of 3: email and a security key, or a passkey.
+session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a security key. Applications can require a minimum level.
 
 ## Factors
 
@@ -326,15 +327,13 @@ demo-outbox-back = Back to the email code page
 ## Demo authenticator
 
 demo-authenticator-title = Demo authenticator
-demo-authenticator-intro = Use this instead of an authenticator app on your phone. It works in this session only.
-demo-authenticator-waiting = The authenticator app page shows a QR code.
-demo-authenticator-scan = Scan the code on the authenticator app page
-demo-authenticator-waiting-hotp = The counter token page shows a QR code.
-demo-authenticator-scan-hotp = Scan the code on the counter token page
-demo-authenticator-waiting-both = The authenticator app page and the counter token page each show a QR code.
-demo-authenticator-scan-both = Scan both codes
+demo-authenticator-intro = Use this instead of an authenticator app on your phone. Its entries stay in this browser when you sign out.
+demo-authenticator-counter = Code for counter { $counter }.
+demo-authenticator-current = Show the current code
+demo-use-code = Use this code
+demo-inbox = Demo inbox
 demo-authenticator-empty-heading = No entries yet
-demo-authenticator-empty = Show a QR code on the authenticator app page or the counter token page. Then come back and scan it.
+demo-authenticator-empty = Set up an authenticator app or a token in this browser, and its codes appear here.
 demo-authenticator-to-totp = Go to the authenticator app page
 demo-authenticator-to-hotp = Go to the counter token page
 demo-authenticator-back-totp = Back to the authenticator app page
@@ -345,13 +344,8 @@ demo-authenticator-changes = Changes in { $time }.
     .elapsed = This code has changed.
 demo-authenticator-press = Create the next code
 demo-authenticator-press-label = Create the next code for { $issuer }, { $account }
-demo-authenticator-created-from = Created from counter { $counter }. It stays until you create the next one.
 demo-authenticator-remove = Remove
 demo-authenticator-remove-label = Remove { $issuer }, { $account }
-demo-authenticator-scanned = Scanned.
-    .text = Enter the code below on the page that shows the QR code.
-demo-authenticator-nothing-to-scan = There is no QR code to scan.
-    .text = Show one on the authenticator app page or the counter token page first.
 
 ## Email code
 
@@ -374,7 +368,9 @@ email-code-attempts-left =
 email-code-expires = The code expires in { $time }.
     .elapsed = The code has expired. Send a new one.
 email-code-not-received = Didn’t get the email?
-email-code-check-spam = Check your spam folder. A new code replaces the old one.
+    .text = Check your spam folder. A new code replaces the old one.
+email-code-need-another = Need another code?
+    .text = A new code replaces the old one.
 email-code-resend = Send a new code
 email-code-resend-in = You can send a new code in { $time }.
     .elapsed = You can send a new code now.
@@ -443,6 +439,16 @@ oath-restart = Change settings or start over
 oath-restart-text = This key will be deleted. If you have already scanned it, also delete the entry from your app.
 oath-start-over = Start over
 oath-verify = Verify
+explain-heading = How your last code was computed
+explain-time-step = Both sides divide the Unix time by { $period } seconds. This gave the time step { $step }.
+explain-counter = Both sides count the codes. The counter was { $counter }.
+explain-hmac = They compute the HMAC-{ $algorithm } of this number with the secret key from the QR code:
+explain-truncation = The last hexadecimal digit is the offset, { $offset }. Truncation takes the four highlighted bytes at that offset and drops the top bit. This gives { $number }.
+explain-code = The last { $digits } digits are the code: { $code }.
+explain-window-totp = The time steps around the current one (0). Filled steps are accepted, which allows for clock drift. Crossed-out steps are at or before the last one used.
+explain-window-hotp = The counters around the next one (0). Filled counters are accepted, so you can skip up to { $ahead } codes. Using a code cancels it and all earlier ones.
+explain-replay-text = Someone who saw this code might try to use it again. See what happens.
+explain-replay = Replay this code
 oath-name = Name
 oath-setting = Settings
 oath-added = Added at
@@ -601,6 +607,9 @@ webauthn-no-scripts-text = Security keys need JavaScript. The other methods work
 webauthn-no-scripts-link = Choose another method
 webauthn-empty-intro = A security key works only on this site, so you can’t be tricked into giving it away.
 webauthn-kinds = You can use a USB or NFC security key, your phone, or the fingerprint, face or PIN of this device.
+webauthn-no-key = No security key?
+    .text = A passkey works too: on this device, in a password manager, or on your phone if you choose that in the browser’s dialog. In Chrome, you can also add a virtual authenticator in DevTools, under WebAuthn.
+webauthn-skip = Skip this step
 webauthn-unverified-heading = Try your security key
 webauthn-unverified-intro = The key is registered. Touch it once more to check that it works.
 webauthn-verified-heading = Your security keys

@@ -24,7 +24,7 @@ layout-enlarge = Agrandir
 layout-shrink = Réduire
 layout-submit-at = Valider automatiquement après { $digits } chiffres
 layout-demo = Démo
-layout-demo-text = Démo : les e-mails arrivent dans la { $outbox }. Si vous n’avez pas de téléphone sous la main, utilisez l’{ $authenticator }. Rien ne quitte cet ordinateur.
+layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Rien ne quitte cet ordinateur.
     .outbox = boîte d’envoi
     .authenticator = authentificateur de démonstration
 
@@ -208,6 +208,7 @@ session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
 session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
 session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
 session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
+session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé de sécurité. Les applications peuvent exiger un niveau minimal.
 
 ## Factors
 
@@ -323,15 +324,13 @@ demo-outbox-back = Revenir à la page du code par e-mail
 ## Demo authenticator
 
 demo-authenticator-title = Authentificateur de démonstration
-demo-authenticator-intro = Il remplace l’application d’authentification de votre téléphone, dans cette session uniquement.
-demo-authenticator-waiting = La page de l’application d’authentification affiche un code QR.
-demo-authenticator-scan = Scanner le code de la page de l’application
-demo-authenticator-waiting-hotp = La page du jeton à compteur affiche un code QR.
-demo-authenticator-scan-hotp = Scanner le code de la page du jeton
-demo-authenticator-waiting-both = Les pages de l’application d’authentification et du jeton à compteur affichent chacune un code QR.
-demo-authenticator-scan-both = Scanner les deux codes
+demo-authenticator-intro = Il remplace l’application d’authentification de votre téléphone. Ses entrées restent dans ce navigateur après la déconnexion.
+demo-authenticator-counter = Code pour le compteur { $counter }.
+demo-authenticator-current = Afficher le code actuel
+demo-use-code = Utiliser ce code
+demo-inbox = Boîte de réception de démonstration
 demo-authenticator-empty-heading = Aucune entrée pour le moment
-demo-authenticator-empty = Affichez un code QR sur la page de l’application d’authentification ou du jeton à compteur, puis revenez le scanner.
+demo-authenticator-empty = Configurez une application d’authentification ou un jeton dans ce navigateur, et ses codes apparaîtront ici.
 demo-authenticator-to-totp = Aller à la page de l’application
 demo-authenticator-to-hotp = Aller à la page du jeton
 demo-authenticator-back-totp = Revenir à la page de l’application
@@ -342,13 +341,8 @@ demo-authenticator-changes = Change dans { $time }.
     .elapsed = Ce code a changé.
 demo-authenticator-press = Générer le code suivant
 demo-authenticator-press-label = Générer le code suivant pour { $issuer }, { $account }
-demo-authenticator-created-from = Généré avec le compteur à { $counter }. Il reste affiché jusqu’à ce que vous génériez le suivant.
 demo-authenticator-remove = Supprimer
 demo-authenticator-remove-label = Supprimer { $issuer }, { $account }
-demo-authenticator-scanned = Code scanné.
-    .text = Saisissez le code ci-dessous sur la page qui affiche le code QR.
-demo-authenticator-nothing-to-scan = Il n’y a aucun code QR à scanner.
-    .text = Affichez-en d’abord un sur la page de l’application d’authentification ou du jeton à compteur.
 
 ## Email code
 
@@ -371,7 +365,9 @@ email-code-attempts-left =
 email-code-expires = Le code expire dans { $time }.
     .elapsed = Le code a expiré. Demandez-en un nouveau.
 email-code-not-received = Vous n’avez pas reçu l’e-mail ?
-email-code-check-spam = Vérifiez votre courrier indésirable. Tout nouveau code remplace le précédent.
+    .text = Vérifiez votre courrier indésirable. Tout nouveau code remplace le précédent.
+email-code-need-another = Besoin d’un autre code ?
+    .text = Tout nouveau code remplace le précédent.
 email-code-resend = Envoyer un nouveau code
 email-code-resend-in = Vous pourrez demander un nouveau code dans { $time }.
     .elapsed = Vous pouvez maintenant demander un nouveau code.
@@ -440,6 +436,16 @@ oath-restart = Modifier les paramètres ou recommencer
 oath-restart-text = Cette clé sera supprimée. Si vous l’avez déjà scannée, supprimez aussi l’entrée dans votre application.
 oath-start-over = Recommencer
 oath-verify = Vérifier
+explain-heading = Comment votre dernier code a été calculé
+explain-time-step = Les deux parties divisent l’heure Unix par { $period } secondes. Cela a donné le pas de temps { $step }.
+explain-counter = Les deux parties comptent les codes. Le compteur valait { $counter }.
+explain-hmac = Elles calculent le HMAC-{ $algorithm } de ce nombre avec la clé secrète du code QR :
+explain-truncation = Le dernier chiffre hexadécimal est le décalage, { $offset }. La troncature prend les quatre octets surlignés à cette position et retire le bit de poids fort. Cela donne { $number }.
+explain-code = Les { $digits } derniers chiffres forment le code : { $code }.
+explain-window-totp = Les pas de temps autour du pas actuel (0). Les pas remplis sont acceptés, ce qui tolère une dérive d’horloge. Les pas barrés ne sont pas postérieurs au dernier utilisé.
+explain-window-hotp = Les valeurs du compteur autour de la prochaine (0). Les valeurs remplies sont acceptées : vous pouvez sauter jusqu’à { $ahead } codes. Utiliser un code l’annule, ainsi que tous les précédents.
+explain-replay-text = Une personne qui a vu ce code pourrait tenter de le réutiliser. Essayez.
+explain-replay = Rejouer ce code
 oath-name = Nom
 oath-setting = Paramètres
 oath-added = Ajout
@@ -598,6 +604,9 @@ webauthn-no-scripts-text = Les clés de sécurité nécessitent JavaScript, cont
 webauthn-no-scripts-link = Choisir une autre méthode
 webauthn-empty-intro = Une clé de sécurité ne fonctionne que sur ce site : personne ne peut vous la soutirer par la ruse.
 webauthn-kinds = Vous pouvez utiliser une clé de sécurité USB ou NFC, votre téléphone, ou encore l’empreinte digitale, la reconnaissance faciale ou le code PIN de cet appareil.
+webauthn-no-key = Pas de clé de sécurité ?
+    .text = Une clé d’accès fonctionne aussi : sur cet appareil, dans un gestionnaire de mots de passe ou sur votre téléphone, si vous le choisissez dans la fenêtre du navigateur. Dans Chrome, vous pouvez aussi ajouter un authentificateur virtuel dans les outils de développement, sous WebAuthn.
+webauthn-skip = Passer cette étape
 webauthn-unverified-heading = Essayez votre clé de sécurité
 webauthn-unverified-intro = La clé est enregistrée. Touchez-la encore une fois pour vérifier qu’elle fonctionne.
 webauthn-verified-heading = Vos clés de sécurité

@@ -1,7 +1,8 @@
 //! Outgoing email. `template` renders emails, `notification` those about account changes, and `queue` limits and queues
-//! them for the server's mail worker.
+//! them for the server's mail worker. In the demo, `outbox` stores them instead.
 
 mod notification;
+mod outbox;
 mod queue;
 mod template;
 #[cfg(test)]
@@ -9,6 +10,7 @@ mod tests;
 
 pub use notification::ReportEffects;
 pub(crate) use notification::{AccountChange, ChangeOrigin, Notification};
+pub use outbox::DemoOutbox;
 pub use queue::EmailQueue;
 pub use template::{CodeForm, Sender, test};
 pub(crate) use template::{Envelope, api_key, email_code, invitation, restored};

@@ -9,6 +9,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::notification::{Digest, Notification};
+use super::outbox::DemoOutbox;
 use super::template::Sender;
 use crate::backend::Backend;
 use postern_core::engine::{InternalError, Result};
@@ -56,6 +57,10 @@ impl EmailQueue {
 
     /// Queues an email. Does not depend on the mail server.
     pub(crate) async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
+        // The demo bypasses the queue, so that the page after the form already shows the email.
+        if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
+            return DemoOutbox::new(Arc::clone(&self.backend)).deliver(session, email).await;
+        }
         let value = self.backend.records.seal(&email_job_key(), email)?;
         let job = NewJob { lane, value, due: email.created_at, expires_at: email.expires_at + EXPIRY_GRACE };
         self.backend.store.enqueue(job, email.created_at).await?;

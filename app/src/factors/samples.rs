@@ -1,11 +1,16 @@
 //! Factor card and session fixtures for sample pages.
 
-use crate::ui::components::{CardView, FactorCardState, Link, SessionView, next_step};
+use super::FactorModule;
+use crate::ui::components::{CardView, FactorCardState, NextStep, SessionView, next_step};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 
 /// Returns the cards of all factors with these states, and a security key that is not set up.
 pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
-    let card = |kind, path, state| CardView { label: super::built_in(1).label(&kind), path, state, just_passed: false };
+    let factors = super::built_in(1);
+    let card = |kind, path, state| {
+        let begin_action = factors.get(&kind).and_then(FactorModule::begin_action);
+        CardView { label: factors.label(&kind), path, begin_action, state, just_passed: false }
+    };
     vec![
         card(email_code::KIND, "/email-code", email),
         card(totp::KIND, "/totp", app),
@@ -14,8 +19,8 @@ pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorC
     ]
 }
 
-/// Returns the link to the walkthrough step that follows the given page.
-pub fn next_step_link(cards: &[CardView], current_path: &str) -> Option<Link> {
+/// Returns the walkthrough step that follows the given page.
+pub fn next_step_link(cards: &[CardView], current_path: &str) -> Option<NextStep> {
     next_step(cards, current_path, "/")
 }
 

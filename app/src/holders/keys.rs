@@ -56,16 +56,6 @@ pub fn recovery_renewals(id: HolderId) -> Key {
     Key::new(id, "recovery-renewals")
 }
 
-/// Store key for the demo authenticator app's entries.
-pub fn phone(session: SessionHandle) -> Key {
-    Key::new(session, "phone")
-}
-
-/// Store key for a demo session's outbox.
-pub fn outbox(session: SessionHandle) -> Key {
-    Key::new(session, "outbox")
-}
-
 pub(crate) fn deletions_key() -> Key {
     identity_key("deletions")
 }

@@ -9,6 +9,7 @@ use super::service::Holders;
 use super::state::{VisitState, has_address, is_live};
 use super::transaction::Transaction;
 use crate::email::AccountChange;
+use crate::email::DemoOutbox;
 use postern_core::assurance::level;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
@@ -124,14 +125,13 @@ impl Holders {
         }
     }
 
-    /// Deletes the session's email codes, attempt counters and demo data. Its email rate limit is left to expire.
+    /// Deletes the session's email codes, attempt counters and demo outbox. Its email rate limit is left to expire.
     async fn purge_session(&self, handle: SessionHandle, now: Timestamp) -> Result<(), InternalError> {
         for purpose in email_code::Purpose::ALL {
             self.backend.store.delete(&keys::email_code(handle, purpose), Expect::Anything, now).await?;
             self.backend.store.reset_attempts(&keys::email_code_attempts(handle, purpose)).await?;
         }
-        self.backend.store.delete(&keys::phone(handle), Expect::Anything, now).await?;
-        self.clear_log(keys::outbox(handle), now).await
+        self.clear_log(DemoOutbox::key(handle), now).await
     }
 
     /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for

@@ -198,8 +198,8 @@ async fn send_challenge() -> UiResult {
     Ok(reply.with(FACTOR_PARAM, kind.as_str()))
 }
 
-/// Reads the challenge response from `code` (user input), falling back to `answer` (set by JavaScript).
+/// Reads the challenge response from `answer` (set by a script or the demo authenticator), or else the typed `code`.
 pub fn read_challenge_response(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
-    let text = code.optional().or(answer.optional()).ok_or(Refusal::Missing)?;
+    let text = answer.or(code).optional().ok_or(Refusal::Missing)?;
     Ok(FactorAnswer::new(expect_context(), text))
 }

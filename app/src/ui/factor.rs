@@ -22,6 +22,11 @@ pub trait FactorModule: FactorMethod {
         None
     }
 
+    /// Returns the form action that begins an enrolment with default settings, if that needs no input.
+    fn begin_action(&self) -> Option<&'static str> {
+        None
+    }
+
     /// Returns whether an account that has `count` factors of this kind may add another.
     fn can_add(&self, count: usize) -> bool {
         count == 0

@@ -57,6 +57,11 @@ impl Input {
         Some(self.text().trim()).filter(|text| !text.is_empty())
     }
 
+    /// Returns this field, or `other` if this one is blank.
+    pub fn or<'a>(&'a self, other: &'a Self) -> &'a Self {
+        if self.optional().is_some() { self } else { other }
+    }
+
     /// Returns whether a checkbox was checked.
     pub fn is_checked(&self) -> bool {
         self.optional().is_some()

@@ -4,7 +4,7 @@ use std::mem;
 
 use leptos::prelude::*;
 
-use super::components::{self, CardView, FactorCardState, Link, RailLayout, SessionView};
+use super::components::{self, CardView, FactorCardState, NextStep, RailLayout, SessionView};
 use super::context::RequestContext;
 use super::factor::catalog;
 use super::flash::Outcome;
@@ -16,23 +16,26 @@ use postern_core::model::{FactorKind, Timestamp};
 /// Builds the factor cards in walkthrough order. `outcome` comes from the current page's flash message.
 pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -> Vec<CardView> {
     let catalog = catalog();
-    let factors = catalog.iter().filter_map(|factor| Some((factor.label(), factor.page()?, factor.kind())));
+    let factors = catalog.iter().filter_map(|factor| Some((factor, factor.page()?)));
     let mut has_next = false;
     factors
-        .map(|(label, page, kind)| {
+        .map(|(factor, page)| {
+            let kind = factor.kind();
+            let is_untried = state.account().is_none() && state.factor_by_kind(&kind).is_none();
+            let begin_action = factor.begin_action().filter(|_| is_untried);
             let state = match last_verified_at(state, &kind) {
                 Some(at) => FactorCardState::Passed(at),
                 None if !mem::replace(&mut has_next, true) => FactorCardState::Next,
                 None => FactorCardState::Closed,
             };
             let just_passed = page == current_page && outcome.is_some_and(Outcome::is_verification);
-            CardView { label, path: page.path(), state, just_passed }
+            CardView { label: factor.label(), path: page.path(), begin_action, state, just_passed }
         })
         .collect()
 }
 
-/// Returns the link to the walkthrough step after `current_page`.
-pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Page) -> Option<Link> {
+/// Returns the walkthrough step after `current_page`.
+pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Page) -> Option<NextStep> {
     components::next_step(&cards(state, current_page, None), current_page.path(), context.app.walkthrough().path())
 }
 

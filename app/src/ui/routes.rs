@@ -76,7 +76,11 @@ struct Endpoint<H> {
     handler: H,
 }
 
+/// Runs before a page loader.
+type PageHook = Arc<dyn Fn() -> BoxFuture<'static, UiResult<()>> + Send + Sync>;
+
 struct PageHandler {
+    before: Option<PageHook>,
     load: Box<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>,
     is_compressed: bool,
 }
@@ -113,7 +117,7 @@ impl Routes {
     where
         F: Future<Output = UiResult> + Send + 'static,
     {
-        let handler = PageHandler { load: Box::new(move || load().boxed()), is_compressed: false };
+        let handler = PageHandler { before: None, load: Box::new(move || load().boxed()), is_compressed: false };
         self.pages.push(Endpoint { path: path.to_string(), policy, providers: Vec::new(), handler });
         self
     }
@@ -176,6 +180,14 @@ impl Routes {
         let page_providers = self.pages.iter_mut().map(|page| &mut page.providers);
         for providers in page_providers.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
             providers.push(Arc::clone(&provider));
+        }
+        self
+    }
+
+    /// Runs `hook` before the loader of each page that was added so far, to provide context that has to be loaded.
+    pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(mut self, hook: fn() -> F) -> Self {
+        for page in &mut self.pages {
+            page.handler.before = Some(Arc::new(move || hook().boxed()));
         }
         self
     }
@@ -246,6 +258,9 @@ impl Endpoint<PageHandler> {
     }
 
     async fn load(&self) -> UiResult {
+        if let Some(hook) = &self.handler.before {
+            hook().await?;
+        }
         match (self.handler.load)().await {
             Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SignIn)),
             // Page loaders should not reject a request for any other reason.

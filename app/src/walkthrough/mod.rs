@@ -10,12 +10,11 @@ mod overview;
 use crate::holders::Holders;
 use crate::ui::Routes;
 
-pub use demo::{Demo, MovingFactor, PhoneCode};
+pub use demo::Demo;
 
-/// Returns the walkthrough routes, plus the demo routes if `demo` is set.
-pub fn routes(holders: Holders, demo: Option<Demo>) -> Routes {
-    let demo = demo.map(|demo| outbox::routes().merge(authenticator::routes()).provide(demo));
-    overview::routes().provide(holders).merge(demo.unwrap_or_default())
+/// Returns the routes of the front page and the walkthrough.
+pub fn routes(holders: Holders) -> Routes {
+    overview::routes().provide(holders)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! `/outbox`, in a demo only: the emails that this session requested.
 
-use super::demo::Demo;
+use crate::email::DemoOutbox;
 use crate::i18n::SLOT;
 use crate::ui::prelude::*;
 use postern_core::model::Email;
@@ -10,8 +10,8 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, demo) = context::<Demo>()?;
-    let emails = demo.outbox(&context.visit).await?;
+    let (context, outbox) = context::<DemoOutbox>()?;
+    let emails = outbox.emails(context.visit.session.handle).await?;
     let page = view! { <OutboxPage emails base_url=format!("{}/", context.app.origin) /> };
     Ok(Reply::page(t!("demo-outbox-title"), &["local-time.js"], page))
 }

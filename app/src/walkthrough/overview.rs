@@ -60,8 +60,10 @@ fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool) -> impl IntoView 
 /// `can_save` says whether the visitor can save the factors to a new account.
 #[component]
 fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -> impl IntoView {
-    let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
     let all_passed = cards.iter().all(|card| card.state.is_passed());
+    // The last step needs a security key, so it can be skipped.
+    let is_finished = cards.iter().rev().skip(1).all(|card| card.state.is_passed());
+    let next = next_step(&cards, Page::Walkthrough.path(), Page::Walkthrough.path()).filter(|_| !all_passed);
     let (heading, lede) = match session.account {
         Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
@@ -69,18 +71,17 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
     };
     // Show only one primary button. The next-step link takes precedence over the save link.
     let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
-    let next = next.map(|card| view! { <ButtonLink label=card.label.continue_to href=card.path /> });
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
         <SingleColumn class="overview">
             <Heading title=heading lede=lede />
-            {next.map(|link| view! { <p class="next-step">{link}</p> })}
+            {next.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
             {save}
             <ol class="doors" aria-label=t!("factor-list")>
                 {cards}
             </ol>
-            {all_passed.then(|| view! { <Comparison /> })}
-            <SessionFooter session=session start_over=all_passed.then_some(StartOver::PATH) />
+            {is_finished.then(|| view! { <Comparison /> })}
+            <SessionFooter session=session start_over=is_finished.then_some(StartOver::PATH) />
         </SingleColumn>
     }
 }

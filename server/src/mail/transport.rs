@@ -3,7 +3,7 @@
 use std::sync::{Arc, PoisonError, RwLock};
 
 use async_trait::async_trait;
-use postern_app::walkthrough::Demo;
+use postern_app::email::DemoOutbox;
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, Mailer};
 
@@ -21,18 +21,18 @@ pub trait Transport: Mailer {
 }
 
 /// Demo transport that shows each email at `/outbox` to the session that requested it.
-pub struct Outbox(pub Demo);
+pub struct Outbox(pub DemoOutbox);
 
 impl Transport for Outbox {}
 
 #[async_trait]
 impl Mailer for Outbox {
     async fn deliver(&self, email: &Email, _id: &str) -> Result<(), DeliveryError> {
-        if email.requested_by.is_none() {
+        let Some(session) = email.requested_by else {
             tracing::info!(to = ?email.to, "the demo dropped an email that no session caused");
             return Ok(());
-        }
-        self.0.deliver(email).await.map_err(|error| DeliveryError::Transient(error.to_string()))
+        };
+        self.0.deliver(session, email).await.map_err(|error| DeliveryError::Transient(error.to_string()))
     }
 }
 

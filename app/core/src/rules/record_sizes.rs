@@ -22,7 +22,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("authentication", 4 * KIB, "a ceremony: a challenge, a relying party, an app id"),
     ("u2f-registration", 4 * KIB, "a ceremony: a challenge, an app id"),
     ("u2f-authentication", 4 * KIB, "a ceremony: a challenge, an app id, a key handle"),
-    ("phone", 16 * KIB, "the demo's authenticator app: an entry for each enrolment"),
+    ("demo-authenticator", 8 * KIB, "the demo's authenticator app: 50 references to factors"),
     ("outbox", 32 * KIB, "one email of the demo; a log keeps 20"),
     ("letter", 32 * KIB, "one email in the queue, text and HTML"),
     ("digest", 64 * KIB, "notifications that are sent as one email, and the job that sends it"),

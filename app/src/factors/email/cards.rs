@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 
+use super::demo::{inbox_panel, is_demo};
 use crate::holders::{Delivery, SentCode};
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
@@ -38,6 +39,7 @@ pub struct SentCodeView {
     /// The number of digits of the code.
     pub digits: u8,
     pub attempts_left: u32,
+    pub expires_at: Timestamp,
     pub expires_in_secs: u64,
     /// Seconds until another code can be sent; 0 if it can be sent immediately.
     pub resend_in_secs: u64,
@@ -64,6 +66,7 @@ impl SentCodeView {
             address: code.to.to_string(),
             digits: code.digits,
             attempts_left: if let NextAttempt::Left(left) = code.next_attempt { left } else { 0 },
+            expires_at: code.expires_at,
             expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
             note: note.or_else(|| is_resent.then(|| NoteView::info(message!("email-code-new-code")))),
@@ -154,20 +157,26 @@ pub fn CodeEntryCard(
         " "
         <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
     };
+    let inbox = inbox_panel(sent.expires_at, verify.clone());
+    let help = if is_demo() { message!("email-code-need-another") } else { message!("email-code-not-received") };
+    let form = view! {
+        <PostForm once=true action=verify>
+            <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>
+                <Submit label=t!("email-code-confirm") />
+            </CodeField>
+        </PostForm>
+    };
     view! {
         <Card>
-            <PostForm once=true action=verify>
-                <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>
-                    <Submit label=t!("email-code-confirm") />
-                </CodeField>
-            </PostForm>
+            {with_demo_panel(form, inbox)}
             <div class="aside">
-                <h2>{t!("email-code-not-received")}</h2>
-                <p class="quiet">{t!("email-code-check-spam")}" "{countdown}</p>
+                <h2>{help.title}</h2>
+                <p class="quiet">{help.text}" "{countdown}</p>
                 {buttons}
             </div>
         </Card>
-    }.into_any()
+    }
+    .into_any()
 }
 
 /// Error messages for the email address form.

@@ -2,6 +2,7 @@
 
 mod api;
 pub mod cards;
+pub(crate) mod demo;
 mod forms;
 mod page;
 mod service;

@@ -33,7 +33,7 @@ fn EmailCodePage(
     pending: Option<EmailCode>,
     verified: Option<(EmailAddress, Timestamp)>,
     flash: FlashMessage,
-    next: Option<Link>,
+    next: Option<NextStep>,
     now: Timestamp,
 ) -> impl IntoView {
     let edits_address = flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some();
@@ -72,7 +72,7 @@ fn EmailCodePage(
     }
 }
 
-fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next: Option<Link>) -> impl IntoView {
+fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next: Option<NextStep>) -> impl IntoView {
     view! {
         <Heading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") />
         {note.map(|note| view! { <Note note=note /> })}
@@ -86,7 +86,7 @@ fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next
                 </Fact>
             </Facts>
             <div class="actions">
-                {next.map(|next| view! { <ButtonLink label=next.label href=next.path /> })}
+                {next.map(|next| view! { <NextStepButton next /> })}
                 <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
                 <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
             </div>

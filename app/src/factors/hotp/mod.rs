@@ -34,6 +34,10 @@ impl FactorModule for Hotp {
         Some(Page::Hotp)
     }
 
+    fn begin_action(&self) -> Option<&'static str> {
+        Some(page::Begin::PATH)
+    }
+
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }

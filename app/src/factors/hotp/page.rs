@@ -3,14 +3,16 @@
 use super::service::{HotpService, HotpStatus};
 use crate::factors::code_hint::code_hint;
 use crate::factors::oath::OathSetting as _;
+use crate::factors::oath::explanation::Explanation;
 use crate::factors::oath::messages::CodeWording;
 use crate::factors::oath::page::{OathPage, PageState, after_verification};
 use crate::factors::oath::view::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard};
 use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
-use postern_core::factor::hotp::{INITIAL_COUNT, RESYNC_THRESHOLD, Setting};
-use postern_core::model::{Hint, Refusal};
+use postern_core::engine::Result;
+use postern_core::factor::hotp::{INITIAL_COUNT, RESYNC_THRESHOLD, Setting, State};
+use postern_core::model::{FactorState, Hint, Refusal, Timestamp};
 
 pub(super) fn forms() -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
@@ -31,13 +33,19 @@ impl OathPage for Setting {
         })
     }
 
+    fn explain(state: &FactorState, _now: Timestamp) -> Result<Option<Explanation>> {
+        let State { key, counter: current, look_ahead, .. } = State::read(state)?;
+        let window = 0..=look_ahead.cast_signed();
+        Ok(current.checked_sub(1).map(|last_used| Explanation { key, period: None, last_used, current, window }))
+    }
+
     fn view(status: HotpStatus, page: PageState) -> AnyView {
         view! { <HotpPage status page /> }.into_any()
     }
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/begin")]
-async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
+pub(super) async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
     let (context, service) = context::<HotpService>()?;
     let (digits, counter) = (digits.number("digits")?, counter.number(INITIAL_COUNT)?);
     let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;

@@ -1,6 +1,8 @@
 //! The service, page, forms and API types shared by TOTP and HOTP.
 
 pub(crate) mod api;
+pub mod demo;
+pub(super) mod explanation;
 pub(super) mod messages;
 pub(super) mod page;
 #[cfg(test)]

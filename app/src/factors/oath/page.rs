@@ -1,13 +1,17 @@
 //! The loader and the forms that `/totp` and `/hotp` share.
 
+use super::demo::{DemoAuthenticator, browser_id, with_browser_id};
+use super::explanation::Explanation;
 use super::service::{OathService, OathSetting, Status};
 use crate::factors::recovery::after_setup;
 use crate::holders::{Holders, Passed};
 use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
+use postern_core::engine::Result;
 use postern_core::factor::Submission;
-use postern_core::model::{FactorKind, Hint, NextAttempt, Refusal, Timestamp};
+use postern_core::metrics;
+use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, Timestamp};
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
 
@@ -17,6 +21,9 @@ pub trait OathPage: OathSetting {
 
     /// Returns the success message for a form submission.
     fn success_message(outcome: Outcome) -> Option<Message>;
+
+    /// Describes the last accepted code of a stored factor, if there is one.
+    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>>;
 
     fn view(status: Status<Self>, page: PageState) -> AnyView;
 }
@@ -49,7 +56,9 @@ pub struct PageState {
     pub next_attempt: NextAttempt,
     pub now: Timestamp,
     pub is_account: bool,
-    pub next_step: Option<Link>,
+    pub next_step: Option<NextStep>,
+    /// Present only for a visitor's confirmed factor.
+    pub explanation: Option<Explanation>,
 }
 
 impl PageState {
@@ -86,7 +95,9 @@ async fn load_page<S: OathPage>() -> UiResult {
     let (context, service) = context::<OathService<S>>()?;
     let flash = context.flash(S::PAGE).await?.unwrap_or_default();
     let (state, outcome) = (context.state().await?, flash.outcome());
+    let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {
+        explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
         next_attempt: service.holders.next_attempt(&context.visit, &S::KIND).await?,
         kind: S::KIND,
         flash,
@@ -98,10 +109,12 @@ async fn load_page<S: OathPage>() -> UiResult {
     Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::with_rail(&state, S::PAGE, outcome, content)?))
 }
 
+/// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
 #[server(prefix = "/forms", endpoint = "{kind}/check")]
-pub(super) async fn check(code: Input) -> UiResult {
+pub(super) async fn check(code: Input, answer: Input) -> UiResult {
     let (context, FormScope { kind, holders, .. }) = context()?;
-    let passed = holders.verify((&context.visit).into(), &kind, &Submission::Code(&code.code()?)).await?;
+    let code = answer.or(&code).code()?;
+    let passed = holders.verify((&context.visit).into(), &kind, &Submission::Code(&code)).await?;
     let other_is_pending = !passed.confirmed_now
         && context
             .state()
@@ -114,10 +127,21 @@ pub(super) async fn check(code: Input) -> UiResult {
 /// Responds to a correct code. `outcome` applies unless the code confirmed an enrolment.
 pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
     let (context, scope) = context::<FormScope>()?;
-    if passed.confirmed_now && context.visit.is_signed_in() {
-        return after_setup(&context, &scope.holders, passed.factor).await;
+    if !passed.confirmed_now {
+        return Ok(Reply::done(outcome, scope.page));
     }
-    Ok(Reply::done(if passed.confirmed_now { Outcome::FactorConfirmed } else { outcome }, scope.page))
+    let reply = if context.visit.is_signed_in() {
+        after_setup(&context, &scope.holders, passed.factor).await?
+    } else {
+        Reply::done(Outcome::FactorConfirmed, scope.page)
+    };
+    let Some(demo) = use_context::<DemoAuthenticator>() else { return Ok(reply) };
+    // The enrolment is complete and the reply may contain recovery codes, so a failure is only logged.
+    let added = demo.add(&context.visit, browser_id(), passed.factor).await;
+    Ok(match metrics::best_effort("demo authenticator", added) {
+        Some(browser) => with_browser_id(reply, browser),
+        None => reply,
+    })
 }
 
 #[server(prefix = "/forms", endpoint = "{kind}/start-over")]

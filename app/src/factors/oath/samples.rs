@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
+use super::explanation::Explanation;
 use super::page::{OathPage, PageState};
-use super::service::{Enrolment, Status};
+use super::service::{CodeFormat, Enrolment, Status};
 use crate::factors::samples::{account_session, factor_cards, next_step_link, session};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use postern_core::factor::oath::OathKey;
 use postern_core::model::{FactorRecord, Hint, NextAttempt, Refusal, Secret, Timestamp};
 
 /// Returns a time `secs` after the page is rendered, which is 17 seconds before the next TOTP code.
@@ -50,6 +52,14 @@ pub fn common() -> Vec<(&'static str, FlashMessage)> {
     ]
 }
 
+/// Returns the example of RFC 4226 Appendix D for counter 1.
+fn explanation(setting: impl OathPage) -> Explanation {
+    let CodeFormat { algorithm, digits, period } = setting.format();
+    let key = OathKey { secret: Secret::new(b"12345678901234567890".to_vec()), algorithm, digits };
+    let (current, window) = if period.is_some() { (1, -1..=1) } else { (2, 0..=10) };
+    Explanation { key, period, last_used: 1, current, window }
+}
+
 /// Adds a sample page. The keywords `choose`, `scan`, `several` and `account` in `name` select the user's state.
 pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: FlashMessage) {
     use FactorCardState::{Closed, Next, Passed};
@@ -80,6 +90,7 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
         _ => NextAttempt::Left(5),
     };
     let next_step = next_step_link(&cards, here);
-    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), is_account, next_step };
+    let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
+    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), is_account, next_step, explanation };
     samples.add(name, here, || view! { <RailLayout cards session here>{S::view(status, page)}</RailLayout> });
 }

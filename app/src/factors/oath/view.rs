@@ -1,5 +1,7 @@
 //! The components of `/totp` and `/hotp`, and the challenge in sign-in and step-up.
 
+use super::demo::authenticator_panel;
+use super::explanation::ExplanationSection;
 use super::messages::CodeWording;
 use super::page::{Check, PageState, Remove, Rename, StartOver};
 use super::service::{CodeFormat, Enrolment, OathSetting};
@@ -79,17 +81,21 @@ pub fn EnrolmentCard<S: OathSetting>(
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
         hint => matches!(hint, Some(Hint::Setting { .. })),
     };
+    let qr_code = view! { <QrCode text=uri.clone() label=t!("oath-qr") /> };
+    let field = view! {
+        <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
+            <Submit label=t!("oath-confirm") />
+        </CodeField>
+    };
     view! {
         <Card>
-            // On a phone, the controls come before the QR code, because a phone cannot scan its own screen.
             <div class="scan-card">
+                <Enlarge>{qr_code}</Enlarge>
                 <div class="scan-side">
                     <PostForm once=true action={action::<Check>(S::KIND)}>
-                        <CodeField label=t!("oath-code") digits=digits refused=refused autofocus=has_error hint=hint>
-                            <Submit label=t!("oath-confirm") />
-                        </CodeField>
+                        {with_demo_panel(field, authenticator_panel(&S::KIND))}
                     </PostForm>
-                    <p><ButtonLink label=t!("oath-open-in-app") href=uri.clone() kind=Kind::Outlined /></p>
+                    <p><ButtonLink label=t!("oath-open-in-app") href=uri kind=Kind::Outlined /></p>
                     <KeyBox
                         key=key
                         label=t!("oath-no-camera")
@@ -99,9 +105,6 @@ pub fn EnrolmentCard<S: OathSetting>(
                     />
                     <p class="quiet small">{setting}</p>
                 </div>
-                <Enlarge>
-                    <QrCode text=uri label=t!("oath-qr") />
-                </Enlarge>
             </div>
             {children.map(|children| children())}
             <Disclosure summary=t!("oath-restart") open=needs_new_setting>
@@ -129,7 +132,14 @@ pub fn ConfirmedCard(
     // A page has at most one primary button: the next step, or else the code form.
     let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
     let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
-    let check = action::<Check>(&page.kind);
+    let (check, panel) = (action::<Check>(&page.kind), authenticator_panel(&page.kind));
+    let field = view! {
+        <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
+            <Submit label=t!("oath-verify") kind />
+        </CodeField>
+    };
+    let explanation =
+        page.explanation.clone().map(|explanation| view! { <ExplanationSection kind=page.kind.clone() explanation /> });
     let manage = match name {
         Some(name) => {
             let field = field!(Rename.name);
@@ -141,13 +151,10 @@ pub fn ConfirmedCard(
             .into_any(),
     };
     view! {
-        {page.next_step.map(|next| view! { <p class="next-step"><ButtonLink label=next.label href=next.path /></p> })}
+        {page.next_step.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
         <Card>
-            <PostForm once=true action=check>
-                <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
-                    <Submit label=t!("oath-verify") kind />
-                </CodeField>
-            </PostForm>
+            <PostForm once=true action=check>{with_demo_panel(field, panel)}</PostForm>
+            {explanation}
             {children()}
             {manage}
         </Card>
@@ -201,11 +208,15 @@ pub fn challenge(request: ChallengeRequest<'_>, label: String, wrong: Message) -
     let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
     let answer = request.state(&CodeWording { format, wrong, bad_setting: message!("oath-bad-setting") });
     let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
+    let panel = authenticator_panel(&request.choice.kind);
+    let field = view! {
+        <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
+            <Submit label=t!("challenge-confirm") />
+        </CodeField>
+    };
     let form = view! {
         <PostForm once=true action=request.action>
-            <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
-                <Submit label=t!("challenge-confirm") />
-            </CodeField>
+            {with_demo_panel(field, panel)}
             <TrustBrowser days=request.trust_days />
         </PostForm>
     };

@@ -38,12 +38,18 @@ impl FactorModule for Totp {
         count < limits::MAX_APPS
     }
 
+    fn begin_action(&self) -> Option<&'static str> {
+        Some(page::Begin::PATH)
+    }
+
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
     fn routes(&self, holders: &Holders) -> Routes {
         let api = api::routes().with_state(TotpService::new(holders.clone()));
-        oath::page::routes::<Setting>(page::forms(), holders).api(SessionPolicy::Required, api)
+        oath::page::routes::<Setting>(page::forms(), holders)
+            .provide(page::Skew(self.skew))
+            .api(SessionPolicy::Required, api)
     }
 }

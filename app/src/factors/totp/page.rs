@@ -2,13 +2,20 @@
 
 use super::service::{TotpService, TotpStatus};
 use crate::factors::oath::OathSetting as _;
+use crate::factors::oath::explanation::Explanation;
 use crate::factors::oath::messages::CodeWording;
 use crate::factors::oath::page::{OathPage, PageState};
 use crate::factors::oath::view::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
-use postern_core::factor::totp::Setting;
+use postern_core::engine::Result;
+use postern_core::factor::totp::{Setting, State};
+use postern_core::model::{FactorState, Timestamp};
 use postern_core::rules::limits::MAX_APPS;
+
+/// Context with the number of time steps that are accepted before and after the current one.
+#[derive(Clone, Copy)]
+pub(super) struct Skew(pub u64);
 
 pub(super) fn forms() -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period), field!(Begin.app)];
@@ -29,6 +36,12 @@ impl OathPage for Setting {
         })
     }
 
+    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>> {
+        let (state, skew) = (State::read(state)?, expect_context::<Skew>().0.cast_signed());
+        let (period, current, window) = (Some(state.period), state.step(now), -skew..=skew);
+        Ok(state.last_step.map(|last_used| Explanation { key: state.key, period, last_used, current, window }))
+    }
+
     fn view(status: TotpStatus, page: PageState) -> AnyView {
         view! { <TotpPage status page /> }.into_any()
     }
@@ -36,7 +49,7 @@ impl OathPage for Setting {
 
 /// Starts a TOTP enrolment. `app` is the name for an additional authenticator app.
 #[server(prefix = "/forms", endpoint = "totp/begin")]
-async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
+pub(super) async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
     let (context, service) = context::<TotpService>()?;
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_named_enrolment(&context.visit, setting, None, app.optional()).await?;

@@ -33,8 +33,10 @@ async fn load_page() -> UiResult {
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
     let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
+    let can_skip = keys.is_empty() && !context.visit.is_signed_in();
     let content = view! {
         <SecurityKeysPage keys max_keys flash note next origin overview />
+        {can_skip.then(|| view! { <SkipStep overview /> })}
         <Passkeys details />
     };
     Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
@@ -116,7 +118,7 @@ fn SecurityKeysPage(
     max_keys: usize,
     flash: FlashMessage,
     note: Option<NoteView>,
-    next: Option<Link>,
+    next: Option<NextStep>,
     origin: String,
     overview: Page,
 ) -> impl IntoView {
@@ -132,7 +134,7 @@ fn SecurityKeysPage(
     let list = (count > 0).then(|| {
         let cards = keys.into_iter().map(|key| key_card(key, &flash)).collect_view();
         view! {
-            {next.map(|next| view! { <p class="next-step"><ButtonLink label=next.label href=next.path /></p> })}
+            {next.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
             <CeremonyForm action=Authenticate::PATH options="/api/v1/security-keys/authentication" ceremony="get">
                 <Submit label=if is_verified { t!("webauthn-verify") } else { t!("webauthn-try-now") } kind />
             </CeremonyForm>
@@ -150,6 +152,18 @@ fn SecurityKeysPage(
         <ScriptNotes note origin registers=true />
         {list}
         {registration}
+    }
+}
+
+/// Tells a visitor what works instead of a security key, and links to the end of the walkthrough.
+#[component]
+fn SkipStep(overview: Page) -> impl IntoView {
+    view! {
+        <div class="aside">
+            <h2>{t!("webauthn-no-key")}</h2>
+            <p class="quiet">{t!("webauthn-no-key", "text")}</p>
+            <p><ButtonLink label=t!("webauthn-skip") href=format!("{overview}#protection") kind=Kind::Outlined /></p>
+        </div>
     }
 }
 

@@ -62,6 +62,25 @@ pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
     }
 }
 
+/// Stands in for the user's mailbox or phone in the demo.
+#[component]
+pub fn DemoPanel(title: String, children: Children) -> impl IntoView {
+    view! {
+        <div class="demo-panel">
+            <p class="demo-panel-title">{title}</p>
+            {children()}
+        </div>
+    }
+}
+
+/// Places a [`DemoPanel`] beside a form, or below it on a narrow screen.
+pub fn with_demo_panel(form: impl IntoView + 'static, panel: Option<AnyView>) -> AnyView {
+    match panel {
+        Some(panel) => view! { <div class="with-demo">{form}{panel}</div> }.into_any(),
+        None => form.into_any(),
+    }
+}
+
 /// A click-to-zoom image that works without JavaScript.
 #[component]
 pub fn Enlarge(children: Children) -> impl IntoView {

@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use super::form::{ButtonForm, Kind};
-use super::layout::{Disclosure, Link};
+use super::form::{ButtonForm, ButtonLink, Kind};
+use super::layout::Disclosure;
 use super::text::embed;
 use super::time::{Countdown, TimeOfDay};
 use crate::i18n::SLOT;
@@ -56,19 +56,38 @@ impl FactorCardState {
 pub struct CardView {
     pub label: FactorLabel,
     pub path: &'static str,
+    /// The form action that begins the enrolment, if this is a visitor who has not begun one.
+    pub begin_action: Option<&'static str>,
     pub state: FactorCardState,
     /// Whether the factor was just verified, which animates the icon.
     pub just_passed: bool,
 }
 
-/// Returns a link to the next unverified factor, or to `after_all` if none is left. Returns `None` if that factor's
-/// page is the current path, `here`.
-pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Option<Link> {
+/// Where the walkthrough continues.
+#[derive(Clone, Debug)]
+pub struct NextStep {
+    label: String,
+    path: &'static str,
+    begin_action: Option<&'static str>,
+}
+
+/// Returns the next unverified factor, or the path `after_all` if none is left. Returns `None` if that factor's page is
+/// the current path, `here`.
+pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Option<NextStep> {
     if cards.iter().all(|card| card.state.is_passed()) {
-        return Some(Link { label: t!("walkthrough-continue"), path: after_all });
+        return Some(NextStep { label: t!("walkthrough-continue"), path: after_all, begin_action: None });
     }
     let next = cards.iter().find(|card| card.state == FactorCardState::Next && card.path != here)?;
-    Some(Link { label: next.label.continue_to.clone(), path: next.path })
+    Some(NextStep { label: next.label.continue_to.clone(), path: next.path, begin_action: next.begin_action })
+}
+
+/// Continues the walkthrough. Where possible, it also begins the enrolment, which saves a click.
+#[component]
+pub fn NextStepButton(next: NextStep) -> impl IntoView {
+    match next {
+        NextStep { label, begin_action: Some(action), .. } => view! { <ButtonForm action label /> }.into_any(),
+        NextStep { label, path, .. } => view! { <ButtonLink label href=path /> }.into_any(),
+    }
 }
 
 /// A decorative door icon for a factor's state. The adjacent text carries the same information.
@@ -88,7 +107,7 @@ pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl
 /// A card that links to the page of the factor.
 #[component]
 pub fn FactorCard(card: CardView) -> impl IntoView {
-    let CardView { label, path, state, just_passed } = card;
+    let CardView { label, path, state, just_passed, .. } = card;
     let status = match state {
         FactorCardState::Closed => t!("factor-not-set-up").into_any(),
         FactorCardState::Next => t!("factor-next").into_any(),
@@ -122,7 +141,7 @@ fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl 
 
 #[component]
 fn Step(card: CardView, here: &'static str) -> impl IntoView {
-    let CardView { label, path, state, just_passed } = card;
+    let CardView { label, path, state, just_passed, .. } = card;
     let caption = match state {
         FactorCardState::Closed => label.technical.into_any(),
         FactorCardState::Next => view! { {label.technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
@@ -170,6 +189,7 @@ fn SessionPanel(session: SessionView) -> impl IntoView {
                 data-drain=""
             ></progress>
             <p class="level">{level_text(session.level)}</p>
+            <p>{t!("session-level-meaning")}</p>
             {end_button(session.has_factors)}
         </section>
     }
@@ -189,6 +209,7 @@ pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> 
             <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
             <p class="level">{level_text(session.level)}</p>
             <div class="ways-out">{start_over} {end_button(session.has_factors)}</div>
+            <p class="level-meaning">{t!("session-level-meaning")}</p>
         </section>
     }
     .into_any()

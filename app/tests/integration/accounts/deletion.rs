@@ -35,7 +35,7 @@ async fn deletion_leaves_only_rate_limits_and_tombstone() {
         app.portal.accounts.finish_address_change(&other.visit, &crate::harness::code("00000000")).await.refusal(),
         Refusal::Wrong { .. }
     ));
-    app.portal.demo.deliver(&other.email().await).await.expect("a store");
+    app.portal.demo.outbox.deliver(other.visit.session.handle, &other.email().await).await.expect("a store");
     assert!(stored_keys(&app).await.len() > before.len() + 8, "the account should have records");
     app.portal.accounts.delete(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
     let remaining: BTreeSet<String> =

@@ -43,7 +43,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("an email was requested");
     detector.text("an email code", &ada.emailed_code().await);
     detector.assert_no_leak("the email was sent");
-    app.portal.demo.deliver(&ada.email().await).await.expect("a store");
+    app.portal.demo.outbox.deliver(ada.visit.session.handle, &ada.email().await).await.expect("a store");
     detector.assert_no_leak("the demo stored the email");
     ada.fail_email_code().await;
     detector.assert_no_leak("a wrong email code");
@@ -56,8 +56,6 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
         detector.text("a code", &phone.code_steps_away(steps, app.now()));
     }
     detector.assert_no_leak("an enrolment began");
-    app.portal.demo.phone_scan(&ada.visit).await.done();
-    detector.assert_no_leak("the demo's phone scanned");
     ada.fail_totp(&phone).await;
     ada.submit_current_totp(&phone).await.done();
     detector.assert_no_leak("the enrolment was confirmed");

@@ -280,24 +280,21 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
 }
 
 #[tokio::test]
-async fn demo_phone_scans_totp_and_hotp_and_keeps_own_counter() {
+async fn demo_token_skips_consumed_codes_and_can_run_ahead() {
     let app = TestApp::open().await;
-    let ada = app.visitor().await;
-    let totp = ada.start_totp().await;
+    let (ada, demo) = (app.visitor().await, &app.portal.demo.authenticator);
     let token = ada.start_hotp_with(from_counter(44)).await;
-    app.portal.demo.phone_scan(&ada.visit).await.done();
-    let phone_codes = async || app.portal.demo.phone_codes(&ada.visit).await.done();
-    let entries = phone_codes().await;
-    assert_eq!(entries.len(), 2);
-    assert_eq!(entries[0].code.expose(), &totp.code(app.now()));
-    assert_eq!(entries[1].code.expose(), &token.code(44));
+    let shown = async |browser| demo.codes(&ada.visit, browser).await.done().remove(0);
+    let entry = shown(None).await;
+    assert_eq!(entry.code().expose(), &token.code(44));
     ada.submit_hotp(&token.code(44)).await.done();
-    for counter in 45..48 {
-        app.portal.demo.phone_press(&ada.visit, entries[1].factor).await.done();
-        assert_eq!(phone_codes().await[1].code.expose(), &token.code(counter));
+    let browser = Some(demo.add(&ada.visit, None, entry.factor).await.done());
+    assert_eq!(shown(browser).await.code().expose(), &token.code(45));
+    for counter in 46..48 {
+        demo.press(&ada.visit, browser, entry.factor).await.done();
+        assert_eq!(shown(browser).await.code().expose(), &token.code(counter));
     }
-    app.portal.demo.phone_scan(&ada.visit).await.done();
-    assert_eq!(phone_codes().await[1].code.expose(), &token.code(47), "scanning anew does not turn it back");
+    assert_eq!(demo.press(&ada.visit, None, entry.factor).await.refusal(), Refusal::NotEnrolled, "another browser");
     ada.submit_hotp(&token.code(47)).await.done();
     assert_eq!(next_counter(&ada).await, 48);
 }

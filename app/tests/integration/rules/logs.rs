@@ -162,14 +162,14 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let ada = app.visitor().await;
     let sent = ada.request_code(ADA).await.done();
     let enrolment = ada.try_start_totp(postern_core::factor::totp::Setting::default()).await.done();
-    app.portal.demo.phone_scan(&ada.visit).await.done();
     let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
-    let codes = app.portal.demo.phone_codes(&ada.visit).await.done();
+    let codes = app.portal.demo.authenticator.codes(&ada.visit, None).await.done();
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let (email, code) = (ada.email().await, ada.emailed_code().await);
     let input = crate::harness::code(&code);
     let printed = format!("{sent:?} {enrolment:?} {pending_code:?} {codes:?} {state:?} {email:?} {input:?}");
-    let sensitive = [ADA, "yron", &code, enrolment.provisioning.key.expose(), codes[0].code.expose(), "otpauth:"];
+    let demo_code = codes[0].code().expose().clone();
+    let sensitive = [ADA, "yron", &code, enrolment.provisioning.key.expose(), &demo_code, "otpauth:"];
     for sensitive in sensitive {
         assert!(!printed.contains(sensitive), "{sensitive} in {printed}");
     }

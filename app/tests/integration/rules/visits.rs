@@ -17,12 +17,11 @@ async fn populated_visitor(app: &TestApp) -> Visitor {
     let ada = app.visitor().await;
     ada.verify_address(ADA).await;
     ada.try_start_totp(Setting::default()).await.done();
-    app.portal.demo.phone_scan(&ada.visit).await.done();
-    let code = app.portal.demo.phone_codes(&ada.visit).await.done().remove(0).code;
+    let code = app.portal.demo.authenticator.codes(&ada.visit, None).await.done().remove(0).code();
     ada.submit_totp(code.expose()).await.done();
     app.advance(Duration::from_secs(30));
     ada.request_code(ADA).await.done();
-    app.portal.demo.deliver(&ada.email().await).await.expect("a store");
+    app.portal.demo.outbox.deliver(ada.visit.session.handle, &ada.email().await).await.expect("a store");
     ada
 }
 
@@ -31,7 +30,7 @@ async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
     let (handle, holder) = (visitor.visit.session.handle, visitor.visit.session.holder);
     let (store, now) = (&visitor.app.store, visitor.app.now());
     let mut found = Vec::new();
-    for key in [Key::new(holder, "holder"), Key::new(handle, "mail-code/prove"), Key::new(handle, "phone")] {
+    for key in [Key::new(holder, "holder"), Key::new(handle, "mail-code/prove")] {
         if store.load(&key, now).await.expect("a store").is_some() {
             found.push(key.to_string());
         }
@@ -55,7 +54,7 @@ async fn active_visitor_session_has_records_in_store() {
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
     ada.submit_totp("00000000").await.refusal();
-    assert_eq!(remaining_keys(&ada).await.len(), 7, "all records should exist");
+    assert_eq!(remaining_keys(&ada).await.len(), 6, "all records should exist");
 }
 
 #[tokio::test]

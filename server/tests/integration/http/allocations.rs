@@ -22,7 +22,7 @@ const BUDGET: [(&str, u64); 5] = [
     ("GET /healthz", 60),
     ("POST /api/v1/totp/verify", 185),
     ("GET /", 940),
-    ("GET /totp", 1_610),
+    ("GET /totp", 1_800),
 ];
 
 /// Percentage by which a route may undercut its budget before the test fails.
@@ -32,7 +32,7 @@ const TOLERANCE_PERCENT: u64 = 10;
 fn allocations_per_request_match_budget() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (router, browser) = runtime.block_on(async {
-        let portal = TestPortal::new(Arc::new(MemoryStore::default()), true).await;
+        let portal = TestPortal::new(Arc::new(MemoryStore::default()), false).await;
         let mut browser = portal.browser().await;
         browser.open("/").await;
         let phone = begin_totp(&mut browser).await;

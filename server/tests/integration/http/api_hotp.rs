@@ -139,7 +139,6 @@ on_each_store! {
         assert_eq!(token.counter(), 44);
 
         let phone = browser.open("/phone").await;
-        let phone = browser.submit(&phone, "/forms/phone/scan", &[]).await;
         let displayed_code = |phone: &TestResponse| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
         assert_eq!(displayed_code(&phone), token.hotp_code(44));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &displayed_code(&phone))]).await;
@@ -147,7 +146,7 @@ on_each_store! {
         assert!(page.text().contains("Next counter 45"), "{}", page.text());
 
         let mut phone = browser.open("/phone").await;
-        for _ in 45..=60 {
+        for _ in 45..60 {
             phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
         }
         let first = displayed_code(&phone);

@@ -28,6 +28,7 @@ mod clients_totp;
 mod clients_u2f;
 mod clients_webauthn;
 mod connections;
+mod demo;
 mod doc_examples;
 mod emailed_links;
 mod extra_factors;

@@ -14,9 +14,9 @@ use crate::http::test_portal::TestPortal;
 const BUDGET: [(&str, usize); 6] = [
     ("/", 17_000),
     ("/totp", 20_000),
-    ("/sign-in", 21_500),
+    ("/sign-in", 22_000),
     ("/quorum", 32_000),
-    ("/vault", 56_500),
+    ("/vault", 57_000),
     ("/api/docs", 59_000),
 ];
 

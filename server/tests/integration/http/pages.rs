@@ -53,8 +53,7 @@ on_each_store! {
         pages.push(browser.submit(&page, forms::CHECK_TOTP, &[("code", "000000")]).await);
         let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
         pages.push(browser.open("/phone").await);
-        let waiting = browser.open("/phone").await;
-        pages.push(browser.submit(&waiting, "/forms/phone/scan", &[]).await);
+        pages.push(browser.open("/hotp").await);
         let code = phone.code_at(app.unix_time());
         pages.push(browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await);
         pages.push(page);
@@ -71,43 +70,13 @@ on_each_store! {
         }
     }
 
-    async fn demo_verifies_email_and_totp_without_phone_or_smtp(backend: Backend) {
-        let app = TestApp::demo(backend).await;
-        let mut browser = visitor(&app).await;
-        assert!(browser.open("/").await.text().contains("Nothing leaves this computer."), "a banner says so");
-        let page = browser.open("/email-code").await;
-        let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        let email_subject = loop {
-            let outbox = browser.open("/outbox").await;
-            if let Some(subject) = outbox.texts("article h2").into_iter().next() {
-                break subject;
-            }
-            tokio::task::yield_now().await;
-        };
-        let code = email_subject.split(' ').find(|word| word.len() == 6 && word.bytes().all(|b| b.is_ascii_digit()));
-        browser.submit(&page, forms::CHECK, &[("code", code.expect("a code"))]).await.page(200, "Email address confirmed");
-
-        let page = browser.open("/totp").await;
-        let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
-        let phone = browser.open("/phone").await;
-        let phone = browser.submit(&phone, "/forms/phone/scan", &[]).await;
-        let code = phone.texts(".digits").concat();
-        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
-        assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
-
-        // The demo outbox and the simulated phone are private to the session.
-        let mut other = visitor(&app).await;
-        assert!(other.open("/outbox").await.texts("article").is_empty());
-        assert!(other.open("/phone").await.texts(".digits").is_empty());
-    }
-
     async fn demo_routes_return_404_outside_demo_mode(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for path in ["/outbox", "/phone"] {
             browser.get(path).await.page(404, "Page not found");
         }
-        for path in ["/forms/phone/scan", "/forms/phone/forget"] {
+        for path in ["/forms/phone/press", "/forms/phone/forget"] {
             browser.post_form(path, &[]).await.page(404, "Page not found");
         }
         for path in ["/", "/email-code", "/totp"] {
@@ -171,7 +140,9 @@ on_each_store! {
         let next = |page: &TestResponse| page.attributes("main a.button", "href");
         assert_eq!(next(&browser.open("/").await), ["/email-code"]);
         verify_address(&app, &mut browser, 1).await;
-        assert_eq!(next(&browser.open("/").await), ["/totp", "/account/keep"], "sign-up is offered");
+        let page = browser.open("/").await;
+        assert_eq!(page.attributes(".next-step form", "action"), [forms::BEGIN_TOTP]);
+        assert_eq!(next(&page), ["/account/keep"], "sign-up is offered");
         enrol_totp(&app, &mut browser).await;
         let page = browser.open("/").await;
         assert!(page.text().contains("Level 2 of 3"), "{}", page.text());

@@ -13,9 +13,7 @@ use postern::mail::{self, Outbox, Smtp, Transport};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
-use postern_core::model::{
-    Browser, Email, EmailAddress, HolderId, Language, Network, Secret, Session, SessionHandle, SessionKind, Visit,
-};
+use postern_core::model::{Email, EmailAddress, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
@@ -245,7 +243,7 @@ async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
-    let outbox = Outbox(portal.demo.clone());
+    let outbox = Outbox(portal.demo.outbox.clone());
     let mut email = email(&clock);
     for subject in ["first", "second"] {
         email.subject = Secret::new(subject.to_owned());
@@ -253,26 +251,12 @@ async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
     }
     email.requested_by = None;
     outbox.deliver(&email, "email-id").await.expect("dropped");
-    let visit = |handle| Visit {
-        session: Session {
-            handle: SessionHandle::from([handle; 16]),
-            holder: HolderId::from([handle; 16]),
-            kind: SessionKind::Visitor,
-            started_at: clock.now(),
-            expires_at: clock.now() + Duration::from_hours(1),
-            pending: None,
-        },
-        network: Network::LOCAL,
-        browser: Browser::default(),
-        elevation: postern_core::model::Elevation::default(),
-    };
-    let subjects = async |visit: Visit| {
-        let Ok(emails) = portal.demo.outbox(&visit).await else { panic!("the store is up") };
+    let subjects = async |handle| {
+        let emails = portal.demo.outbox.emails(SessionHandle::from([handle; 16])).await.expect("the store is up");
         emails.iter().map(|email| email.subject.expose().clone()).collect::<Vec<_>>()
     };
-    assert_eq!(subjects(visit(7)).await, ["second", "first"]);
-    assert!(subjects(visit(8)).await.is_empty());
-    let own_visit = visit(7);
+    assert_eq!(subjects(7).await, ["second", "first"]);
+    assert!(subjects(8).await.is_empty());
     clock.advance(Duration::from_hours(1));
-    assert!(subjects(own_visit).await.is_empty());
+    assert!(subjects(7).await.is_empty());
 }

@@ -1,0 +1,52 @@
+//! The demo's outbox, which shows each session the emails that it requested.
+
+use std::sync::Arc;
+
+use crate::backend::Backend;
+use postern_core::engine::InternalError;
+use postern_core::model::{Email, SessionHandle};
+use postern_core::port::{Key, LogEntry};
+use postern_core::rules::limits;
+
+/// The maximum number of emails in an outbox.
+const MAX_EMAILS: usize = 20;
+
+/// Stores emails instead of sending them.
+#[derive(Clone)]
+pub struct DemoOutbox {
+    backend: Arc<Backend>,
+}
+
+impl DemoOutbox {
+    pub(crate) const fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Returns the store key of a session's outbox.
+    pub(crate) fn key(session: SessionHandle) -> Key {
+        Key::new(session, "outbox")
+    }
+
+    /// Adds an email to a session's outbox.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn deliver(&self, session: SessionHandle, email: &Email) -> Result<(), InternalError> {
+        let (log, now) = (Self::key(session), self.backend.now());
+        let value = self.backend.records.seal(&log, email)?;
+        let expires_at = Some(now + limits::VISITOR_SESSION_LIFETIME);
+        Ok(self.backend.store.append(LogEntry { log, value, capacity: MAX_EMAILS, expires_at }, now).await?)
+    }
+
+    /// Returns the emails that a session requested, newest first.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn emails(&self, session: SessionHandle) -> Result<Vec<Email>, InternalError> {
+        let log = Self::key(session);
+        let encrypted = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
+        encrypted.iter().map(|encrypted| self.backend.records.open(&log, encrypted)).collect()
+    }
+}

@@ -1,0 +1,25 @@
+//! The demo's simulated authenticator app: its entries (`service`) and the panel beside a code form (`panel`).
+
+mod panel;
+mod service;
+
+use crate::ui::Reply;
+use crate::ui::page_cookie::page_cookie;
+use postern_core::model::DeviceId;
+
+pub(crate) use panel::DemoCodes;
+pub(super) use panel::authenticator_panel;
+pub use service::{DemoAuthenticator, DemoCode, MovingFactor};
+
+/// Identifies the browser that owns the entries. Unlike the session cookie, it survives sign-out.
+const BROWSER_COOKIE: &str = "postern-demo";
+
+/// Returns the id of the requesting browser, if it has entries.
+pub(crate) fn browser_id() -> Option<DeviceId> {
+    page_cookie(BROWSER_COOKIE, |value| value.parse().ok())
+}
+
+/// Sets or renews the cookie that [`browser_id`] reads.
+pub(crate) fn with_browser_id(reply: Reply, browser: DeviceId) -> Reply {
+    reply.page_cookie(BROWSER_COOKIE, &browser.to_string(), "/", service::ENTRY_TTL)
+}

@@ -1,0 +1,34 @@
+// The shortest way through the demo, for its test and for the recording in the README.
+import { type Locator, expect } from "@playwright/test";
+import { texts } from "./texts.ts";
+import type { Visitor } from "./visitor.ts";
+
+type Click = { role: "link" | "button"; name: string; path: string };
+
+const click = (role: Click["role"], name: string, path: string): Click => ({ role, name, path });
+
+/** The clicks that verify an email address, TOTP and HOTP, each with the path of the page that it opens. */
+export const CODE_CLICKS = [
+  click("link", texts.toEmailCode, "/email-code"),
+  click("button", "Send code", "/email-code"),
+  click("button", texts.useCode, "/email-code"),
+  click("button", texts.toTotp, "/totp"),
+  click("button", texts.useCode, "/totp"),
+  click("button", texts.toHotp, "/hotp"),
+  click("button", texts.useCode, "/hotp"),
+  click("link", texts.toSecurityKey, "/security-keys"),
+];
+
+/** The clicks that register and verify a security key. */
+export const KEY_CLICKS = [click("button", texts.registerKey, "/security-keys"), click("button", "Try it now", "/security-keys")];
+
+/** Performs clicks, and enters an address where one is needed. `before` runs with the target of each click. */
+export async function clickThrough({ page, overview, emailCode }: Visitor, clicks: Click[], before = async (_target: Locator) => {}) {
+  for (const { role, name, path } of clicks) {
+    if (name === "Send code") await emailCode.address.fill("ada@example.org");
+    const target = page.getByRole(role, { name, exact: true });
+    await before(target);
+    await overview.navigate(() => target.click());
+    expect(new URL(page.url()).pathname).toBe(path);
+  }
+}

@@ -1,0 +1,33 @@
+// @ts-check
+/**
+ * Keeps the code in the demo authenticator panel current. The element with `data-upcoming` lists the codes of the next
+ * time steps, and contains their countdown and a link that reloads the page when the list runs out.
+ */
+
+/** @param {Element} status */
+function start(status) {
+  const panel = status.closest(".demo-panel");
+  const [digits, button] = [panel?.querySelector(".digits"), panel?.querySelector("button")];
+  const [countdown, reload] = [status.querySelector("[data-left]"), status.querySelector("a")];
+  if (!digits || !button || !countdown || !reload) return;
+  const upcoming = (status.getAttribute("data-upcoming") ?? "").split(" ");
+  const periodMs = Number(countdown.getAttribute("data-again")) * 1000;
+  // The wall clock keeps running while the computer sleeps.
+  const firstChange = Date.now() + Number(countdown.getAttribute("data-left")) * 1000;
+
+  const update = () => {
+    const index = Math.floor((Date.now() - firstChange) / periodMs);
+    const code = upcoming[index];
+    if (code) {
+      button.value = code;
+      digits.textContent = `${code.slice(0, code.length / 2)}\u00a0${code.slice(code.length / 2)}`;
+    }
+    const hasRunOut = index >= upcoming.length;
+    button.hidden = hasRunOut;
+    reload.hidden = !hasRunOut;
+    if (!hasRunOut) setTimeout(update, firstChange + (index + 1) * periodMs - Date.now());
+  };
+  update();
+}
+
+for (const status of document.querySelectorAll("[data-upcoming]")) start(status);
