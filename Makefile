@@ -4,7 +4,7 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants
+.PHONY: help run dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants recording
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library
 
@@ -79,6 +79,9 @@ playwright: setup-test build
 
 test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebKitGTK
 	$(call step,Firefox and WebKitGTK,$(DEBUG_BINARY) end2end/browsers/run)
+
+recording: setup-recording build ## Records the walkthrough for the README
+	$(call step,recording,cd end2end; $(DEBUG_BINARY) npm run --silent recording)
 
 api-fuzz: setup-test-slow build ## Fuzzes the API for longer, with a random seed
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run)
