@@ -145,11 +145,23 @@ impl Merger {
                 }
                 (None, _) if is_section => self.reader.errors.add(&name, &source, "expected a table"),
                 (None, _) => {
-                    let message = unknown_setting(&name, self.settings.iter().map(|setting| setting.name.clone()));
+                    let known = self.settings.iter().map(|setting| setting.name.clone());
+                    let message = self.misplaced_setting(&name).unwrap_or_else(|| unknown_setting(&name, known));
                     self.reader.errors.add(&name, &source, message);
                 }
             }
         }
+    }
+
+    /// Formats the error for a setting that was written below the header of another section, where TOML makes it part
+    /// of that section. Returns `None` if `name` is not a known section followed by a known setting.
+    fn misplaced_setting(&self, name: &str) -> Option<String> {
+        let names = || self.settings.iter().map(|setting| setting.name.as_str());
+        name.match_indices('.').find_map(|(dot, _)| {
+            let (prefix, key) = name.split_at(dot + 1);
+            let is_misplaced = names().any(|known| known.starts_with(prefix)) && names().any(|known| known == key);
+            is_misplaced.then(|| format!("unknown setting in [{}]; move {key} above the first [section]", &name[..dot]))
+        })
     }
 
     /// Sets each confidential setting `x` to the contents of the file that `x_file` names.

@@ -199,6 +199,19 @@ fn all_errors_are_reported_with_key_and_source() {
 }
 
 #[test]
+fn setting_below_header_of_another_section_is_reported_as_misplaced() {
+    let dir = TestDir::new();
+    let text = "[metrix]\naddress = \"x\"\n[backup]\nsign_up = \"closed\"\ngate.remote_user = \"email\"\n";
+    let errors = load_errors(&ConfigSources { file: Some(dir.file("p.toml", text)), ..ConfigSources::default() });
+    let expected: [&[&str]; 3] = [
+        &["line 2)", "did you mean metrics.address?"],
+        &["line 4)", "unknown setting in [backup]; move sign_up above the first [section]"],
+        &["line 5)", "unknown setting in [backup]; move gate.remote_user above"],
+    ];
+    assert_errors_match(&errors, &expected);
+}
+
+#[test]
 fn missing_or_malformed_config_file_is_rejected() {
     let dir = TestDir::new();
     let message = load_error(&[("POSTERN_CONFIG", "/nowhere/postern.toml")]);
