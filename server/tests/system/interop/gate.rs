@@ -17,7 +17,7 @@ use crate::interop::{ChildGuard, tool};
 
 pub const ADA: &str = "ada@example.org";
 pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
-const GATE_COOKIE: &str = "__Secure-postern-gate";
+pub const GATE_COOKIE: &str = "__Secure-postern-gate";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
 
 const RULES: &str = r#"
@@ -45,7 +45,7 @@ level = 1
 "#;
 
 /// Starts an application that echoes each request as JSON and accepts every WebSocket upgrade.
-async fn application() -> SocketAddr {
+pub async fn application() -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = listener.local_addr().expect("bound");
     tokio::spawn(async move {

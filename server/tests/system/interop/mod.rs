@@ -9,6 +9,7 @@ mod gate_domains;
 mod gate_paths;
 mod gate_smuggling;
 mod open2fa;
+mod production;
 mod serverless_mfa;
 
 use std::io::Write as _;
