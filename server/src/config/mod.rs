@@ -81,9 +81,9 @@ settings! {
         /// four times that. Behind a trusted proxy, this share limits each client's concurrent requests instead.
         pub max_connections: usize = setting("limits.connections", "2048", integer(8..=65_536)),
         pub connections: ConnectionLimits = ConnectionLimits::section(),
-        /// Maximum number of emails that one network can request per hour: 1 to 10000. An IPv6 /48 gets ten times that.
+        /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
-        /// Maximum total number of emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
+        /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
         /// before are exempt.
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
