@@ -1,13 +1,13 @@
--- Asks Postern whether HAProxy lets a request through. Needs HAProxy 2.6 or newer. See haproxy.cfg beside this file.
+-- Forward auth for HAProxy 2.6 or later. See haproxy.cfg in this directory.
 
--- Where Postern listens. It needs the address of this HAProxy in trusted_proxies.
+-- Postern's listen address. Add this proxy's IP address to trusted_proxies.
 local postern = "http://127.0.0.1:3000/api/v1/forward-auth"
 
--- Headers of the client that matter for the answer.
+-- Request headers to send to Postern.
 local asked = {
   "accept", "accept-language", "authorization", "cookie", "sec-fetch-site", "sec-websocket-key", "x-requested-with",
 }
--- Headers of the answer for the application.
+-- Response headers to forward to the application.
 local told = {
   "remote-user", "remote-email", "remote-name", "remote-groups", "remote-level", "cookie", "authorization",
 }
@@ -38,7 +38,7 @@ local function gate(txn)
     for _, name in ipairs({ "forwarded", "x-forwarded-prefix", "x-real-ip", "x-original-url", "x-rewrite-url" }) do
       txn.http:req_del_header(name)
     end
-    -- Only WebSockets may leave HTTP. After `Upgrade: h2c`, a client could send requests that nobody checks.
+    -- Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past the gate.
     local upgrade = sent["upgrade"]
     if upgrade and (upgrade[1] or upgrade[0]:lower() ~= "websocket") then txn.http:req_del_header("upgrade") end
     for _, name in ipairs({ "x-forwarded-for", "x-forwarded-proto", "x-forwarded-host" }) do

@@ -1,7 +1,6 @@
-# Dynamic configuration of Traefik. Add the middleware `postern-gate@file` to each router with an application behind the
-# gate. See docs/gate.md.
+# Traefik dynamic configuration. Add the middleware `postern-gate@file` to each protected router. See docs/gate.md.
 #
-# Some applications read other headers with odd names like those of the proxy, such as `X_Forwarded_For`. To remove
+# Some applications treat aliases such as `X_Forwarded_For` as the proxy's own headers. To remove
 # them all, add `http: { aliasHeadersStrategy: delete }` to the entry points (static configuration, Traefik 3.7.12).
 
 http:
@@ -9,7 +8,7 @@ http:
     postern-gate:
       chain:
         middlewares: [postern-headers, postern-auth]
-    # Many applications read the first ones like the headers below, and some would take their address from the others.
+    # Strips aliases of the identity headers, and headers from which some applications take their own URL.
     postern-headers:
       headers:
         customRequestHeaders:
@@ -28,13 +27,13 @@ http:
           X-Forwarded-Prefix: ""
           X-Original-URL: ""
           X-Rewrite-URL: ""
-          # Only WebSockets may leave HTTP. After `Upgrade: h2c`, a client could send requests that nobody checks.
+          # Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past the gate.
           # Traefik drops this header again unless the client asks for an upgrade.
           Upgrade: websocket
     postern-auth:
       forwardAuth:
-        # Where Postern listens. It needs the address of this Traefik in trusted_proxies.
+        # Postern's listen address. Add this proxy's IP address to trusted_proxies.
         address: http://127.0.0.1:3000/api/v1/forward-auth
-        # All of them, so that none comes from the client. Cookie is that of the request without the one of the gate, and
+        # List every identity header, so that clients cannot spoof any. Cookie is returned without the gate cookie, and
         # Authorization is empty if it was an app password.
         authResponseHeaders: [Remote-User, Remote-Email, Remote-Name, Remote-Groups, Remote-Level, Cookie, Authorization]

@@ -5,7 +5,7 @@ metadata:
   name: postern
   namespace: postern
   annotations:
-    # Rules of the linter that do not hold here.
+    # Linter rules that do not apply here.
     checkov.io/skip1: CKV_K8S_11=A limit of CPU time slows down sign-ins while the node has time to spare
     checkov.io/skip2: CKV_K8S_15=A version is never replaced, and a pod has to start while the registry is away
     checkov.io/skip3: CKV_K8S_35=Whoever can read the environment of the process can read its files too
@@ -22,7 +22,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: postern }
     spec:
-      # Requests and emails in progress have 10 seconds each, after POSTERN_DRAIN.
+      # POSTERN_DRAIN, plus 10 seconds each for in-flight requests and emails.
       terminationGracePeriodSeconds: 40
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -39,7 +39,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app.kubernetes.io/name: postern }
-          # Counts pods of the same version only, since the old ones are about to go.
+          # Ignores pods of the previous version during a rolling update.
           matchLabelKeys: [pod-template-hash]
         - <<: *spread
           topologyKey: kubernetes.io/hostname
@@ -51,7 +51,7 @@ spec:
             - secretRef: { name: postern }
           ports:
             - { name: http, containerPort: 3000 }
-          # It listens as soon as Redis answers, for which it waits up to 60 seconds (redis.start_wait).
+          # Postern listens once Redis is reachable, and waits up to 60 seconds for it (redis.start_wait).
           startupProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 2
@@ -77,7 +77,7 @@ spec:
         - name: data
           emptyDir: {}
 ---
-# While nodes are drained, one instance stays.
+# Keeps one instance running while nodes are drained.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,4 +1,4 @@
-# Only pods without any special right may run here.
+# Only unprivileged pods may run in this namespace.
 apiVersion: v1
 kind: Namespace
 metadata:

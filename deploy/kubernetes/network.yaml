@@ -1,4 +1,4 @@
-# How requests reach the pods, and whom the pods can reach. The example is for Traefik in a namespace of that name.
+# Ingress and network policy. The example assumes Traefik in the `traefik` namespace.
 apiVersion: v1
 kind: Service
 metadata:
@@ -46,14 +46,14 @@ spec:
       ports:
         - port: http
   egress:
-    # Names.
+    # DNS.
     - to:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: kube-system }
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
-    # Redis, the mail server and the bucket for backups.
+    # Redis, SMTP and the backup bucket.
     - ports:
         - port: 6379
         - port: 465

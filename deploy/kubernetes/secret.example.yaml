@@ -5,9 +5,9 @@ metadata:
   name: postern
   namespace: postern
 stringData:
-  # Made once with: openssl rand -base64 32. Keep a copy where the backups are not.
+  # Generate it once with `openssl rand -base64 32`. Store a copy separately from your backups.
   POSTERN_MASTER_KEY: "…"
-  # Special characters in passwords are percent-encoded.
+  # Percent-encode special characters in passwords.
   POSTERN_REDIS_URL: rediss://:password@redis.example.org:6379
   POSTERN_SMTP_URL: smtps://user:password@mail.example.org
   # AWS_ACCESS_KEY_ID: "…"

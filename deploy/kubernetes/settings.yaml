@@ -1,4 +1,4 @@
-# Settings by their environment names (docs/configuration.md). After a change:
+# Settings as environment variables (docs/configuration.md). After a change, run:
 #   kubectl -n postern rollout restart deployment postern
 apiVersion: v1
 kind: ConfigMap
@@ -10,9 +10,9 @@ data:
   POSTERN_MAIL_FROM: Postern <mfa@example.org>
   # The addresses of the ingress controller's pods.
   POSTERN_TRUSTED_PROXIES: 10.244.0.0/16
-  # A pod that stops still gets requests until every ingress controller knows of it.
+  # A terminating pod receives requests until every ingress controller has removed its endpoint.
   POSTERN_DRAIN: "10"
-  # The volume is empty at each start, so backups have to go to a bucket. The Secret has the credentials for it.
+  # The volume is ephemeral, so upload backups to a bucket. Put its credentials in the Secret.
   # POSTERN_BACKUP_DIR: /data/backups
   # POSTERN_BACKUP_KEEP: "2"
   # POSTERN_BACKUP_BUCKET: s3://postern-backups

@@ -9,9 +9,9 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.instance }} cannot be scraped"
           description: >-
-            Look at the last lines of `journalctl -u postern`: a portal that cannot start says why. If it runs, check
+            Check `journalctl -u postern` for startup errors. If Postern is running, check
             metrics.address.
           runbook: docs/operations.md#examine-an-installation
 
@@ -26,16 +26,16 @@ groups:
             reply of the mail server.
           runbook: docs/incidents.md#no-emails
 
-      # A fail-over of Redis is over by then.
+      # Long enough to ignore a Redis failover.
       - alert: PosternStoreFaults
         expr: sum by (instance) (increase(postern_store_errors_total[5m])) > 0
         for: 6m
         labels: { severity: critical }
         annotations:
-          summary: "The store of {{ $labels.instance }} fails"
+          summary: "The store of {{ $labels.instance }} is failing"
           description: >-
-            Requests get 503. `/readyz` and `postern doctor` tell the reason, such as a full disk or a Redis that does
-            not answer.
+            Requests get 503. `/readyz` and `postern doctor` report the cause, such as a full disk or an unreachable
+            Redis.
           runbook: docs/incidents.md#store-unavailable
 
       - alert: PosternStoreSlow
@@ -44,13 +44,12 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The store of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for an operation"
+          summary: "p99 store latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
           description: >-
-            One in a hundred operations takes this long. Look for another program that uses the disk (`iostat -x 5`),
-            or for slow commands of Redis (`redis-cli slowlog get`).
+            Check for disk contention (`iostat -x 5`) or slow Redis commands (`redis-cli slowlog get`).
           runbook: docs/incidents.md#store-unavailable
 
-      # During the first day, all of these requests are more than normal.
+      # There is no baseline during the first day, so any such traffic counts as above average.
       - alert: PosternManyRefusals
         expr: |-
           sum by (job) (increase(postern_http_requests_total{status="429"}[10m])) > 100
@@ -59,11 +58,11 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Postern refused {{ $value | printf "%.0f" }} requests in ten minutes, because they exceeded a limit
+          summary: Postern rate limited {{ $value | printf "%.0f" }} requests in ten minutes
           description: >-
-            That is over five times as many as on average. If all come from one network, it is an attack or a faulty
-            client. If they come from the address of your proxy, it is missing in trusted_proxies.
-          runbook: docs/incidents.md#many-wrong-answers
+            This is over five times the average. A single source network suggests an attack or a faulty client. If the
+            source is your proxy, add it to trusted_proxies.
+          runbook: docs/incidents.md#many-failed-attempts
 
       - alert: PosternManyWrongAnswers
         expr: |-
@@ -73,24 +72,24 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Postern got {{ $value | printf "%.0f" }} wrong answers for {{ $labels.factor }} in ten minutes
+          summary: Postern saw {{ $value | printf "%.0f" }} failed {{ $labels.factor }} attempts in ten minutes
           description: >-
-            That is over five times as many as on average. Many networks or accounts mean that somebody guesses. Wrong
-            codes of apps from everywhere mean that the clock of the server is wrong: run `postern doctor --ntp
+            This is over five times the average. Failures across many networks or accounts suggest a brute-force attack.
+            If TOTP fails for everyone, check for clock skew: run `postern doctor --ntp
             pool.ntp.org`.
-          runbook: docs/incidents.md#many-wrong-answers
+          runbook: docs/incidents.md#many-failed-attempts
 
       - alert: PosternStoreEmptied
         expr: postern_store_emptied_timestamp_seconds > 0
         labels: { severity: critical }
         annotations:
-          summary: "The store of {{ $labels.instance }} was emptied"
+          summary: "The store of {{ $labels.instance }} was wiped"
           description: >-
-            The portal goes on with an empty store, in which people can make new accounts. Stop all instances, and restore
+            Postern is running with an empty store, where users can create accounts. Stop all instances, and restore
             the last backup.
           runbook: docs/incidents.md#store-unavailable
 
-      # Adapt this if backup.every is more than 24 hours.
+      # Adjust this if backup.every is more than 24 hours.
       - alert: PosternBackupOld
         expr: |-
           time() - postern_backup_last_success_timestamp_seconds > 36 * 3600
@@ -99,19 +98,19 @@ groups:
         annotations:
           summary: "The last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
           description: >-
-            It was not made, or not copied to backup.bucket. Look for "backup" in the log: the usual reasons are a
-            full disk and credentials that expired.
+            The backup or its upload to backup.bucket failed. Search the log for "backup". Common causes are a full
+            disk and expired credentials.
           runbook: docs/operations.md#back-up
 
-      # The portal renews a certificate of 90 days 30 days before it expires. Adapt this if yours lasts less than 30.
+      # Postern renews a 90-day certificate 30 days before expiry. Adjust this for lifetimes under 30 days.
       - alert: PosternCertificateExpires
         expr: postern_certificate_expiry_timestamp_seconds - time() < 10 * 86400
         labels: { severity: critical }
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: >-
-            It was not renewed. Look for "certificate" in the log. Let's Encrypt must reach port 80; files of your own
-            must be readable for the service.
+            Renewal failed. Search the log for "certificate". The CA must reach port 443, or port 80 with
+            tls.redirect_address. Certificate files must be readable by the service.
           runbook: docs/incidents.md#expired-certificate
 
       - alert: PosternLogLinesLost
@@ -120,8 +119,8 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} lost {{ $value | printf "%.0f" }} log lines in ten minutes'
           description: >-
-            The reader of the log is too slow. Check the disk and the load of journald or the container runtime, or
-            log less with the setting `log`.
+            The log consumer is too slow. Check the disk and the load of journald or the container runtime, or
+            reduce verbosity with the `log` setting.
           runbook: docs/configuration.md#connections-proxies-and-signals
 
       - alert: PosternDescriptorsUsedUp
@@ -131,6 +130,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors"
           description: >-
-            Without free ones it accepts no connections. Raise LimitNOFILE of the service, or lower
+            At the limit, Postern cannot accept connections. Raise the service's LimitNOFILE, or lower
             limits.connections.
           runbook: docs/configuration.md#connections-proxies-and-signals

@@ -1,5 +1,5 @@
-# Postern at https://localhost:8443 to try and to develop with, with all emails at http://localhost:8025.
-# The image is made with deploy/image/context. To trust the certificate, import what this prints:
+# Development setup: Postern at https://localhost:8443, and a mail catcher at http://localhost:8025.
+# `make dev-up` builds the image and starts it. To trust the certificate, import the CA file that this copies:
 #   docker compose cp postern:/data/certificate/ca.pem .
 name: postern-dev
 
@@ -33,7 +33,7 @@ services:
     healthcheck: { test: [CMD, postern, health], interval: 10s, timeout: 5s, start_period: 60s }
     restart: unless-stopped
 
-  # In the network of Postern, which sends unencrypted emails to its own machine only. The image has a health check.
+  # Shares Postern's network namespace, because plaintext SMTP is allowed only to localhost. The image has a health check.
   mail:
     image: axllent/mailpit:v1.29
     network_mode: service:postern

@@ -1,10 +1,10 @@
-# Postern as for production on one machine: two instances, Redis, and Caddy with certificates from Let's Encrypt.
+# A production-like setup on one machine: two instances, Redis, and Caddy with Let's Encrypt certificates.
 #   cp .env.example .env    and fill it in
-#   sudo ./make-secrets     and write the address of the mail server into secrets/smtp-url
+#   sudo ./make-secrets     and put the SMTP URL in secrets/smtp-url
 #   docker compose up --detach --wait
-# To replace the image, start the instances one after the other; no request is lost:
+# To upgrade without downtime, restart the instances one at a time:
 #   for i in 1 2; do docker compose up --detach --no-deps --wait postern-$i; done
-# Caddy has no limits on requests of its own: Postern limits attempts, emails, expensive work and connections itself.
+# Caddy needs no rate limits: Postern limits attempts, emails, CPU-intensive work and connections itself.
 name: postern-staging
 
 x-restricted: &restricted
@@ -29,11 +29,11 @@ x-postern: &postern
   depends_on:
     redis: { condition: service_healthy }
   healthcheck: { test: [CMD, postern, health], interval: 10s, timeout: 5s, start_period: 60s }
-  # `drain`, and 10 seconds each for requests and emails in hand.
+  # `drain`, plus 10 seconds each for in-flight requests and emails.
   stop_grace_period: 30s
 
 services:
-  # Also makes the backups, in its volume.
+  # This instance also writes backups to its volume.
   postern-1:
     <<: *postern
     environment:
@@ -73,11 +73,11 @@ services:
     depends_on:
       postern-1: { condition: service_healthy }
       postern-2: { condition: service_healthy }
-    # Answers with a redirection to https.
+    # Responds with a redirect to HTTPS.
     healthcheck: { test: [CMD, nc, -z, 127.0.0.1, "80"], interval: 10s, timeout: 5s, start_period: 10s }
 
 networks:
-  # Postern believes X-Forwarded-For from these addresses only.
+  # Postern trusts X-Forwarded-For only from these addresses.
   proxy:
     ipam: { config: [{ subnet: "${PROXY_NETWORK:-172.30.57.0/24}" }] }
   store: { internal: true }

@@ -5,7 +5,7 @@ resource "aws_sns_topic" "alarms" {
   kms_master_key_id = local.core.key_arn
 }
 
-# The owner of the address has to confirm it by a link.
+# The recipient must confirm the subscription.
 resource "aws_sns_topic_subscription" "alarms" {
   topic_arn = aws_sns_topic.alarms.arn
   protocol  = "email"
@@ -16,22 +16,22 @@ locals {
   balancer = { LoadBalancer = aws_lb.portal.arn_suffix }
   targets  = merge(local.balancer, { TargetGroup = aws_lb_target_group.portal.arn_suffix })
 
-  # An alarm is raised when the value is over `over` in five minutes, or in as many `periods` of these.
+  # An alarm fires when the value exceeds `over` for one five-minute period, or for `periods` of them.
   alarms = {
     errors-of-portal = {
-      description = "Postern answered with 5xx: look at the log group /postern"
+      description = "Postern returned 5xx: check the log group /postern"
       metric      = ["AWS/ApplicationELB", "HTTPCode_Target_5XX_Count", "Sum"]
       dimensions  = local.targets
       over        = 10
     }
     errors-of-balancer = {
-      description = "The load balancer answered with 5xx: no task could be reached, or one did not answer in time"
+      description = "The load balancer returned 5xx: no task was reachable, or one timed out"
       metric      = ["AWS/ApplicationELB", "HTTPCode_ELB_5XX_Count", "Sum"]
       dimensions  = local.balancer
       over        = 10
     }
     unhealthy-tasks = {
-      description = "A task is not ready, or there is none: /readyz names the reason, and so does the log"
+      description = "A task is unhealthy or none is running: check /readyz and the log"
       metric      = ["AWS/ApplicationELB", "UnHealthyHostCount", "Maximum"]
       dimensions  = local.targets
       over        = 0
@@ -51,17 +51,17 @@ locals {
       over        = 75
     }
     failed-emails = {
-      description = "Emails cannot be delivered, or were refused: look for postern::mail in the log"
+      description = "Emails cannot be delivered, or were rejected: search for postern::mail in the log"
       metric      = ["Postern", "FailedEmails", "Sum"]
       over        = 0
     }
     logged-errors = {
-      description = "Postern logged an error, for instance of a backup: look for ERROR in the log"
+      description = "Postern logged an error, such as a failed backup: search for ERROR in the log"
       metric      = ["Postern", "LoggedErrors", "Sum"]
       over        = 0
     }
     returned-emails = {
-      description = "Over 4 % of the emails came back. AWS reviews an account at 5 %, and stops its emails at 10 %"
+      description = "The bounce rate is over 4%. AWS reviews an account at 5%, and pauses sending at 10%"
       metric      = ["AWS/SES", "Reputation.BounceRate", "Maximum"]
       over        = 0.04
     }

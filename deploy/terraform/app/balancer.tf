@@ -1,4 +1,4 @@
-# https for the domain, and the load balancer.
+# The TLS certificate and the load balancer.
 
 resource "aws_acm_certificate" "portal" {
   domain_name       = local.core.domain
@@ -26,8 +26,8 @@ resource "aws_acm_certificate_validation" "portal" {
 }
 
 resource "aws_lb" "portal" {
-  #checkov:skip=CKV_AWS_91:Links in emails have a secret in their address, which an access log would keep
-  #checkov:skip=CKV2_AWS_76:It also demands AWSManagedRulesAnonymousIpList, which refuses services on rented servers
+  #checkov:skip=CKV_AWS_91:Emailed links contain secrets, which an access log would record
+  #checkov:skip=CKV2_AWS_76:It also requires AWSManagedRulesAnonymousIpList, which blocks API clients at hosting providers
   #checkov:skip=CKV_AWS_150:It holds no data, and `terraform destroy` has to work
   name                       = "postern"
   load_balancer_type         = "application"
@@ -48,19 +48,19 @@ resource "aws_route53_record" "portal" {
 }
 
 resource "aws_lb_target_group" "portal" {
-  #checkov:skip=CKV_AWS_378:https ends at the balancer, and nothing else can reach the tasks
+  #checkov:skip=CKV_AWS_378:TLS terminates at the load balancer, and nothing else can reach the tasks
   name        = "postern"
   vpc_id      = aws_vpc.postern.id
   target_type = "ip"
   protocol    = "HTTP"
   port        = local.port
-  # ECS stops a task when this time is over. Uploads to a vault have 30 seconds.
+  # ECS stops a task after this delay. Vault uploads can take 30 seconds.
   deregistration_delay = 30
   health_check {
     path              = "/readyz"
     interval          = 10
     healthy_threshold = 2
-    # While Redis fails over, no task is ready. A minute, so that ECS does not replace them all for that.
+    # No task is ready during a Redis failover. Allow a minute, so that ECS does not replace them all.
     unhealthy_threshold = 6
   }
 }
@@ -77,7 +77,7 @@ resource "aws_lb_listener" "https" {
   }
 }
 
-# The balancer knows no 308.
+# Application Load Balancers do not support 308 redirects.
 resource "aws_lb_listener" "http" {
   load_balancer_arn = aws_lb.portal.arn
   protocol          = "HTTP"

@@ -60,14 +60,14 @@ resource "aws_wafv2_web_acl" "portal" {
         vendor_name = "AWS"
         name        = "AWSManagedRulesCommonRuleSet"
 
-        # Counts only: it refuses bodies over 8 KiB. Vaults get up to 4.5 MiB, and Postern has limits of its own.
+        # Count only: this rule blocks bodies over 8 KiB, but vault uploads reach 4.5 MiB. Postern has its own limits.
         rule_action_override {
           name = "SizeRestrictions_BODY"
           action_to_use {
             count {}
           }
         }
-        # Counts only: programs that use the API need not send a User-Agent.
+        # Count only: API clients need not send a User-Agent.
         rule_action_override {
           name = "NoUserAgent_HEADER"
           action_to_use {
@@ -83,7 +83,7 @@ resource "aws_wafv2_web_acl" "portal" {
     }
   }
 
-  # Samples would show cookies and secrets of requests to everybody who may look at the firewall.
+  # Sampled requests would expose cookies and secrets to anyone who can view the WAF.
   visibility_config {
     metric_name                = "postern"
     cloudwatch_metrics_enabled = true
@@ -96,15 +96,15 @@ resource "aws_wafv2_web_acl_association" "portal" {
   web_acl_arn  = aws_wafv2_web_acl.portal.arn
 }
 
-# AWS demands that the name begins like this.
+# AWS requires this name prefix.
 resource "aws_cloudwatch_log_group" "firewall" {
-  #checkov:skip=CKV_AWS_338:The log has addresses of people, which nobody needs for a year
+  #checkov:skip=CKV_AWS_338:The log contains IP addresses, which should not be retained for a year
   name              = "aws-waf-logs-postern"
   retention_in_days = 30
   kms_key_id        = local.core.key_arn
 }
 
-# Shows which rule refused or counted a request, without the secrets in it.
+# Logs which rule blocked or counted a request, with secrets redacted.
 resource "aws_wafv2_web_acl_logging_configuration" "portal" {
   resource_arn            = aws_wafv2_web_acl.portal.arn
   log_destination_configs = [aws_cloudwatch_log_group.firewall.arn]

@@ -1,4 +1,4 @@
-# Stage 3: the running portal. It can be destroyed and made again; accounts come back from a backup.
+# Stage 3: the running portal. It can be destroyed and recreated, with accounts restored from a backup.
 
 terraform {
   required_version = ">= 1.11"

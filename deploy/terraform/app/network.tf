@@ -5,13 +5,13 @@ locals {
 }
 
 resource "aws_vpc" "postern" {
-  #checkov:skip=CKV2_AWS_11:The portal logs every request; GuardDuty reads the flows without a log of them
+  #checkov:skip=CKV2_AWS_11:Postern logs every request, and GuardDuty does not need flow logs to be enabled
   cidr_block           = "10.20.0.0/16"
   enable_dns_hostnames = true
   tags                 = { Name = "postern" }
 }
 
-# Without rules, so that nothing that forgets to name a group can be reached.
+# The default security group has no rules, so resources without an explicit group are unreachable.
 resource "aws_default_security_group" "unused" {
   vpc_id = aws_vpc.postern.id
 }
@@ -51,7 +51,7 @@ resource "aws_route_table_association" "public" {
   route_table_id = aws_route_table.public.id
 }
 
-# One gateway a zone, so that the loss of a zone does not cut off the other one.
+# One NAT gateway per zone, so that a zone outage does not affect the other.
 resource "aws_eip" "nat" {
   for_each = local.zones
   domain   = "vpc"
@@ -80,7 +80,7 @@ resource "aws_route_table_association" "private" {
   route_table_id = aws_route_table.private[each.key].id
 }
 
-# Images and backups go to S3 by this way, which costs nothing.
+# A free gateway endpoint for image and backup traffic to S3.
 resource "aws_vpc_endpoint" "s3" {
   vpc_id          = aws_vpc.postern.id
   service_name    = "com.amazonaws.${var.region}.s3"

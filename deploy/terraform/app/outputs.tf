@@ -1,4 +1,4 @@
-# What the commands in README.md need.
+# Outputs used by the commands in README.md.
 
 output "network" {
   value = jsonencode({

@@ -1,4 +1,4 @@
-# The store: Valkey, which speaks Redis' protocol, with a replica in the other zone.
+# The store: Valkey, which is Redis-compatible, with a replica in the other zone.
 
 resource "aws_elasticache_subnet_group" "postern" {
   name       = "postern"
@@ -8,7 +8,7 @@ resource "aws_elasticache_subnet_group" "postern" {
 resource "aws_elasticache_parameter_group" "postern" {
   name   = "postern-valkey8"
   family = "valkey8"
-  # The default drops records when memory is short. Postern does not start with that.
+  # The default policy evicts records under memory pressure, so Postern refuses to start with it.
   parameter {
     name  = "maxmemory-policy"
     value = "noeviction"
@@ -19,7 +19,7 @@ ephemeral "aws_secretsmanager_secret_version" "redis_password" {
   secret_id = local.core.secret_arns["redis-password"]
 }
 
-# Replaces the default user, who has no password and every right. The rights are those of docs/operations.md#redis.
+# Replaces the default user, which has no password and full access. The ACL is from docs/operations.md#redis.
 resource "aws_elasticache_user" "postern" {
   user_id              = "postern"
   user_name            = "default"
@@ -52,11 +52,11 @@ resource "aws_elasticache_replication_group" "postern" {
   at_rest_encryption_enabled = true
   kms_key_id                 = local.core.key_arn
   snapshot_retention_limit   = 7
-  # Otherwise a change waits for the maintenance window, and Terraform says that it is done.
+  # Otherwise, changes wait for the maintenance window although Terraform reports success.
   apply_immediately = true
 }
 
-# The whole address is the secret, because it has the password in it. It is in no state or plan.
+# The whole URL is secret because it contains the password. It is never stored in state or plans.
 resource "aws_secretsmanager_secret_version" "redis_url" {
   secret_id = local.core.secret_arns["redis-url"]
   secret_string_wo = join("", [
@@ -64,7 +64,7 @@ resource "aws_secretsmanager_secret_version" "redis_url" {
     "@${aws_elasticache_replication_group.postern.primary_endpoint_address}:6379",
   ])
   secret_string_wo_version = local.core.redis_password_version
-  # Terraform does not see that this text changed, but a new Redis can have a new address.
+  # Terraform cannot detect changes to this value, but a replaced Redis may have a new endpoint.
   lifecycle {
     replace_triggered_by = [aws_elasticache_replication_group.postern.primary_endpoint_address]
   }

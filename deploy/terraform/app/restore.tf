@@ -1,4 +1,4 @@
-# A task that fills an empty Redis from a backup in the bucket. It runs only when you start it (README.md).
+# A one-off task that restores a backup from the bucket. See README.md.
 
 resource "aws_ecs_task_definition" "restore" {
   #checkov:skip=CKV_AWS_336:The download writes temporary files, runs for a moment and may only read backups

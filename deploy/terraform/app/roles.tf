@@ -1,4 +1,4 @@
-# What ECS may do to start a task, and what the task itself may do.
+# The task execution role and the task role.
 
 data "aws_iam_policy_document" "tasks" {
   statement {
@@ -56,7 +56,7 @@ resource "aws_iam_role" "portal" {
   assume_role_policy = data.aws_iam_policy_document.tasks.json
 }
 
-# Neither reads nor deletes backups: whoever takes over the portal cannot destroy them, since the bucket keeps versions.
+# No read or delete access. The bucket is versioned, so a compromised task cannot destroy backups.
 data "aws_iam_policy_document" "portal" {
   statement {
     actions   = ["s3:ListBucket"]
@@ -66,7 +66,7 @@ data "aws_iam_policy_document" "portal" {
     actions   = ["s3:PutObject", "s3:AbortMultipartUpload"]
     resources = ["${local.core.backups_arn}/*"]
   }
-  # S3 decrypts the parts of an upload to put them together.
+  # S3 needs to decrypt the parts to complete a multipart upload.
   statement {
     actions   = ["kms:GenerateDataKey", "kms:Decrypt"]
     resources = [local.core.key_arn]

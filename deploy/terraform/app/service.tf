@@ -11,7 +11,7 @@ locals {
     POSTERN_DATA_DIR        = local.data
     POSTERN_TRUSTED_PROXIES = join(",", [for subnet in aws_subnet.public : subnet.cidr_block])
     POSTERN_MAIL_FROM       = "Postern <postern@${local.core.domain}>"
-    # ElastiCache has no append-only file: if both nodes are lost, a backup is what is left. The bucket keeps old ones.
+    # ElastiCache has no append-only file, so only backups survive the loss of both nodes. The bucket retains old ones.
     POSTERN_BACKUP_DIR    = "${local.data}/backups"
     POSTERN_BACKUP_BUCKET = "s3://${local.core.backups_name}"
     POSTERN_BACKUP_EVERY  = "1"
@@ -25,7 +25,7 @@ locals {
     POSTERN_SMTP_URL   = "smtp-url"
   }
 
-  # What the service and a restoration have in common.
+  # Shared by the service and the restore task.
   container = {
     name                   = "postern"
     image                  = local.image
@@ -36,7 +36,7 @@ locals {
     secrets = [
       for name, secret in local.secrets : { name = name, valueFrom = local.core.secret_arns[secret] }
     ]
-    # Requests and emails in progress have 10 seconds each, as in deploy/postern.service.
+    # In-flight requests and emails get 10 seconds each, as in deploy/postern.service.
     stopTimeout = 30
     healthCheck = { command = ["CMD", "postern", "health"] }
     logConfiguration = {
@@ -52,7 +52,7 @@ locals {
 }
 
 resource "aws_cloudwatch_log_group" "portal" {
-  #checkov:skip=CKV_AWS_338:The log has networks of people, which nobody needs for a year
+  #checkov:skip=CKV_AWS_338:The log contains IP addresses, which should not be retained for a year
   name              = "/postern"
   retention_in_days = 90
   kms_key_id        = local.core.key_arn
@@ -75,14 +75,14 @@ resource "aws_ecs_task_definition" "portal" {
     portMappings = [{ containerPort = local.port }]
     mountPoints  = [{ sourceVolume = "data", containerPath = local.data }]
   })])
-  # Empty at each start. Its owner is that of the folder in the image, which declares it as a VOLUME (deploy/image).
+  # Ephemeral. It inherits its owner from the VOLUME directory in the image (deploy/image).
   volume {
     name = "data"
   }
 }
 
 resource "aws_ecs_service" "portal" {
-  # Targets are healthy only in a group that a listener uses, and the portal needs its address of Redis.
+  # Health checks run only once a listener uses the target group, and Postern needs the Redis URL.
   depends_on = [aws_lb_listener.https, aws_secretsmanager_secret_version.redis_url, aws_iam_role_policy.start]
 
   name                              = "postern"
@@ -93,7 +93,7 @@ resource "aws_ecs_service" "portal" {
   availability_zone_rebalancing     = "ENABLED"
   health_check_grace_period_seconds = 60
 
-  # New tasks have to be ready before old ones stop. If they do not get ready, the old version stays, and `apply` fails.
+  # Old tasks stop only when new ones are healthy. Otherwise, the deployment rolls back and `apply` fails.
   deployment_minimum_healthy_percent = 100
   deployment_maximum_percent         = 200
   wait_for_steady_state              = true

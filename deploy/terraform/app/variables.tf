@@ -10,7 +10,7 @@ variable "zones" {
   description = "Two availability zones of the region"
   validation {
     condition     = length(var.zones) == 2
-    error_message = "Give two zones, like [\"eu-central-1a\", \"eu-central-1b\"]."
+    error_message = "Specify two zones, such as [\"eu-central-1a\", \"eu-central-1b\"]."
   }
 }
 
@@ -33,22 +33,22 @@ variable "tasks" {
 variable "redis_node_type" {
   type        = string
   default     = "cache.t4g.small"
-  description = "Memory for the accounts: docs/capacity.md says how much they need"
+  description = "ElastiCache node type; see docs/capacity.md for sizing"
 }
 
 variable "alarm_email" {
   type        = string
-  description = "Who is told when something is wrong"
+  description = "Email address that receives alarms"
 }
 
 variable "requests_per_address" {
   type        = number
   default     = 10000
-  description = "Requests in five minutes that one address may send. A service that uses the API has one address"
+  description = "WAF rate limit per IP address and five minutes. All users of an API client share its address"
 }
 
 variable "settings" {
   type        = map(string)
   default     = {}
-  description = "More settings by their environment names, see docs/configuration.md; no secrets"
+  description = "Additional environment variables (docs/configuration.md); do not put secrets here"
 }

@@ -1,8 +1,8 @@
-# The zone of the domain, and the records by which receivers trust its emails. The app stage adds the host itself.
+# The hosted zone and the email authentication records. The app stage adds the portal's own record.
 
 resource "aws_route53_zone" "domain" {
   #checkov:skip=CKV2_AWS_38:DNSSEC needs a record in the parent zone, which may be elsewhere
-  #checkov:skip=CKV2_AWS_39:The names in this zone are public, and nobody reads who asks for them
+  #checkov:skip=CKV2_AWS_39:The zone's records are public, and query logs would not be used
   count = var.zone_id == null ? 1 : 0
   name  = var.domain
 }
@@ -14,7 +14,7 @@ locals {
 }
 
 resource "aws_route53_record" "dkim" {
-  # SES makes three tokens. They are not known before, so they cannot be keys of for_each.
+  # SES generates three DKIM tokens. They are unknown at plan time, so they cannot be for_each keys.
   count   = 3
   zone_id = local.zone_id
   name    = "${local.dkim_tokens[count.index]}._domainkey.${var.domain}"

@@ -1,4 +1,4 @@
-# Amazon SES: the domain may send emails, and one user may send them by SMTP.
+# Amazon SES: the domain identity and an SMTP user.
 
 resource "aws_sesv2_email_identity" "domain" {
   email_identity = var.domain
@@ -9,9 +9,9 @@ resource "aws_sesv2_email_identity_mail_from_attributes" "domain" {
   mail_from_domain = "bounce.${var.domain}"
 }
 
-# SES accepts SMTP with the keys of a user only, not of a role.
+# SES SMTP credentials require an IAM user, not a role.
 resource "aws_iam_user" "smtp" {
-  #checkov:skip=CKV_AWS_273:The user is no person; single sign-on cannot replace it
+  #checkov:skip=CKV_AWS_273:This is a service user, so SSO does not apply
   name = "postern-smtp"
 }
 
@@ -23,13 +23,13 @@ data "aws_iam_policy_document" "smtp" {
 }
 
 resource "aws_iam_user_policy" "smtp" {
-  #checkov:skip=CKV_AWS_40:A group for one user would be one more thing to look through
+  #checkov:skip=CKV_AWS_40:A group for a single user would only add indirection
   name   = "send"
   user   = aws_iam_user.smtp.name
   policy = data.aws_iam_policy_document.smtp.json
 }
 
-# The only secret in the state of Terraform. It can send emails from the domain, and nothing else.
+# The only secret in Terraform state. It can only send email from the domain.
 resource "aws_iam_access_key" "smtp" {
   user = aws_iam_user.smtp.name
 }

@@ -1,4 +1,4 @@
-# Stage 2: what outlives the portal: its key, secrets, images, domain and backups.
+# Stage 2: long-lived resources: the KMS key, secrets, images, domain and backups.
 
 terraform {
   required_version = ">= 1.11"
@@ -29,13 +29,13 @@ variable "domain" {
 variable "zone_id" {
   type        = string
   default     = null
-  description = "Route 53 zone that has the domain; without it, a new one is made for the domain alone"
+  description = "Existing Route 53 zone for the domain; if unset, a new zone is created"
 }
 
 variable "redis_password_version" {
   type        = number
   default     = 1
-  description = "A higher number makes a new password for Redis"
+  description = "Increment to rotate the Redis password"
 }
 
 provider "aws" {

@@ -1,4 +1,4 @@
-# The secrets of the portal. Redis' address is written by the app stage, and the master key by you (README.md).
+# The portal's secrets. The app stage sets the Redis URL, and you set the master key (README.md).
 
 resource "aws_secretsmanager_secret" "postern" {
   #checkov:skip=CKV2_AWS_57:A new master key or password needs a restart of the portal: README.md has the steps
@@ -7,7 +7,7 @@ resource "aws_secretsmanager_secret" "postern" {
   kms_key_id = aws_kms_key.postern.arn
 }
 
-# The password is base64, whose "+", "/" and "=" have other meanings in a URL.
+# The password is base64, so "+", "/" and "=" must be percent-encoded.
 resource "aws_secretsmanager_secret_version" "smtp_url" {
   secret_id = aws_secretsmanager_secret.postern["smtp-url"].id
   secret_string = join("", [
@@ -16,7 +16,7 @@ resource "aws_secretsmanager_secret_version" "smtp_url" {
   ])
 }
 
-# Letters and digits only, so that it can stand in a URL as it is. It is in no state or plan.
+# Alphanumeric, so that it needs no URL encoding. It is never stored in state or plans.
 ephemeral "aws_secretsmanager_random_password" "redis" {
   password_length     = 64
   exclude_punctuation = true

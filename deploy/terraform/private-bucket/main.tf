@@ -1,4 +1,4 @@
-# An encrypted bucket with versions and without public access. The state of Terraform and the backups each have one.
+# An encrypted, versioned, private bucket. Used for Terraform state and for backups.
 
 terraform {
   required_version = ">= 1.11"
@@ -17,24 +17,24 @@ variable "name" {
 variable "kms_key_arn" {
   type        = string
   default     = null
-  description = "Without it, AWS' own key for S3 encrypts the bucket"
+  description = "If unset, the AWS managed key for S3 is used"
 }
 
 variable "expire_days" {
   type        = number
   default     = null
-  description = "Age at which files are deleted; without it they stay"
+  description = "Age at which objects expire; if unset, they never do"
 }
 
 variable "keep_old_versions_days" {
   type        = number
-  description = "How long replaced and deleted files can be brought back"
+  description = "Retention period of noncurrent object versions"
 }
 
 resource "aws_s3_bucket" "this" {
   #checkov:skip=CKV_AWS_18:A log needs a third bucket, and only Terraform and the portal use these two
   #checkov:skip=CKV_AWS_144:A copy in another region is the operator's decision, because data may have to stay in one
-  #checkov:skip=CKV2_AWS_62:Nothing waits for events of these files
+  #checkov:skip=CKV2_AWS_62:Nothing consumes event notifications from these buckets
   bucket = var.name
 }
 
@@ -79,7 +79,7 @@ resource "aws_s3_bucket_lifecycle_configuration" "this" {
     noncurrent_version_expiration {
       noncurrent_days = var.keep_old_versions_days
     }
-    # What is left of a deleted file when its last version is gone.
+    # Removes expired delete markers.
     expiration {
       expired_object_delete_marker = true
     }
@@ -116,7 +116,7 @@ data "aws_iam_policy_document" "https_only" {
 }
 
 resource "aws_s3_bucket_policy" "this" {
-  # S3 refuses two changes of the same bucket's access at a time.
+  # S3 rejects concurrent changes to a bucket's access settings.
   depends_on = [aws_s3_bucket_public_access_block.this]
   bucket     = aws_s3_bucket.this.id
   policy     = data.aws_iam_policy_document.https_only.json
