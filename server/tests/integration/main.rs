@@ -1,6 +1,7 @@
 //! Tests of the server for `make test`: HTTP, commands, configuration, email delivery and both stores.
 
 mod config;
+mod doc_links;
 mod http;
 mod mail;
 mod operator;
