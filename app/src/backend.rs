@@ -183,8 +183,7 @@ impl Backend {
     pub(crate) fn check_restore_replay_window(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
             Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {
-                Err(StoreError("it was restored just now, and codes used before could be accepted again".to_owned())
-                    .into())
+                Err(StoreError("it was just restored; verification is paused to prevent code replay".to_owned()).into())
             }
             _ => Ok(()),
         }

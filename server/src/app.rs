@@ -259,8 +259,8 @@ impl App {
         tokio::select! {
             () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
             () = shutdown.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => tracing::warn!("stopping with requests in flight"),
-            reason = self.store.wait_for_fatal_error() => bail!("the store is lost: {reason}"),
-            reason = self.health.store.watch() => bail!("the store is lost: {reason}"),
+            reason = self.store.wait_for_fatal_error() => bail!("store data loss detected: {reason}"),
+            reason = self.health.store.watch() => bail!("store data loss detected: {reason}"),
         }
         while tasks.join_next().await.is_some() {}
         Ok(())
@@ -347,7 +347,7 @@ pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let store = store::open(config).await?;
     if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
-        bail!("the store is empty: start the portal first");
+        bail!("the store is empty; start the server first");
     }
     open_services_on_store(config, &store, &keys).await
 }

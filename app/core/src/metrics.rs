@@ -49,7 +49,7 @@ pub const fn refusal_label(refusal: &Refusal) -> &'static str {
 pub fn best_effort<T>(step: &'static str, outcome: Result<T, impl Display>) -> Option<T> {
     outcome
         .inspect_err(|error| {
-            tracing::error!(%error, step, "a step after a completed change failed");
+            tracing::error!(%error, step, "post-commit step failed");
             counter!(POST_COMMIT_ERRORS, "step" => step).increment(1);
         })
         .ok()

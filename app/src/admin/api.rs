@@ -189,7 +189,7 @@ async fn set_log_filter(
     let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");
     if let Err(error) = state.service.save_log_filter(&level).await {
-        tracing::error!(?error, "other instances do not get the log filter");
+        tracing::error!(?error, "failed to propagate the log filter to other instances");
     }
     Ok(Json(Logging { level }))
 }
@@ -198,7 +198,7 @@ async fn set_log_filter(
 const SCHEME: &str = "operator";
 
 const SCHEME_DESCRIPTION: &str =
-    "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
+    "The admin username and password. A network is rate limited after five consecutive failures.";
 
 const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
@@ -219,7 +219,7 @@ async fn authenticate(
 
 fn unauthorized() -> Response {
     let problem =
-        Problem::new(problem_kind::WRONG_ADMIN_CREDENTIALS, "The operators' name or password is missing or wrong.");
+        Problem::new(problem_kind::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
     let mut response = problem.into_response();
     response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
     response

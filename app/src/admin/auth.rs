@@ -100,7 +100,7 @@ impl AdminAuthenticator {
             if !verified? {
                 if let Err(error) = backend.count_by_network(network, FAILURE_COUNTER, &FAILURES_PER_NETWORK, now).await
                 {
-                    tracing::warn!(%error, "a wrong password could not be counted by network");
+                    tracing::warn!(%error, "failed to count a wrong admin password");
                 }
                 log(network, "wrong");
                 return Ok(false);

@@ -63,7 +63,7 @@ impl InternalErrorReport {
         let reference = next_reference();
         let kind = InternalErrorKind::classify(error);
         if matches!(kind, InternalErrorKind::ShareExceeded | InternalErrorKind::Overloaded) {
-            tracing::warn!(%reference, %error, "expensive work refused");
+            tracing::warn!(%reference, %error, "CPU-intensive job rejected");
         } else {
             tracing::error!(%reference, %error, "internal error");
         }

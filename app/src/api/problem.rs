@@ -293,13 +293,10 @@ impl ToProblem for Refusal {
             Self::AlreadyEnrolled => new(kind::ALREADY_ENROLLED, "A confirmed factor already exists. Remove it first."),
             Self::BadRegistration(reason) => invalid_key(kind::INVALID_REGISTRATION, reason),
             Self::BadAssertion(reason) => invalid_key(kind::INVALID_ASSERTION, reason),
-            Self::Cloned { .. } => new(
-                kind::KEY_CLONED,
-                "The signature counter of the key did not increase. The key may have been copied.",
-            ),
-            Self::TooManyKeys => {
-                new(kind::TOO_MANY_KEYS, "The limit of security keys is reached. Remove one to register another.")
+            Self::Cloned { .. } => {
+                new(kind::KEY_CLONED, "The key's signature counter did not increase. The key may have been cloned.")
             }
+            Self::TooManyKeys => new(kind::TOO_MANY_KEYS, "Too many security keys. Remove one to register another."),
             Self::TooManyChallenges { until } => {
                 wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested.")
             }
@@ -352,7 +349,7 @@ const fn describe_limit(limit: SendLimit) -> &'static str {
         SendLimit::AddressAndDevice => {
             "Too many emails to this address were requested from this browser within an hour."
         }
-        SendLimit::Portal => "This portal has sent as many emails as it may within an hour.",
+        SendLimit::Portal => "This portal has reached its hourly email rate limit.",
     }
 }
 

@@ -56,7 +56,7 @@ kinds! {
 
     U2F_REFUSED: BAD_REQUEST "key-refused" "Invalid U2F response" "The response of the U2F key is not valid. `detail` gives the reason.";
     U2F_CLONED: BAD_REQUEST "key-cloned" "Possible cloned key"
-        "The signature counter of the U2F key did not increase. The key may have been copied.";
+        "The signature counter of the U2F key did not increase. The key may have been cloned.";
 
     NO_SESSION: UNAUTHORIZED "no-session" "Session ended" "The session cookie is missing or unknown, or its session has ended.";
     SIGN_IN_NEEDED: UNAUTHORIZED "sign-in-needed" "Sign-in needed"
@@ -72,7 +72,7 @@ kinds! {
     INVALID_ASSERTION: UNAUTHORIZED "key-refused" "Invalid assertion"
         "The assertion of the security key is not valid (WebAuthn Level 3, 7.2). `detail` gives the reason.";
     KEY_CLONED: UNAUTHORIZED "key-cloned" "Possible cloned key"
-        "The signature counter of the security key did not increase. The key may have been copied (WebAuthn Level 3, 7.2).";
+        "The signature counter of the security key did not increase. The key may have been cloned (WebAuthn Level 3, 7.2).";
 
     NO_CLIENT: UNAUTHORIZED "no-client" "Invalid API credentials"
         "The API key or the API secret is wrong, or the key is not activated, disabled or replaced. The response does not tell which.";
@@ -130,7 +130,7 @@ kinds! {
     SHARES_REPLACED: CONFLICT "shares-replaced" "Shares were replaced"
         "The custodians of this group have agreed to new shares. The old ones are no longer accepted.";
     TOO_MANY_ENCRYPTED_SHARES: CONFLICT "waiting-full" "Too many encrypted shares"
-        "The limit of encrypted shares that wait to be read is reached, for this session or for this network. Plain shares are still accepted.";
+        "This session or network has too many pending encrypted shares. Plain shares are still accepted.";
     INCOMPLETE: CONFLICT "incomplete" "Not enough shares" "Not enough custodians have approved. `detail` gives the numbers.";
     FORGED: CONFLICT "forged" "Forged share"
         "The submitted share is forged, or the shares don't produce the original secret because some are forged. Submit more shares.";
@@ -145,8 +145,8 @@ kinds! {
     HOST: MISDIRECTED_REQUEST "host" "Wrong host" "The request names another host than the public origin of this portal.";
     INVALID_REGISTRATION: UNPROCESSABLE_ENTITY "key-refused" "Invalid registration"
         "The registration of the security key is not valid (WebAuthn Level 3, 7.1). `detail` gives the reason.";
-    SHARE_PARAMETER_MISMATCH: UNPROCESSABLE_ENTITY "other-numbers" "Numbers don't match the share"
-        "The request has other numbers than the share. `detail` gives those of the share.";
+    SHARE_PARAMETER_MISMATCH: UNPROCESSABLE_ENTITY "other-numbers" "Share parameter mismatch"
+        "The group size or threshold in the request differs from the share's. `detail` gives the share's values.";
 
     THROTTLED: TOO_MANY_REQUESTS "throttled" "Too many failed attempts"
         "There were at least 5 failed attempts in a row. This one was not checked." retryable;

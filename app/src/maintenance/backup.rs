@@ -60,7 +60,7 @@ impl Maintenance {
         // Backing up a wiped store would rotate good backups out of retention.
         self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
         if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
-            return Err(StoreError("it was emptied, so it is not backed up: restore it first".to_owned()).into());
+            return Err(StoreError("it was wiped, so backups are paused: restore it first".to_owned()).into());
         }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;

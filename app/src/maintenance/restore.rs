@@ -184,7 +184,7 @@ impl Restorer {
             && let Err(error) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
         {
             merge.report.is_move = false;
-            merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {error}"));
+            merge.report.problems.insert(format!("cannot read all of the existing store: {error}"));
         }
         merge.drop_deleted_accounts();
         let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
@@ -197,7 +197,7 @@ impl Restorer {
                 }
                 Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
                 Err(error) => {
-                    report.problems.insert(format!("{error}. Give all master keys that were in use (master_key)"));
+                    report.problems.insert(format!("{error}. Add all previous master keys to master_key"));
                     continue;
                 }
             }
@@ -270,7 +270,7 @@ impl Restorer {
                 merge.report.vaults_from_newer_store += 1;
             } else {
                 if values.contains_key(&id) && !merge.backup.contains_key(&id) {
-                    merge.report.problems.insert("a vault is damaged, and the backup has no copy of it".to_owned());
+                    merge.report.problems.insert("a vault is corrupt, and the backup has no copy of it".to_owned());
                 }
                 continue;
             }

@@ -35,9 +35,9 @@ pub enum NotReady {
     Store(String),
     #[error("the store did not return a value that was just written")]
     WriteLost,
-    #[error("the store lost its records: it was emptied, or it is another one")]
+    #[error("the store lost its records: it was wiped or replaced")]
     StoreEmptied,
-    #[error("the store was replaced, or was sealed with another master key")]
+    #[error("the store was replaced, or is encrypted with another master key")]
     OtherStore,
     #[error("a newer version of Postern has taken over the store")]
     NewerStore,

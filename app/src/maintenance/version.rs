@@ -12,31 +12,31 @@ pub(super) const STORE_VERSION: u32 = 4;
 pub enum OpenError {
     #[error(transparent)]
     Store(#[from] StoreError),
-    #[error("no master key is given")]
+    #[error("no master key is configured")]
     NoMasterKey,
     #[error(
-        "the store was sealed with another master key than the one given (master_key): configure that key; to add a new one, put it first, separated by a comma"
+        "master_key does not decrypt the store: configure the store's key; to add a new one, put it first, separated by a comma"
     )]
     WrongMasterKey,
     #[error(
-        "records in the store are sealed with a master key that is not given (id {0}): add it to master_key, and run `postern rotate-keys` before you remove it"
+        "some records are encrypted with a master key that is not configured (id {0}): add it to master_key, and run `postern rotate-keys` before you remove it"
     )]
     MasterKeyMissing(String),
     #[error("the store has version {0}, this postern supports version {STORE_VERSION}")]
     UnsupportedVersion(String),
     #[error(
-        "the store was moved: a backup was made of it to be used elsewhere, so nothing may change here any more. If that backup is not used, run `postern restore --undo-move`"
+        "the store was moved with `postern backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
     Moved,
     #[error("a restore of the store is running or was interrupted: repeat it with `postern restore --replace`")]
     RestoreUnfinished,
-    #[error("the store holds data but not its {0}, without which none of it can be used: restore it from a backup")]
+    #[error("the store has data, but its {0} is missing: restore it from a backup")]
     IdentityLost(String),
     #[error(
         "the store is empty, but was in use before (store identity {0}): restore it from a backup, or point to the right one"
     )]
     StoreEmptied(String),
-    #[error("the store is another one (identity {found}) than was in use before ({expected})")]
+    #[error("the store's identity has changed (found {found}, expected {expected})")]
     OtherStore { expected: String, found: String },
 }
 

@@ -59,7 +59,7 @@ pub struct Share {
 /// An error from parsing a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum ShareError {
-    #[error("a share is one line like ABCDEFGH$1$…: 8 letters or digits, a number, and a long text")]
+    #[error("expected a share such as ABCDEFGH$1$…: an 8-character prefix, an index and the share data")]
     Malformed,
     #[error("the number of the share is not between 1 and 255")]
     Index,
@@ -69,7 +69,7 @@ pub enum ShareError {
     Version,
     #[error("the share is damaged: a character is wrong or missing")]
     Damaged,
-    #[error("the parts of the share contradict each other")]
+    #[error("the share's fields are inconsistent")]
     Inconsistent,
 }
 

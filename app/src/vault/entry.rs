@@ -23,14 +23,14 @@ const USAGE_GRANULARITY: usize = 256;
 /// The API field that failed validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidText {
-    #[error("a user hash has 1 to {MAX_HASH_LEN} printable ASCII characters")]
+    #[error("a user hash must have 1 to {MAX_HASH_LEN} printable ASCII characters")]
     UserHash,
-    #[error("an entry has 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
+    #[error("an entry must have 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
     EncSecret,
-    #[error("an entry has 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
+    #[error("an entry must have 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
     Replaces,
     #[error(
-        "a name has at most {MAX_NAME_LEN} characters, none of them a control character or one that changes the direction of text"
+        "a name must have at most {MAX_NAME_LEN} characters, without control characters or bidirectional overrides"
     )]
     Name,
     #[error("at most {MAX_ENTRIES} entries are allowed in one request")]

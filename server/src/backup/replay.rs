@@ -37,7 +37,7 @@ struct Log {
 /// Error returned when the journal cannot be replayed to the requested time.
 #[derive(Debug, thiserror::Error)]
 pub enum ReplayError {
-    #[error("the journal lacks changes between {0} and {1}, which only a later backup contains")]
+    #[error("the journal has a gap between {0} and {1}; only a later backup contains those changes")]
     Gap(Timestamp, Timestamp),
     #[error("{0}: {1}")]
     File(String, FormatError),

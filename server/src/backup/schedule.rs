@@ -74,7 +74,7 @@ impl BackupSchedule {
             }
             Err(error) => {
                 let error = format_error_chain(&error);
-                tracing::error!(error, "backups cannot be copied to {bucket} (backup.bucket)");
+                tracing::error!(error, "cannot upload backups to {bucket} (backup.bucket)");
             }
         }
     }
@@ -86,7 +86,7 @@ impl BackupSchedule {
         metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
         let header = read_header(&newest).ok();
         if header.as_ref().is_some_and(|header| header.identity != self.services.maintenance.store_identity()) {
-            let message = "has backups of another portal; give each portal a folder of its own, or move them away";
+            let message = "contains backups of another portal; use a separate directory for each portal, or move them";
             return Err(io::Error::other(format!("{} {message}", settings.dir.display())));
         }
         let covers_backup =

@@ -75,7 +75,7 @@ impl EmailSource for EmailQueue {
         if job.id.lane == Lane::Bulk
             && let Err(error) = self.count_bulk().await
         {
-            tracing::warn!(%error, "a delivered email could not be counted");
+            tracing::warn!(%error, "failed to count a delivered email");
         }
     }
 }
@@ -181,7 +181,7 @@ impl Queue {
                 Ok(()) => store_is_up = true,
                 // The store logs its own failures; this line reports the effect on emails.
                 Err(error) if std::mem::replace(&mut store_is_up, false) => {
-                    tracing::warn!(%error, "emails are waiting, since the store is unavailable");
+                    tracing::warn!(%error, "email delivery paused: the store is unavailable");
                 }
                 Err(_) => {}
             }
@@ -235,16 +235,16 @@ impl Queue {
             Ok(Some(email)) => email,
             Ok(None) => return self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
-                tracing::warn!(%error, "a queued email cannot be opened now; it will be retried");
+                tracing::warn!(%error, "cannot decrypt a queued email; will retry");
                 let due = self.clock.now() + self.options.retry_after(&job);
                 return self.retry_store_call(|| self.store.postpone(job.id, due)).await;
             }
             Err(OpenEmailError::RateLimited(until)) => {
-                tracing::debug!(job = job.id.number, "an email is waiting, since the hourly limit is reached");
+                tracing::debug!(job = job.id.number, "email deferred: hourly rate limit reached");
                 return self.retry_store_call(|| self.store.postpone(job.id, until)).await;
             }
             Err(OpenEmailError::Unreadable(error)) => {
-                tracing::error!(job = job.id.number, %error, "a queued email cannot be opened and was dropped");
+                tracing::error!(job = job.id.number, %error, "dropped an unreadable queued email");
                 result_counter("corrupt").increment(1);
                 return self.finish(job.id).await;
             }
@@ -295,7 +295,7 @@ impl Queue {
                 () = sleep(self.options.renew_interval) => {}
             }
             if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
-                tracing::debug!(%error, "the lease of an email could not be renewed");
+                tracing::debug!(%error, "failed to renew an email's lease");
             }
         }
     }

@@ -118,7 +118,7 @@ pub async fn large_layer(
 }
 
 fn busy_response() -> Response {
-    let detail = "Other large bodies are being read or sent. Try again in a moment.";
+    let detail = "Too many large transfers are in progress. Try again in a moment.";
     Problem::new(problem_kind::BUSY, detail).retry_after(1).into_response()
 }
 

@@ -64,7 +64,7 @@ impl Proxies {
             let (real_ip, forwarded) = (headers.contains_key(REAL_IP), headers.contains_key(header::FORWARDED));
             tracing::warn!(
                 proxy = %client.address, reason, has_x_real_ip = real_ip, has_forwarded = forwarded, suppressed,
-                "a trusted proxy does not report its client in X-Forwarded-For: its clients share one rate limit"
+                "a trusted proxy sent no client IP in X-Forwarded-For; its clients share one rate limit"
             );
         }
     }
@@ -87,14 +87,14 @@ impl ProxyTrust for Proxies {
         let peer = request.extensions.get::<ConnectInfo<SocketAddr>>()?.ip().to_canonical();
         let is_trusted = self.trusted.contains(peer);
         if !is_trusted && let Some(suppressed) = self.logs.gate_untrusted.permit() {
-            tracing::warn!(%peer, suppressed, "the gate answers only proxies in trusted_proxies (403)");
+            tracing::warn!(%peer, suppressed, "forward auth request from a peer that is not in trusted_proxies (403)");
         }
         is_trusted.then(|| self.trusted.client(peer, &request.headers).address.into())
     }
 
     fn report_malformed(&self, route: &str) {
         if let Some(suppressed) = self.logs.gate_malformed.permit() {
-            tracing::warn!(route, suppressed, "a proxy reports a request without a readable address or method (403)");
+            tracing::warn!(route, suppressed, "forward auth request without a valid original URL or method (403)");
         }
     }
 }

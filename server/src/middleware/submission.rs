@@ -95,7 +95,7 @@ impl Submissions {
             submissions.finish(submission, lease, None).await
         };
         if let Err(error) = stored {
-            tracing::warn!(%error, "the response to a submission could not be stored");
+            tracing::warn!(%error, "failed to store the response to a form submission");
         }
         Response::from_parts(parts, body)
     }

@@ -138,7 +138,7 @@ impl FailOverStore {
             record = self.inner.load(key, now).await?;
         }
         if self.is_stale(key, record.as_ref(), sequence) {
-            return Err(StoreError("the store lost an acknowledged write that cannot be repeated".to_owned()));
+            return Err(StoreError("the store lost an acknowledged write that cannot be replayed".to_owned()));
         }
         Ok(record)
     }
@@ -146,7 +146,7 @@ impl FailOverStore {
     /// Replays the writes that followed `stale_revision`. Original revision numbers are reused, so that other instances
     /// can detect and replay their own subsequent writes.
     async fn replay(&self, key: &Key, stale_revision: Revision, now: Timestamp) -> Result<()> {
-        tracing::error!("the store lost an acknowledged write, as in a fail-over; repeating it");
+        tracing::error!("the store lost an acknowledged write, probably in a failover; replaying it");
         metrics::counter!(LOST_WRITES).increment(1);
         let mut current = stale_revision;
         while let Some(successor) = self.successor(key, current) {

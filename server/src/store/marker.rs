@@ -31,7 +31,7 @@ pub fn write_marker(dir: &Path, identity: &str) {
         tracing::warn!(
             path = %path.display(),
             %error,
-            "the identity of the store cannot be saved: a later start may mistake an emptied store for a new one"
+            "cannot save the store ID: a later start may mistake a wiped store for a new one"
         );
     }
 }

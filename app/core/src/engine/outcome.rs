@@ -90,7 +90,7 @@ impl InternalError {
     pub fn skip_unreadable<T>(result: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
         match result {
             Err(error) if error.is_corruption() => {
-                tracing::error!(%error, "an unreadable record is left out of a list");
+                tracing::error!(%error, "skipped an unreadable record in a list");
                 Ok(None)
             }
             result => result,

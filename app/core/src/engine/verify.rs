@@ -170,7 +170,7 @@ pub async fn refund_on_error<T, R>(
             refund = store.refund_attempt(counter_key, attempt, now).await;
         }
         if let Err(error) = refund {
-            tracing::warn!(%error, "an attempt could not be taken back after an internal error");
+            tracing::warn!(%error, "failed to refund an attempt after an internal error");
         }
     }
     outcome

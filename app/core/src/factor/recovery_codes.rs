@@ -35,7 +35,7 @@ pub struct RecoveryCode(Secret<String>);
 
 /// Error returned when the input is not a recovery code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a recovery code has 20 letters and digits")]
+#[error("a recovery code must have 20 letters and digits")]
 pub struct RecoveryCodeError;
 
 impl RecoveryCode {

@@ -69,7 +69,7 @@ pub enum SetupError {
     #[error("it is an export of several keys")]
     Migration,
     /// The OTP type is neither `totp` nor `hotp`, or uses a custom encoder such as Steam's.
-    #[error("its codes are of another type than TOTP and HOTP")]
+    #[error("its type is neither TOTP nor HOTP")]
     Type,
     /// The key is missing, is not base32, or has more than 2,048 bits.
     #[error("its key is not base32")]

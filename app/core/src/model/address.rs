@@ -21,13 +21,13 @@ pub struct EmailAddress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum AddressError {
     /// The input is not `local@domain`, or the domain is not a host name with at least two labels.
-    #[error("an email address looks like name@example.org")]
+    #[error("expected an email address such as name@example.org")]
     Malformed,
     /// The local part needs SMTPUTF8 (RFC 6531), which many mail servers do not support.
-    #[error("the part before the @ has letters outside ASCII, which many mail servers refuse")]
+    #[error("the part before the @ contains non-ASCII characters, which many mail servers reject")]
     NonAsciiLocalPart,
     /// The address exceeds 254 characters, or its local part exceeds 64 (RFC 5321 §4.5.3.1).
-    #[error("an email address has at most 254 characters, 64 of them before the @")]
+    #[error("an email address must have at most 254 characters, and at most 64 before the @")]
     TooLong,
 }
 

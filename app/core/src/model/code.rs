@@ -15,7 +15,7 @@ const MAX_INPUT_CHARS: usize = 64;
 
 /// Error returned when the input is not a one-time code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a code has 6 or 8 digits")]
+#[error("a code must have 6 or 8 digits")]
 pub struct CodeError;
 
 impl Code {

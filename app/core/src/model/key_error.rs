@@ -9,25 +9,25 @@ use serde::{Deserialize, Serialize};
 pub enum KeyResponseError {
     /// The response is truncated, lacks a required field, or has invalid JSON, base64url or CBOR (WebAuthn §5.1.8; U2F
     /// §4.3, §5.4).
-    #[error("it does not have the form that browsers send")]
+    #[error("it is malformed")]
     Malformed,
     /// The challenge was already used, has expired, or belongs to another session.
-    #[error("no request of this session is waiting for it; it was answered before, or it is too late")]
+    #[error("its challenge is unknown, has expired or was already used")]
     NoCeremony,
     /// The ceremony type or credential type is wrong (WebAuthn §7.1.7, §7.2.10; U2F §7).
-    #[error("it is of another type")]
+    #[error("its client data has the wrong type")]
     TypeMismatch,
     /// The origin does not match (WebAuthn §7.1.9, §7.2.12; U2F §7).
     #[error("it was made for another origin")]
     OriginMismatch,
     /// The response comes from a cross-origin iframe (WebAuthn §7.1.10-11, §7.2.13-14).
-    #[error("it was made in a frame inside another site")]
+    #[error("it was made in a cross-origin frame")]
     CrossOrigin,
     /// The RP ID or AppID does not match (WebAuthn §7.1.14, §7.2.15, §10.1.1).
     #[error("it was made for another relying party")]
     RpIdMismatch,
     /// The user-present flag is not set (WebAuthn §7.1.15, §7.2.16; U2F §5.4).
-    #[error("the key was not touched")]
+    #[error("the user presence flag is not set")]
     UserNotPresent,
     /// `id`, `rawId` and the credential id in the authenticator data differ (WebAuthn §5.1, §6.5.1).
     #[error("its credential ids differ")]
@@ -63,13 +63,13 @@ pub enum KeyResponseError {
     #[error("the key can no longer be synced, although it could before; remove it and register it again")]
     BackupWithdrawn,
     /// The user handle does not match (WebAuthn §7.2.6).
-    #[error("its user handle is another user's")]
+    #[error("its user handle belongs to another user")]
     UserHandleMismatch,
     /// A required user handle is missing (WebAuthn §7.2.6).
-    #[error("it names no user, so the key holds no passkey")]
+    #[error("it has no user handle, so the credential is not a passkey")]
     NoUser,
     /// User verification was required but not performed (WebAuthn §7.2.17).
-    #[error("the key did not verify its user by PIN, fingerprint or face")]
+    #[error("user verification (PIN or biometrics) is required")]
     UserNotVerified,
     /// The credential is not registered to this user (WebAuthn §7.2.5).
     #[error("its key is not registered")]

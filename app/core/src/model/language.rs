@@ -63,7 +63,7 @@ const MAX_RANGES: usize = 32;
 
 /// Error returned for a language tag that is not supported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not a language of this portal")]
+#[error("unsupported language")]
 pub struct UnknownLanguage;
 
 /// Parses a language tag; only its primary subtag is significant.

@@ -91,7 +91,7 @@ impl fmt::Display for Timestamp {
 
 /// Error returned when the input is not an RFC 3339 timestamp.
 #[derive(Debug, thiserror::Error)]
-#[error("give a time like 2027-01-15T08:00:00Z (RFC 3339)")]
+#[error("expected an RFC 3339 time such as 2027-01-15T08:00:00Z")]
 pub struct InvalidTime;
 
 impl FromStr for Timestamp {

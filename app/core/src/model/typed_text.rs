@@ -71,7 +71,7 @@ pub enum NameError {
     #[error("it is too long")]
     TooLong,
     /// The name contains a control character, line break or bidi override.
-    #[error("it holds a control character, a line break or a change of direction")]
+    #[error("it contains a control character, a line break or a bidirectional override")]
     Control,
 }
 

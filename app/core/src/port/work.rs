@@ -44,7 +44,7 @@ impl WorkOrder {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WorkError {
     /// The queue quota for the caller's network, account or quorum session is exhausted.
-    #[error("the caller's share of the work queue is used up")]
+    #[error("the caller's work queue quota is exceeded")]
     ShareExceeded,
     /// The queue is full.
     #[error("the work queue is full")]

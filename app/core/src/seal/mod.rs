@@ -36,10 +36,10 @@ pub type MasterBytes = Secret<[u8; 32]>;
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 pub enum UnsealError {
     /// The record's master key is not configured.
-    #[error("it is sealed with an unknown master key")]
+    #[error("it is encrypted with an unknown master key")]
     UnknownKey,
     /// The record was modified or belongs to another store key.
-    #[error("it is damaged, or was sealed for another place")]
+    #[error("it is corrupt, or was encrypted for another record")]
     Corrupt,
 }
 

@@ -27,7 +27,7 @@ pub enum PasswordHashError {
     #[error("parameters are weaker than m=19456,t=2")]
     Weak,
     /// The hash's memory cost exceeds 1 GiB.
-    #[error("asks for more than 1 GiB of memory at each try")]
+    #[error("requires more than 1 GiB of memory per attempt")]
     TooMuchMemory,
 }
 

@@ -167,7 +167,7 @@ async fn invalid_entries_are_skipped_with_reason() {
     assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, 1, 0));
     let reasons: Vec<_> = imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)).collect();
     let expected = [
-        (first_id, "its public key is not one for ES256 or RS256"),
+        (first_id, "its public key must use ES256 or RS256"),
         (first_id, "it does not belong to one relying party or one U2F app"),
         (second_id, "another user has it"),
         (third_id, "TOTP: its key is not base32"),

@@ -317,7 +317,7 @@ mod tests {
                 keys.clone(),
                 "security key: it was registered at https://bank.example, which does not belong to shop.example",
             ),
-            (u2f, "U2F key: an appId is a URL"),
+            (u2f, "U2F key: appId must be an ASCII URL"),
         ] {
             let (record, errors) = read(SECRET, Some("shop.example"), &item);
             assert!(matches!(record, Ok(Record::WithoutFactor)), "{item}");

@@ -46,7 +46,9 @@ impl DataFile {
             Error::Database(redb::Error::DatabaseAlreadyOpen) => IN_USE.to_owned(),
             Error::Database(redb::Error::Corrupted(_)) => format!("{error}. {RESTORE}"),
             Error::Database(redb::Error::Io(cause)) => match cause.kind() {
-                ErrorKind::PermissionDenied => format!("{cause}. The folder and its files have to belong to this user"),
+                ErrorKind::PermissionDenied => {
+                    format!("{cause}. The directory and its files must be owned by this user")
+                }
                 ErrorKind::InvalidData => format!("{cause}. {RESTORE}"),
                 _ => cause.to_string(),
             },
@@ -73,7 +75,7 @@ impl DataFile {
         match file.read(|transaction| read_number(&transaction, "layout"))? {
             Some(LAYOUT_VERSION) => {}
             Some(version) => {
-                let message = format!("it has layout version {version}, and this Postern needs {LAYOUT_VERSION}");
+                let message = format!("it has layout version {version}, but this Postern requires {LAYOUT_VERSION}");
                 return Err(io::Error::other(message).into());
             }
             None => file.write(|tables| {

@@ -69,7 +69,7 @@ impl Connector {
         if let Some(sentinels) = &self.sentinels {
             let server = match sentinels.primary().await {
                 Primary::At(server) => server,
-                Primary::FailingOver => return Err(ConnectError::Unavailable("a fail-over is under way".to_owned())),
+                Primary::FailingOver => return Err(ConnectError::Unavailable("a failover is in progress".to_owned())),
                 Primary::Unknown(reason) => return Err(ConnectError::Unavailable(reason)),
             };
             sentinels.add_reported_sentinels().await;

@@ -93,11 +93,8 @@ impl NodeInfo {
                 "a crash of Redis loses all writes since its last snapshot; set appendonly to yes",
             ),
             (save_failed, "Redis failed to save its data; check its log and its free disk space"),
-            (
-                has_value("connected_slaves", "0"),
-                "Redis has no replica, so the portal is unavailable whenever Redis is",
-            ),
-            (has_value("maxmemory", "0"), "Redis has no maxmemory, so the system kills it when memory runs out"),
+            (has_value("connected_slaves", "0"), "Redis has no replica, so it is a single point of failure"),
+            (has_value("maxmemory", "0"), "Redis has no maxmemory, so the OOM killer may terminate it"),
         ];
         advice.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()
     }
@@ -129,7 +126,7 @@ impl NodeInfo {
         match self.get("maxmemory_policy") {
             Some("noeviction") => Ok(()),
             Some(other) => {
-                Err(format!("its maxmemory-policy is {other}, under which it may drop records; set it to noeviction"))
+                Err(format!("its maxmemory-policy is {other}, which may evict records; set it to noeviction"))
             }
             None => {
                 tracing::warn!("Redis does not report its maxmemory-policy; make sure that it is noeviction");
@@ -144,10 +141,10 @@ impl NodeInfo {
             return Ok(());
         };
         if used >= max {
-            return Err(format!("the memory of Redis is full: {used} of {max} bytes are used"));
+            return Err(format!("Redis is out of memory: {used} of {max} bytes used"));
         }
         if used / 100 * 100 >= max / 100 * MEMORY_WARNING_PERCENT && MEMORY_WARNINGS.permit().is_some() {
-            tracing::warn!(used_bytes = used, max_bytes = max, "the memory of Redis is nearly full");
+            tracing::warn!(used_bytes = used, max_bytes = max, "Redis is nearly out of memory");
         }
         Ok(())
     }

@@ -124,7 +124,7 @@ async fn supervise(connector: &Connector, mut current: ConnectedPool, state: &wa
             }
             sleep(RETRY_INTERVAL).await;
         };
-        tracing::info!(server = %current.server, "Redis connected again");
+        tracing::info!(server = %current.server, "Redis reconnected");
         let _ = state.send(Ok(current.pool.clone()));
     }
 }

@@ -178,7 +178,7 @@ impl Sentinels {
                     tracing::info!(%server, "Sentinel reports a new primary");
                     return "Sentinel reports a new primary".to_owned();
                 }
-                Primary::FailingOver => return "a fail-over is under way".to_owned(),
+                Primary::FailingOver => return "a failover is in progress".to_owned(),
                 Primary::Unknown(reason) => tracing::debug!(reason = %reason, "no sentinel reports the primary"),
             }
             // Continues after an event or after the polling interval.

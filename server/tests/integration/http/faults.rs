@@ -44,7 +44,7 @@ impl ErrorLog {
 
     /// Counts logged post-commit errors. These do not fail the request.
     fn post_commit_errors() -> usize {
-        Self::count("a step after a completed change failed")
+        Self::count("post-commit step failed")
     }
 }
 

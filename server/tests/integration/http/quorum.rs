@@ -226,8 +226,8 @@ on_each_store! {
             (damaged.as_str(), 400, "not-a-share", "a character is wrong"),
             (&shares[1][..60], 400, "not-a-share", "seems to be missing"),
             (&shares[1].replace("$2$", "$0$"), 400, "not-a-share", "between 1 and 255"),
-            (&shares[1].replace("$2$", "$3$"), 400, "not-a-share", "contradict"),
-            ("", 400, "not-a-share", "one line"),
+            (&shares[1].replace("$2$", "$3$"), 400, "not-a-share", "inconsistent"),
+            ("", 400, "not-a-share", "Expected a share"),
             (&shares[0], 409, "share-twice", "Share 1 was already submitted"),
             (&others[1], 409, "other-group", "another group"),
         ] {

@@ -233,7 +233,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     assert_eq!(backups.len(), 2);
     std::fs::remove_file(&backups[1]).expect("a file");
     let (status, output) = Postern::without_store().run(&["restore", &path, "--at", &invited], &[], &[]);
-    assert!(status == 1 && output.contains("the journal lacks changes between"), "{output}");
+    assert!(status == 1 && output.contains("the journal has a gap between"), "{output}");
 }
 
 #[tokio::test]
@@ -262,7 +262,7 @@ async fn restore_fails_if_a_required_master_key_is_missing() {
     let restore = |args: &[&str]| empty.run(&[&["restore", path], args].concat(), &[("POSTERN_MASTER_KEY", &new)], &[]);
     for args in [&[][..], &["--check"]] {
         let (status, output) = restore(args);
-        assert!(status == 1 && output.contains("Give all master keys"), "{output}");
+        assert!(status == 1 && output.contains("Add all previous master keys"), "{output}");
     }
     assert!(!empty.process.data_dir().join("postern.redb").exists());
     let (status, output) = restore(&["--partial"]);
@@ -286,7 +286,7 @@ async fn master_key_can_be_rotated_while_server_is_running() {
         assert_eq!((&second_run["changed"], &second_run["unreadable"]), (&json!(0), &json!(0)));
         postern.process.stop();
         let (status, output) = postern.run(&["serve"], &[("POSTERN_MASTER_KEY", &new)], &[]);
-        assert!(status == 1 && output.contains("a master key that is not given"), "{output}");
+        assert!(status == 1 && output.contains("a master key that is not configured"), "{output}");
         let (status, output) = postern.run(&["rotate-keys", "--drop-old"], &[], &[]);
         assert!(status == 0 && output.contains("Remove the older keys"), "{output}");
         postern.process.set("POSTERN_MASTER_KEY", &new);

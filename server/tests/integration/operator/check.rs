@@ -46,9 +46,9 @@ async fn check_config_detects_wrong_master_key_with_server_running_or_stopped() 
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 0 && output.contains("the master key opens it, and it is the one in use before"), "{output}");
     let (status, output) = postern.run(CHECK, &[("POSTERN_MASTER_KEY", OTHER_KEY)], &[]);
-    assert!(status == 1 && output.contains("another master key"), "{output}");
+    assert!(status == 1 && output.contains("does not decrypt the store"), "{output}");
     let (status, output) = postern.run(CHECK, &[], &["POSTERN_MASTER_KEY"]);
-    assert!(status == 1 && output.contains("no master key is given"), "{output}");
+    assert!(status == 1 && output.contains("no master key is configured"), "{output}");
     assert_eq!(postern.files(), files, "nothing was made");
 }
 
@@ -63,7 +63,7 @@ async fn check_config_verifies_master_key_on_redis_without_a_data_dir() {
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 0 && output.contains("the master key opens it"), "{output}");
     let (status, output) = postern.run(CHECK, &[("POSTERN_MASTER_KEY", OTHER_KEY)], &[]);
-    assert!(status == 1 && output.contains("another master key"), "{output}");
+    assert!(status == 1 && output.contains("does not decrypt the store"), "{output}");
     assert!(postern.files().is_empty());
 }
 
@@ -77,7 +77,7 @@ async fn check_config_fails_if_store_id_changed() {
     assert!(status == 0 && output.contains("the one in use before") && output.contains(identity.trim()), "{output}");
     fs::write(&marker, "0123456789abcdef\n").expect("written");
     let (status, output) = postern.run(CHECK, &[], &[]);
-    assert!(status == 1 && output.contains("another one") && output.contains("0123456789abcdef"), "{output}");
+    assert!(status == 1 && output.contains("identity has changed") && output.contains("0123456789abcdef"), "{output}");
 }
 
 #[tokio::test]

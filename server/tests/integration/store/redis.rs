@@ -266,11 +266,11 @@ async fn ping_fails_if_redis_is_full_or_may_evict() {
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     store.ping().await.expect("healthy");
     assert_eq!(server.cli(&["config", "set", "maxmemory-policy", "allkeys-lru"]), "OK");
-    let error = store.ping().await.expect_err("it may drop records").to_string();
+    let error = store.ping().await.expect_err("may evict records").to_string();
     assert!(error.contains("allkeys-lru"), "{error}");
     assert_eq!(server.cli(&["config", "set", "maxmemory-policy", "noeviction", "maxmemory", "100000"]), "OK");
     let error = store.ping().await.expect_err("it is full").to_string();
-    assert!(error.contains("full"), "{error}");
+    assert!(error.contains("out of memory"), "{error}");
     assert_eq!(server.cli(&["config", "set", "maxmemory", "0"]), "OK");
     store.ping().await.expect("healthy again");
 }

@@ -49,7 +49,7 @@ async fn rejected_s3_upload_is_logged() {
     let server = format!("http://{}", listener.local_addr().expect("bound"));
     tokio::spawn(async move { axum::serve(listener, router).await });
     let (mut portal, _key) = start_with_bucket(&server);
-    portal.wait_for_line("backups cannot be copied");
+    portal.wait_for_line("cannot upload backups");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -211,10 +211,10 @@ pub struct PortableKey {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PortableKeyError {
     /// The credential id is empty or has more than 1,023 bytes.
-    #[error("its id does not have 1 to 1023 bytes")]
+    #[error("its ID must be 1 to 1023 bytes long")]
     Id,
     /// The public key is malformed or uses an unsupported algorithm.
-    #[error("its public key is not one for ES256 or RS256")]
+    #[error("its public key must use ES256 or RS256")]
     PublicKey,
     /// The RP ID is invalid, or the key does not have exactly one of RP ID and AppID.
     #[error("it does not belong to one relying party or one U2F app")]

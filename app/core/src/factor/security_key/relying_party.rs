@@ -26,10 +26,10 @@ pub struct RelyingParty {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RelyingPartyError {
     /// The RP ID is not a lowercase domain name.
-    #[error("a relying party's id is a domain in lower case, without scheme and port")]
+    #[error("the RP ID must be a lowercase domain without scheme or port")]
     Id,
     /// The origin is insecure, not canonical, or outside the RP ID's domain.
-    #[error("an origin is https://host[:port] or http://localhost[:port], and its host is the id or a subdomain of it")]
+    #[error("the origin must be https://host[:port] or http://localhost[:port], on the RP ID or a subdomain of it")]
     Origin,
 }
 
@@ -96,16 +96,16 @@ pub struct AppId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AppIdError {
     /// The AppID is longer than 512 bytes.
-    #[error("an appId has at most {MAX_APP_ID_BYTES} bytes")]
+    #[error("appId must be at most {MAX_APP_ID_BYTES} bytes long")]
     TooLong,
     /// The AppID is not a URL in visible ASCII.
-    #[error("an appId is a URL, in ASCII and without spaces")]
+    #[error("appId must be an ASCII URL without spaces")]
     NotAUrl,
     /// The AppID uses neither `https://` nor `http://localhost`.
-    #[error("an appId begins with https:// or http://localhost")]
+    #[error("appId must start with https:// or http://localhost")]
     NotSecure,
     /// The URL has a user name or a password.
-    #[error("an appId has no user name and no password")]
+    #[error("appId must not contain a username or password")]
     UserInfo,
 }
 

@@ -49,7 +49,7 @@ pub enum HostPattern {
 
 /// Error returned when parsing a [`HostPattern`] fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a host is like wiki.example.org or *.example.org")]
+#[error("expected a host such as wiki.example.org or *.example.org")]
 pub struct InvalidHost;
 
 impl HostPattern {
@@ -114,7 +114,7 @@ pub struct Method(String);
 
 /// Error returned when parsing an HTTP method fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a method is like GET, in capitals")]
+#[error("expected an uppercase HTTP method such as GET")]
 pub struct InvalidMethod;
 
 impl Method {

@@ -19,7 +19,7 @@ pub struct PathPrefix(Vec<String>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidPrefix {
     /// The prefix is not a canonical path.
-    #[error("a path is like /admin, without escapes, parameters, doubled slashes and dots at the end of a name")]
+    #[error("expected a path such as /admin, without escapes, parameters, double slashes or trailing dots")]
     Malformed,
     /// The prefix looks like a glob, regular expression, route template or list.
     #[error("patterns are not supported")]

@@ -19,7 +19,7 @@ pub struct Target {
 
 /// Error returned when the forwarded URL is malformed or ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not the address of an application")]
+#[error("invalid application URL")]
 pub struct InvalidTarget;
 
 impl Target {
