@@ -175,7 +175,6 @@ const REPEATABLE_FORMS: [&str; 19] = [
     "/forms/account/export",
     "/forms/clients/another",
     "/forms/clients/options",
-    "/forms/clients/sign-in",
     "/forms/email-code/another",
     "/forms/hotp/begin",
     "/forms/hotp/start-over",

@@ -133,6 +133,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "The key was disabled.": "Der Schlüssel wurde gesperrt.",
   "This key can’t be shared.": "Dieser Schlüssel kann nicht verteilt werden.",
   "This page is not available": "Diese Seite ist nicht verfügbar",
+  "Your form was not sent": "Ihr Formular wurde nicht gesendet",
   "This wasn’t me": "Das war ich nicht",
   "Token out of sync?": "Token nicht synchron?",
   "Type of code": "Art des Codes",

@@ -70,7 +70,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.clients.open();
       await other.clients.expectHeading("Sign in to manage these keys");
       await expect(other.clients.rows).toHaveCount(0);
-      await other.clients.navigate(() => other.page.getByRole("main").getByRole("button", { name: "Sign in" }).click());
+      await other.clients.navigate(() => other.page.getByRole("main").getByRole("link", { name: "Sign in" }).click());
       // The confirmation code started the 30-second resend cooldown.
       portal.clock.advance(COOLDOWN_SECONDS);
       await other.signIn.requestCode(ADA);

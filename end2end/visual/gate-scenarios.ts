@@ -15,7 +15,7 @@ level = 2
 [[rule]]
 hosts = "board.postern.localhost"
 level = 1
-who = "bob@example.org"
+who = ["bob@example.org", "group:board"]
 
 [[rule]]
 hosts = ["calendar.postern.localhost", "*.apps.postern.localhost"]
@@ -51,8 +51,10 @@ export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoi
 }
 
 /** Simulates a forward auth reverse proxy and its applications. */
-class Proxy {
+export class Proxy {
   passesCookies = true;
+  /** Whether the gate cookie is deleted before each request, as if the browser had rejected it. */
+  losesCookie = false;
   /** Whether allowed requests get an empty response, so that the browser does not navigate. */
   isEmpty = false;
 
@@ -64,9 +66,12 @@ class Proxy {
 
   private async response(route: Route) {
     const { host, pathname, search } = new URL(route.request().url());
+    if (this.losesCookie) await this.context.clearCookies({ name: "__Secure-postern-gate" });
+    const { referer } = route.request().headers();
     const cookies = this.passesCookies ? await this.context.cookies(route.request().url()) : [];
     const headers = {
       accept: "text/html",
+      ...(referer && { referer, "sec-fetch-site": new URL(referer).host === host ? "same-origin" : "same-site" }),
       "accept-language": language(),
       cookie: cookies.map(({ name, value }) => `${name}=${value}`).join("; "),
       "x-forwarded-for": "192.0.2.1",
@@ -76,10 +81,12 @@ class Proxy {
       "x-forwarded-uri": pathname + search,
     };
     const url = `${this.portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
-    const response = await route.fetch({ url, headers, maxRedirects: 0 });
+    const response = await route.fetch({ url, method: "GET", postData: "", headers, maxRedirects: 0 });
     if (response.status() !== 200) return route.fulfill({ response });
     if (this.isEmpty) return route.fulfill({ status: 204 });
-    return route.fulfill({ contentType: "text/html", body: `<h1>Hello ${response.headers()["remote-email"]}</h1>` });
+    const form = `<form method="post" action="/save"><input name="text" aria-label="Text"><button>Save</button></form>`;
+    const body = `<h1>Hello ${response.headers()["remote-email"]}</h1><p>${route.request().postData() ?? ""}</p>${form}`;
+    return route.fulfill({ contentType: "text/html", body });
   }
 }
 
@@ -108,8 +115,12 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await visitor.account.followLink(/calendar/);
   await expect(heading).toHaveText("Hello ada@example.org");
   expect(page.url()).toBe("https://calendar.postern.localhost/week");
-  await context.clearCookies({ name: "__Secure-postern-gate" });
+  proxy.losesCookie = true;
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(heading).toHaveText(t("Your form was not sent"));
+  await checkpoint("gate-form-not-sent");
   await expectPage("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-refused");
+  proxy.losesCookie = false;
   // The next attempt issues the cookie again.
   proxy.isEmpty = true;
   await expectPage("calendar.postern.localhost/", "You are signed in", "gate-opening");
@@ -121,6 +132,8 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await expectPage("board.postern.localhost/", /do not have access/, "gate-not-allowed");
   proxy.passesCookies = false;
   await expectPage("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");
+  await page.goto("/sign-out");
+  await checkpoint("sign-out");
   await page.goto("/gate?ticket=old");
   await checkpoint("gate-expired");
   await context.close();

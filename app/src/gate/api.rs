@@ -18,16 +18,21 @@ use postern_core::rules::gate::{Method, Shortfall, Target};
 
 use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
 use super::page;
-use super::service::{Gate, GateRequest, Identity};
+use super::service::{Gate, GateRequest, Identity, RefusedUser};
 use super::tokens::{CODE_PATH, COOKIE, nonce_cookie, without_pass};
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::session::cookies;
-use crate::ui::Site;
 use crate::ui::path::Page;
+use crate::ui::{ApplicationRequest, Destination, ReturnAddress, Site};
 
 pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
 pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
+
+/// Maximum length of the return URL's path and query. Encrypted, and with a form's action, it must fit into a request
+/// line of 8,000 bytes (RFC 9110 §4.1).
+const MAX_RETURN_PATH_BYTES: usize = 4_000;
+const MAX_FORM_ACTION_BYTES: usize = 400;
 
 /// Identifies trusted reverse proxies.
 pub trait ProxyTrust: Send + Sync {
@@ -51,9 +56,17 @@ enum Denial {
     Proxy(&'static str),
     /// The request redeems a one-time code for the gate cookie.
     CodeExchange(Target),
-    Browser(Target, Method, GateRefusal),
+    Browser(Box<BrowserDenial>),
     AppPassword(Target, AppPasswordRefusal),
     Internal(InternalError),
+}
+
+/// A denied request without an app password.
+struct BrowserDenial {
+    target: Target,
+    method: Method,
+    refusal: GateRefusal,
+    user: Option<RefusedUser>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -183,49 +196,113 @@ impl ForwardAuth {
                     UseCaseError::InternalError(error) => Denial::Internal(error),
                 })
             }
-            None => self.gate.check(request).await.map_err(|error| match error {
-                UseCaseError::Refused(refusal) => Denial::Browser(target, method, refusal),
-                UseCaseError::InternalError(error) => Denial::Internal(error),
-            }),
+            None => match self.gate.check(request).await {
+                Ok(identity) => Ok(identity),
+                Err(UseCaseError::Refused(refusal)) => {
+                    let has_session = refusal.pass_state() == PassState::Valid;
+                    let user = if has_session { self.gate.find_refused_user(request).await } else { None };
+                    Err(Denial::Browser(Box::new(BrowserDenial { target, method, refusal, user })))
+                }
+                Err(UseCaseError::InternalError(error)) => Err(Denial::Internal(error)),
+            },
         }
     }
 
     async fn deny(&self, family: ProxyFamily, denial: &Denial, headers: &HeaderMap) -> ApiResult<Response> {
-        let (target, is_page, refusal) = match denial {
-            Denial::Proxy(detail) => return Err(forbidden(detail)),
-            Denial::Internal(error) => return Err(error.to_problem()),
-            Denial::CodeExchange(target) => return self.exchange_code(family, target, headers).await,
-            Denial::AppPassword(target, refusal) => return Ok(deny_app_password(family, target, *refusal)),
-            Denial::Browser(target, method, refusal) => (target, method.is_get() && is_page_request(headers), *refusal),
-        };
-        let Self { gate, site, .. } = self;
-        if !refusal.is_resolvable() {
-            tracing::info!(target: "postern::gate", host = target.host(), reason = refusal.name(), "refused");
-            let page = is_page.then(|| page::forbidden(site, refusal, target.host()).into_response());
-            return page.ok_or_else(|| forbidden("No rule allows this request."));
+        match denial {
+            Denial::Proxy(detail) => Err(forbidden(detail)),
+            Denial::Internal(error) => Err(error.to_problem()),
+            Denial::CodeExchange(target) => self.exchange_code(family, target, headers).await,
+            Denial::AppPassword(target, refusal) => Ok(deny_app_password(family, target, *refusal)),
+            Denial::Browser(denial) => {
+                let BrowserDenial { target, method, refusal, .. } = &**denial;
+                if !refusal.is_resolvable() {
+                    tracing::info!(target: "postern::gate", host = target.host(), reason = refusal.name(), "refused");
+                }
+                if is_navigation(headers) && (method.is_get() || *method == Method::post()) {
+                    self.deny_navigation(family, denial, headers)
+                } else {
+                    Ok(self.deny_with_problem(denial, headers))
+                }
+            }
         }
-        if !is_page {
-            let detail = format!("Sign in at {} with a browser, or verify another factor there.", site.origin);
-            let response = Problem::new(problem_kind::SIGN_IN_NEEDED, detail).into_response();
-            let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
-            return Ok(if may_have_password { with_basic_challenge(response, target) } else { response });
+    }
+
+    /// Redirects a page load to the portal. Shows a page instead if that cannot help, or would discard a form.
+    fn deny_navigation(&self, family: ProxyFamily, denial: &BrowserDenial, headers: &HeaderMap) -> ApiResult<Response> {
+        let (Self { gate, site, .. }, BrowserDenial { target, method, refusal, user }) = (self, denial);
+        let host = target.host();
+        if let GateRefusal::Unmatched(unmatched) = refusal {
+            return Ok(page::no_rule(site, *unmatched, host).into_response());
         }
-        let needs_code = gate.settings().cookie_domain(target.host()).is_some_and(|domain| !gate.is_own_domain(domain));
+        let needs_code = gate.settings().cookie_domain(host).is_some_and(|domain| !gate.is_own_domain(domain));
         let nonce = needs_code.then(|| gate.tokens.nonce(headers));
-        let ticket = gate.tokens.issue_ticket(target, refusal.pass_state(), nonce.clone())?;
-        Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::Gate), nonce.and_then(nonce_cookie)))
+        let cookie = nonce.clone().and_then(nonce_cookie);
+        let (url, form_action) = if method.is_get() {
+            (target.clone(), None)
+        } else {
+            (form_page(target, headers), Some(target.clone().shortened(MAX_FORM_ACTION_BYTES).to_string()))
+        };
+        let request = ApplicationRequest { url: url.shortened(MAX_RETURN_PATH_BYTES).to_string(), form_action, nonce };
+        if method.is_get() && refusal.is_resolvable() {
+            let ticket = gate.tokens.issue_ticket(request, refusal.pass_state())?;
+            return Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::Gate), cookie));
+        }
+        let address = ReturnAddress::new(site, Destination::Application(request))?;
+        let page = page::RefusalPage { site, host, user: user.as_ref(), address: &address };
+        let reply = if refusal.is_resolvable() {
+            page.form_not_sent(*refusal, headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin"))
+        } else {
+            page.not_allowed()
+        };
+        Ok(reply.cookie(cookie).into_response())
+    }
+
+    /// Answers a script, a WebSocket or a non-browser client with a problem document.
+    fn deny_with_problem(&self, denial: &BrowserDenial, headers: &HeaderMap) -> Response {
+        let (BrowserDenial { target, refusal, user, .. }, origin) = (denial, &self.site.origin);
+        let who = user.as_ref().map(|user| format!("Signed in as {}. ", user.address)).unwrap_or_default();
+        let groups = user.as_ref().map(|user| user.missing_groups.join(", ")).unwrap_or_default();
+        let reason = match refusal {
+            GateRefusal::Unmatched(_) => "No rule allows this request.".to_owned(),
+            GateRefusal::Session(Shortfall::Account) if groups.is_empty() => {
+                "The account is not on the access list for this request.".to_owned()
+            }
+            GateRefusal::Session(Shortfall::Account) => format!("This request needs one of these groups: {groups}."),
+            GateRefusal::Session(Shortfall::Level(level)) => {
+                format!("This request needs level {level}. Reload the page to verify another factor.")
+            }
+            GateRefusal::Session(Shortfall::Fresh(_)) => {
+                "This request needs a factor that was verified recently. Reload the page to verify one.".to_owned()
+            }
+            GateRefusal::SecondFactorNeeded => format!("The account needs a second factor. Add one at {origin}."),
+            GateRefusal::SignIn(_) => format!("Open the application in a browser to sign in at {origin}."),
+        };
+        let kind = if refusal.is_resolvable() { problem_kind::SIGN_IN_NEEDED } else { problem_kind::GATE_CLOSED };
+        let response = Problem::new(kind, format!("{who}{reason}")).into_response();
+        let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
+        if may_have_password { with_basic_challenge(response, target) } else { response }
     }
 
     /// Exchanges a one-time code for the gate cookie. Redirects to the application's root if the code is invalid.
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
-        Ok(match self.gate.tokens.redeem_code(code, headers).await? {
+        Ok(match self.gate.tokens.redeem_code(code).await? {
             Some(grant) if self.gate.settings().cookie_domain(target.host()) == Some(&grant.pass.domain) => {
-                family.redirect(grant.return_to, grant.pass.header())
+                // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
+                let cookie = if grant.is_for(headers) { grant.pass.header() } else { None };
+                family.redirect(grant.return_to, cookie)
             }
             _ => family.redirect(target.clone().with_path("/").to_string(), None),
         })
     }
+}
+
+/// Returns the page that posted a form to `action`: the `Referer` if it has the same origin, otherwise the root.
+fn form_page(action: &Target, headers: &HeaderMap) -> Target {
+    let root = action.clone().with_path("/");
+    let referer = headers.get(header::REFERER).and_then(|referer| referer.to_str().ok()?.parse::<Target>().ok());
+    referer.filter(|referer| referer.clone().with_path("/") == root).unwrap_or(root)
 }
 
 fn forbidden(detail: &str) -> Problem {
@@ -237,9 +314,12 @@ fn accepts_html(headers: &HeaderMap) -> bool {
     accepted.any(|kinds| kinds.to_str().is_ok_and(|kinds| kinds.contains("text/html")))
 }
 
-/// Returns whether this is a browser navigation, as opposed to an XHR or WebSocket request.
-fn is_page_request(headers: &HeaderMap) -> bool {
+/// Returns whether this is a browser navigation, as opposed to a script's or WebSocket request.
+fn is_navigation(headers: &HeaderMap) -> bool {
+    // Not only `navigate`: a navigation that a service worker copies has the mode `same-origin` (Fetch §5.4).
+    let is_fetch = headers.get("sec-fetch-mode").is_some_and(|mode| mode == "cors" || mode == "no-cors");
     accepts_html(headers)
+        && !is_fetch
         && !headers.contains_key("x-requested-with")
         && !headers.contains_key(header::SEC_WEBSOCKET_KEY)
 }

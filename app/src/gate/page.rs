@@ -7,25 +7,28 @@ use std::time::Duration;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::assurance;
-use postern_core::model::{Grade, Refusal, Timestamp};
-use postern_core::rules::gate::{Shortfall, Target, Unmatched};
+use postern_core::model::{Grade, Refusal, Visit};
+use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 
 use super::error::{GateRefusal, PassState, UseCaseError};
-use super::service::Gate;
-use super::tokens::{COOKIE, PassCookie, TICKET_TTL, Ticket};
+use super::service::{Gate, RefusedUser};
+use super::tokens::{COOKIE, PassCookie};
 use crate::holders::VisitState;
 use crate::i18n::support_contact;
 use crate::session::{CurrentSession, Notes, cookies};
 use crate::ui::prelude::*;
-use crate::ui::{Notice, RefusedForm, Site, handle_refusal};
+use crate::ui::{
+    ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
+};
 
 const PAGE: Page = Page::Gate;
 
-/// Session storage key for the last gate cookie's issue time and domain, used to detect redirect loops.
-const LAST_PASS: &str = "/gate/issued";
+/// How often a browser is sent back to the same URL before this counts as a redirect loop. More than once, because
+/// tabs that open together all arrive before the first of them has the gate cookie.
+const MAX_RETURNS: u8 = 5;
 
-/// A browser that returns this soon after receiving a gate cookie is assumed to be in a redirect loop.
-const REDIRECT_LOOP_WINDOW: Duration = Duration::from_mins(2);
+/// Returns that are further apart than this are not part of a redirect loop.
+const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
 
 pub fn routes() -> Routes {
     Routes::new().page_with(SessionPolicy::Optional, PAGE, load_page)
@@ -36,67 +39,94 @@ async fn load_page() -> UiResult {
     // Silently replace an expired session: the sign-in page explains the redirect.
     parts.extensions.insert(extract::<CurrentSession>().await?.resume_or_begin().await?);
     let context = RequestContext::from_extensions(site.clone(), &parts.extensions)?;
-    let (visit, notes) = (&context.visit, Notes::new(Arc::clone(&gate.backend)));
 
-    let new_ticket = query("ticket");
-    let ticket = match &new_ticket {
-        Some(text) => gate.tokens.read_ticket(text),
-        None => notes.get::<(String, Ticket)>(visit, PAGE).await?.map(|(_, ticket)| ticket),
+    // A ticket comes from the proxy, a return address from another page of the portal.
+    let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
+    // Returning with a valid cookie is a step-up, not a redirect loop.
+    let failed_pass = ticket.as_ref().map(|ticket| ticket.pass).filter(|pass| *pass != PassState::Valid);
+    if let Some(ticket) = ticket {
+        ReturnAddress::new(&site, Destination::Application(ticket.request))?.set_current();
+    }
+    let Some((address, Interrupted { return_to, target, method, nonce })) =
+        ReturnAddress::current().and_then(|address| Interrupted::parse(&address).map(|request| (address, request)))
+    else {
+        let home = format!("{}{}", site.origin, Page::Overview);
+        let expired = Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home);
+        return Ok(expired.reply(&site).status(StatusCode::GONE));
     };
-    let target = ticket.as_ref().and_then(|ticket| ticket.return_to.parse::<Target>().ok());
-    let Some((ticket, target)) = ticket.zip(target) else {
-        let expired = notice(&site, t!("gate-expired"), t!("gate-expired-text"), (t!("gate-home"), Page::Overview));
-        return Ok(expired.status(StatusCode::GONE));
-    };
-    let host = target.host();
-    if !visit.is_signed_in() {
-        notes.put_with_ttl(visit, PAGE, &(host, ticket), TICKET_TTL).await?;
-        context.session.set_return_page(PAGE).await?;
+    if !context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::SignIn));
     }
-    let state = context.state().await?;
-    let pass = match gate.issue_pass(&target, &state) {
+    let (host, state) = (target.host(), context.state().await?);
+    let pass = match gate.issue_pass(&target, &method, &state) {
         Ok(pass) => pass,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SignIn)),
-        Err(UseCaseError::Refused(refusal)) if !refusal.is_resolvable() => return Ok(forbidden(&site, refusal, host)),
+        Err(UseCaseError::Refused(GateRefusal::Unmatched(unmatched))) => return Ok(no_rule(&site, unmatched, host)),
         Err(UseCaseError::Refused(refusal)) => {
-            notes.put_with_ttl(visit, PAGE, &(host, ticket), TICKET_TTL).await?;
-            return step_up(&context, &state, refusal, host).await;
+            let user = gate.refused_user(&target, &method, &state);
+            let page = RefusalPage { site: &site, host, user: user.as_ref(), address: &address };
+            return if refusal.is_resolvable() {
+                step_up(&context, &state, refusal, &page).await
+            } else {
+                Ok(page.not_allowed())
+            };
         }
     };
-    if let Some(PassCookie { domain, .. }) = &pass {
-        let last: Option<(Timestamp, String)> = notes.get(visit, LAST_PASS).await?;
-        let had_pass = last.is_some_and(|(at, last_domain)| at <= ticket.issued_at && last_domain == *domain);
-        // Returning with a valid cookie is a step-up, not a redirect loop.
-        if had_pass && new_ticket.is_some() && ticket.pass != PassState::Valid {
-            notes.delete(visit, LAST_PASS).await?;
-            let has_cookie = cookies::values(&parts.headers, COOKIE).next().is_some();
-            return Ok(redirect_loop(&target, ticket.pass, has_cookie).reply(&site));
-        }
-        notes.put_with_ttl(visit, LAST_PASS, &(state.now, domain), REDIRECT_LOOP_WINDOW).await?;
-    }
-    if new_ticket.is_none() {
-        notes.delete(visit, PAGE).await?;
+    if let Some(failed_pass) = failed_pass
+        && count_return(&gate, &context.visit, &return_to).await? > MAX_RETURNS
+    {
+        let has_cookie = cookies::values(&parts.headers, COOKIE).next().is_some();
+        return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
     }
     let (href, cookie) = match pass {
         Some(pass) if !gate.is_own_domain(&pass.domain) => {
-            (gate.tokens.issue_code(&target, pass, ticket.nonce.unwrap_or_default()).await?, None)
+            (gate.tokens.issue_code(&return_to, pass, nonce.unwrap_or_default()).await?, None)
         }
-        pass => (target.to_string(), pass.and_then(PassCookie::header)),
+        pass => (return_to.to_string(), pass.and_then(PassCookie::header)),
     };
     // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
-    let (heading, text, link) = (t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host));
-    Ok(Notice { heading, text, link, href, refreshes: true }.reply(&site).cookie(cookie))
+    let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host), href);
+    Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
+}
+
+/// A parsed [`ApplicationRequest`].
+struct Interrupted {
+    return_to: Target,
+    /// The request whose access rule the session must meet.
+    target: Target,
+    method: Method,
+    nonce: Option<String>,
+}
+
+impl Interrupted {
+    fn parse(address: &ReturnAddress) -> Option<Self> {
+        let Destination::Application(ApplicationRequest { url, form_action, nonce }) = &address.destination else {
+            return None;
+        };
+        let (target, method) = form_action.as_ref().map_or((url, Method::get()), |action| (action, Method::post()));
+        Some(Self { return_to: url.parse().ok()?, target: target.parse().ok()?, method, nonce: nonce.clone() })
+    }
+}
+
+/// Counts a return to `url` and returns the count, which starts again once it has exceeded [`MAX_RETURNS`]. URLs share
+/// 256 counters, so that a session cannot create more records than that.
+async fn count_return(gate: &Gate, visit: &Visit, url: &Target) -> UiResult<u8> {
+    let [bucket, ..] = gate.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
+    let (notes, key) = (Notes::new(Arc::clone(&gate.backend)), format!("{PAGE}/returns/{bucket}"));
+    let count = notes.get::<u8>(visit, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
+    notes.put_with_ttl(visit, &key, &count, REDIRECT_LOOP_WINDOW).await?;
+    Ok(count)
 }
 
 /// Redirects to step-up authentication, or tells the user which factor to enrol first.
-async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefusal, host: &str) -> UiResult {
-    let required_grade = match refusal {
-        GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
-        GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
-        _ => Grade::Code,
-    };
+async fn step_up(
+    context: &RequestContext,
+    state: &VisitState,
+    refusal: GateRefusal,
+    page: &RefusalPage<'_>,
+) -> UiResult {
+    let (host, required_grade) = (page.host, required_grade(refusal));
     let with = assurance::kinds_with_grade(state.holder(), required_grade);
     if !with.is_empty() {
         let echoed = vec![("host".into(), host.to_owned())];
@@ -118,21 +148,73 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     } else {
         (needs_key, t!("gate-add-key-first", host = host), (t!("gate-add-key"), Page::SecurityKeys))
     };
-    Ok(notice(&site(), heading, text, link).status(StatusCode::FORBIDDEN))
+    Ok(page.notice(heading, text, link).reply(page.site).status(StatusCode::FORBIDDEN))
 }
 
-/// Renders the 403 page for a denial that signing in cannot fix. Proxies also serve it on the application's host.
-pub fn forbidden(site: &Site, refusal: GateRefusal, host: &str) -> Reply {
-    let (heading, text) = match (refusal, site.support.as_deref()) {
-        (GateRefusal::Unmatched(Unmatched::AmbiguousPath), _) => (t!("gate-no-rule"), t!("gate-ambiguous-path")),
-        (GateRefusal::Session(_), support) => (
-            t!("gate-not-allowed", host = host),
-            t!("gate-ask-for-access", host = host, contact = support_contact(support)),
-        ),
-        (_, Some(contact)) => (t!("gate-no-rule"), t!("gate-no-rule-text", host = host, contact = contact)),
-        (_, None) => (t!("gate-no-rule"), t!("gate-no-rule-text", "no-contact", host = host)),
+const fn required_grade(refusal: GateRefusal) -> Grade {
+    match refusal {
+        GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
+        GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
+        _ => Grade::Code,
+    }
+}
+
+/// Renders the pages for a request that does not meet its access rule. Proxies also serve them on the application's
+/// host.
+pub struct RefusalPage<'a> {
+    pub site: &'a Site,
+    pub host: &'a str,
+    pub user: Option<&'a RefusedUser>,
+    pub address: &'a ReturnAddress,
+}
+
+impl RefusalPage<'_> {
+    /// Renders the 403 page for an account that the rule excludes.
+    pub fn not_allowed(&self) -> Reply {
+        let (host, contact) = (self.host, support_contact(self.site.support.as_deref()));
+        let text = match self.user.map(|user| user.missing_groups.as_slice()).unwrap_or_default() {
+            [] => t!("gate-ask-for-access", host = host, contact = contact),
+            [group] => t!("gate-ask-for-access", "group", group = group.as_str(), contact = contact),
+            groups => t!("gate-ask-for-access", "groups", groups = groups.join(", "), contact = contact),
+        };
+        let notice = self.notice(t!("gate-not-allowed", host = host), text, (t!("gate-account"), Page::Account));
+        notice.reply(self.site).status(StatusCode::FORBIDDEN)
+    }
+
+    /// Renders the 401 page for a form that needs a sign-in or step-up. The browser still has the form's data, and sends
+    /// it again on reload. Suggesting that for a form from another origin would assist CSRF.
+    pub fn form_not_sent(&self, refusal: GateRefusal, is_same_origin: bool) -> Reply {
+        let host = self.host;
+        let (reason, link) = match (refusal, required_grade(refusal)) {
+            (GateRefusal::SignIn(_), _) => (t!("gate-form-needs", "sign-in", host = host), t!("layout-sign-in")),
+            (_, Grade::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
+            _ => (t!("gate-form-needs", host = host), t!("gate-verify")),
+        };
+        let (advice, follow) = if is_same_origin {
+            (t!("gate-form-resend"), Follow::NewTab)
+        } else {
+            (t!("gate-form-foreign"), Follow::SameTab)
+        };
+        let notice = self.notice(t!("gate-form-not-sent"), format!("{reason} {advice}"), (link, PAGE));
+        Notice { follow, ..notice }.reply(self.site).status(StatusCode::UNAUTHORIZED)
+    }
+
+    fn notice(&self, heading: String, text: String, (link, page): (String, Page)) -> Notice {
+        let url = |page: Page| format!("{}{}", self.site.origin, self.address.append_to(page.path()));
+        let account = self.user.map(|user| SignedInAs { address: user.address.clone(), sign_out: url(Page::SignOut) });
+        Notice { account, ..Notice::new(heading, text, link, url(page)) }
+    }
+}
+
+/// Renders the 403 page for a request that matches no rule. The host may be anyone's, so the page names no account.
+pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
+    let text = match (unmatched, site.support.as_deref()) {
+        (Unmatched::AmbiguousPath, _) => t!("gate-ambiguous-path"),
+        (Unmatched::NoRule, Some(contact)) => t!("gate-no-rule-text", host = host, contact = contact),
+        (Unmatched::NoRule, None) => t!("gate-no-rule-text", "no-contact", host = host),
     };
-    notice(site, heading, text, (t!("gate-account"), Page::Account)).status(StatusCode::FORBIDDEN)
+    let notice = Notice::new(t!("gate-no-rule"), text, t!("gate-account"), format!("{}{}", site.origin, Page::Account));
+    notice.reply(site).status(StatusCode::FORBIDDEN)
 }
 
 /// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
@@ -144,10 +226,5 @@ fn redirect_loop(target: &Target, state: PassState, has_cookie: bool) -> Notice 
         _ if has_cookie => t!("gate-cookie-not-verified-on", host = host),
         _ => t!("gate-cookie-refused"),
     };
-    let link = t!("gate-try-again");
-    Notice { heading: t!("gate-cookie-missing", host = host), text, link, href: target.to_string(), refreshes: false }
-}
-
-fn notice(site: &Site, heading: String, text: String, (link, page): (String, Page)) -> Reply {
-    Notice { heading, text, link, href: format!("{}{page}", site.origin), refreshes: false }.reply(site)
+    Notice::new(t!("gate-cookie-missing", host = host), text, t!("gate-try-again"), target.to_string())
 }

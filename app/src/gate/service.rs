@@ -4,12 +4,14 @@ use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use postern_core::model::{EmailAddress, GroupName, Network, Timestamp};
-use postern_core::rules::gate::{Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
+use postern_core::rules::gate::{
+    Member, Method, Requirement, Rules, SessionProofs, Shortfall, Target, Unmatched, is_within,
+};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
-use super::tokens::{PassCookie, Tokens};
+use super::tokens::{Pass, PassCookie, Tokens};
 use crate::backend::Backend;
 use crate::holders::{Holders, VisitState};
 
@@ -66,6 +68,13 @@ pub struct Identity {
     pub level: u8,
 }
 
+/// The signed-in user whose request was refused.
+pub(super) struct RefusedUser {
+    pub address: String,
+    /// The groups named by the first rule that excludes the user. The addresses in a rule are never disclosed.
+    pub missing_groups: Vec<String>,
+}
+
 /// Checks all access requirements. On failure, prefers an error that step-up cannot resolve.
 pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Result<T>) -> Result<T> {
     let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
@@ -109,10 +118,7 @@ impl Gate {
         let Some((requirements, domain)) = self.requirements(&settings, request.target, request.method)? else {
             return Ok(Identity::default());
         };
-        let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
-        let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.holders.touch_session(&pass.visit(request.network)).await;
-        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
+        let (pass, state) = self.load_session(domain, request).await?;
         // A stolen gate cookie must not gain privileges from a later step-up.
         let level = state.level.min(pass.level);
         let address =
@@ -120,14 +126,47 @@ impl Gate {
         Ok(self.identity(&state, level, &address))
     }
 
+    async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, VisitState)> {
+        let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
+        let session_ended = GateRefusal::SignIn(PassState::Invalid);
+        let admitted = self.holders.touch_session(&pass.visit(request.network)).await;
+        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
+        Ok((pass, state))
+    }
+
+    /// Describes the user of a request that [`check`](Self::check) has refused. Returns `None` if nobody is signed in,
+    /// no rule matches, or the account cannot be read.
+    pub(super) async fn find_refused_user(&self, request: GateRequest<'_>) -> Option<RefusedUser> {
+        let settings = self.settings();
+        let (_, domain) = self.requirements(&settings, request.target, request.method).ok()??;
+        let (_, state) = self.load_session(domain, request).await.ok()?;
+        self.refused_user(request.target, request.method, &state)
+    }
+
+    /// Like [`find_refused_user`](Self::find_refused_user), for a session that is already loaded.
+    pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &VisitState) -> Option<RefusedUser> {
+        let settings = self.settings();
+        let (mut requirements, _) = self.requirements(&settings, target, method).ok()??;
+        requirements.retain(|requirement| {
+            let result = check_session(requirement, state, state.level, state.now);
+            matches!(result, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Account))))
+        });
+        let members = requirements.first().into_iter().flat_map(|requirement| &requirement.members);
+        let groups = members.filter_map(|member| match member {
+            Member::Group(name) => Some(name.to_string()),
+            Member::Listed(_) => None,
+        });
+        Some(RefusedUser { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
+    }
+
     /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
     ///
     /// # Errors
     ///
     /// The [`GateRefusal`] of the rule that the session does not meet.
-    pub fn issue_pass(&self, target: &Target, state: &VisitState) -> Result<Option<PassCookie>> {
+    pub fn issue_pass(&self, target: &Target, method: &Method, state: &VisitState) -> Result<Option<PassCookie>> {
         let settings = self.settings();
-        let Some((requirements, domain)) = self.requirements(&settings, target, &Method::get())? else {
+        let Some((requirements, domain)) = self.requirements(&settings, target, method)? else {
             return Ok(None);
         };
         check_each(&requirements, |requirement| check_session(requirement, state, state.level, state.now))?;

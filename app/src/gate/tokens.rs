@@ -23,6 +23,7 @@ use super::error::PassState;
 use crate::backend::Backend;
 use crate::holders::{RecordCache, VisitState};
 use crate::session::cookies;
+use crate::ui::ApplicationRequest;
 
 /// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
 pub const COOKIE: &str = "__Secure-postern-gate";
@@ -34,11 +35,8 @@ const NONCE_COOKIE: &str = "__Host-postern-gate-start";
 /// Path prefix on protected hosts where a one-time code is exchanged for the gate cookie.
 pub const CODE_PATH: &str = "/postern-gate/pass/";
 
-pub const TICKET_TTL: Duration = Duration::from_hours(1);
+const TICKET_TTL: Duration = Duration::from_hours(1);
 const CODE_TTL: Duration = Duration::from_mins(2);
-
-/// Maximum length of the return URL's path and query. nginx limits response headers to 4 KiB by default.
-const MAX_RETURN_PATH_BYTES: usize = 1_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
@@ -93,11 +91,9 @@ pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
 
 #[derive(Serialize, Deserialize)]
 pub struct Ticket {
-    pub return_to: String,
+    pub request: ApplicationRequest,
     pub pass: PassState,
-    pub issued_at: Timestamp,
-    /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
-    pub nonce: Option<String>,
+    issued_at: Timestamp,
 }
 
 /// The stored data for which a one-time code is exchanged.
@@ -106,6 +102,13 @@ pub struct Grant {
     nonce: String,
     pub pass: PassCookie,
     pub return_to: String,
+}
+
+impl Grant {
+    /// Returns whether the code was issued for the browser that sent these headers.
+    pub fn is_for(&self, headers: &HeaderMap) -> bool {
+        cookies::values(headers, NONCE_COOKIE).any(|nonce| nonce == self.nonce)
+    }
 }
 
 /// Issues and validates gate cookies, return URL tokens and one-time codes.
@@ -148,14 +151,8 @@ impl Tokens {
         }
     }
 
-    pub fn issue_ticket(
-        &self,
-        target: &Target,
-        pass: PassState,
-        nonce: Option<String>,
-    ) -> Result<String, InternalError> {
-        let return_to = target.clone().shortened(MAX_RETURN_PATH_BYTES).to_string();
-        self.encrypt("gate-return", &Ticket { return_to, pass, issued_at: self.backend.now(), nonce })
+    pub fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
+        self.encrypt("gate-return", &Ticket { request, pass, issued_at: self.backend.now() })
     }
 
     pub fn read_ticket(&self, text: &str) -> Option<Ticket> {
@@ -177,10 +174,9 @@ impl Tokens {
         Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
     }
 
-    /// Consumes a code. Returns `None` unless it was issued for this browser.
-    pub async fn redeem_code(&self, code: &str, headers: &HeaderMap) -> Result<Option<Grant>, InternalError> {
-        let grant = self.backend.records.take::<Grant>(&self.code_key(code), self.backend.now()).await?;
-        Ok(grant.filter(|grant| cookies::values(headers, NONCE_COOKIE).any(|nonce| nonce == grant.nonce)))
+    /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.
+    pub async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
+        self.backend.records.take(&self.code_key(code), self.backend.now()).await
     }
 
     fn code_key(&self, code: &str) -> Key {

@@ -13,8 +13,6 @@ use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
 use postern_core::port::{Expect, Key, StoreError, Write};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 use tower_sessions::session::{Error, Id};
 use tower_sessions::{Expiry, Session as StoredSession};
 
@@ -24,9 +22,8 @@ use super::{browser, cookies};
 use crate::backend::Backend;
 use crate::holders::{Holders, SignedIn, VisitState};
 
-// Keys in the tower-sessions data map.
+// The key in the tower-sessions data map.
 const SESSION_KEY: &str = "session";
-const RETURN_PAGE_KEY: &str = "return_page";
 
 /// The cookie outlives every session, so that a page can report that the session has ended.
 const COOKIE_MAX_AGE: Duration = Duration::from_hours(13);
@@ -132,10 +129,8 @@ impl Sessions {
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
         metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
         let new = self.open(None);
-        for key in [SESSION_KEY, RETURN_PAGE_KEY] {
-            if let Some(value) = old.get_value(key).await? {
-                new.insert_value(key, value).await?;
-            }
+        if let Some(value) = old.get_value(SESSION_KEY).await? {
+            new.insert_value(SESSION_KEY, value).await?;
         }
         new.set_expiry(old.expiry());
         new.save().await?;
@@ -286,19 +281,6 @@ impl CurrentSession {
             self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
         }
         Ok(())
-    }
-
-    /// Remembers the page to return to after signing in.
-    pub(crate) async fn set_return_page(&self, page: impl Serialize) -> Result<(), InternalError> {
-        self.0.stored.insert(RETURN_PAGE_KEY, page).await.map_err(to_internal_error)
-    }
-
-    pub(crate) async fn return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.get(RETURN_PAGE_KEY).await.map_err(to_internal_error)
-    }
-
-    pub(crate) async fn take_return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.remove(RETURN_PAGE_KEY).await.map_err(to_internal_error)
     }
 
     /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the

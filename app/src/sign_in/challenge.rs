@@ -161,7 +161,7 @@ impl<'a> Challenge<'a> {
         if is_locked {
             return view! { <li><span class="way shut">{content}</span></li> }.into_any();
         }
-        let href = format!("{}?{FACTOR_PARAM}={}", self.flow.page, choice.kind);
+        let href = with_return_address(&format!("{}?{FACTOR_PARAM}={}", self.flow.page, choice.kind));
         view! { <li><a class="way" href=href>{content}</a></li> }.into_any()
     }
 }

@@ -5,7 +5,7 @@
 //! | `service` | the use cases |
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
 //! | `page`, `step_up`, `recovery_link` | one page each, with its forms |
-//! | `session` | the forms that begin and end sessions |
+//! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
 
 mod api;

@@ -11,6 +11,7 @@ use crate::i18n::{Message, support_contact};
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
+use crate::ui::{ReturnAddress, return_host};
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
@@ -34,11 +35,10 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
 async fn load_page() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     if context.visit.is_signed_in() {
-        return Ok(Reply::redirect(Page::Account));
+        return Ok(Reply::redirect(next_page()));
     }
     let step = load_step(&context, &sign_in).await?;
-    let is_from_gate = context.session.return_page().await? == Some(Page::Gate);
-    let application = if is_from_gate { context.return_host().await? } else { None };
+    let application = return_host();
     Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
 }
 
@@ -70,7 +70,7 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
 async fn send_code(address: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     if context.visit.is_signed_in() {
-        return Ok(Reply::done(Outcome::AlreadySignedIn, Page::Account));
+        return Ok(already_signed_in());
     }
     let address = address.required()?;
     if context.visit.session.pending.is_some() {
@@ -126,18 +126,31 @@ async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
 async fn verify_passkey(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     if context.visit.is_signed_in() {
-        return Ok(Reply::done(Outcome::AlreadySignedIn, Page::Account));
+        return Ok(already_signed_in());
     }
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     let (_, signed_in) = keys.sign_in_with_passkey(&context.visit, &answer).await?;
     complete_sign_in(&context, None, signed_in).await
 }
 
-/// Completes sign-in and redirects to the saved return page, or to the account page if there is an `outcome` to show.
+/// Completes sign-in and redirects to the return address, or to the account page if there is an `outcome` to show.
 async fn complete_sign_in(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
     context.session.sign_in(signed_in).await?;
-    let next = context.session.take_return_page().await?.unwrap_or(Page::Account);
+    let next = next_page();
     Ok(outcome.map_or_else(|| Reply::redirect(next), |outcome| Reply::done(outcome, Page::Account)))
+}
+
+/// Returns the page on which this tab continues once the user is signed in.
+fn next_page() -> Page {
+    ReturnAddress::current().map_or(Page::Account, |address| address.page())
+}
+
+/// Answers a form from a tab that was left open while the user signed in elsewhere.
+fn already_signed_in() -> Reply {
+    match next_page() {
+        Page::Account => Reply::done(Outcome::AlreadySignedIn, Page::Account),
+        page => Reply::redirect(page),
+    }
 }
 
 /// `application` is the host of the protected application that redirected here, if any.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::challenge::{Challenge, Flow};
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
+use super::session::SignOutPage;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
@@ -25,6 +26,8 @@ pub fn samples(samples: &mut Samples) {
     first_steps(samples);
     second_steps(samples);
     step_ups(samples);
+    samples.add("sign-out", Page::SignOut, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
+    samples.add("sign-out-done", Page::SignOut, || view! { <SignOutPage address=None /> });
 }
 
 fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {

@@ -1,23 +1,54 @@
-//! Form handlers that start and end sessions, used by the header, the sidebar and the error pages.
+//! `/sign-out`, and the form handlers that start and end sessions, used by the header, the sidebar and the error pages.
 
 use http::StatusCode;
 
 use crate::session::CurrentSession;
-use crate::ui::ErrorPage;
 use crate::ui::prelude::*;
+use crate::ui::{ErrorPage, ReturnAddress};
 
 pub fn routes() -> Routes {
     Routes::new()
         .public_page(Page::SessionEnded, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
+        .page(Page::SignOut, load_sign_out_page)
         .form_with::<BeginSession>(SessionPolicy::Optional)
         .form::<EndSession>(Page::SessionEnded, &[])
         .form::<SignOut>(Page::SignIn, &[])
 }
 
+/// Asks for confirmation, because any site can link here.
+async fn load_sign_out_page() -> UiResult {
+    let context = request()?;
+    let address = if context.visit.is_signed_in() { context.state().await?.address()? } else { None };
+    let address = address.map(|address| address.to_string());
+    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address /> }))
+}
+
+/// `address` is that of the account, or `None` if nobody is signed in.
+#[component]
+pub fn SignOutPage(address: Option<String>) -> impl IntoView {
+    let content = if let Some(address) = address {
+        view! {
+            <Heading title=t!("layout-sign-out") lede=t!("gate-signed-in-as", address = address) />
+            <Card>
+                <p>{t!("sign-out-effect")}</p>
+                <ButtonForm action=SignOut::PATH label=t!("layout-sign-out") />
+            </Card>
+        }
+        .into_any()
+    } else {
+        view! {
+            <Heading title=t!("error-signed-out") />
+            <p><ButtonLink label=t!("layout-sign-in") href=Page::SignIn.path() /></p>
+        }
+        .into_any()
+    };
+    view! { <SingleColumn class="act">{content}</SingleColumn> }
+}
+
 /// Starts a new session for a browser with a stale session cookie.
 #[server(prefix = "/forms", endpoint = "session/begin")]
 async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
-    let page = if sign_in.is_some() { Page::SignIn } else { Page::Overview };
+    let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SignIn } else { Page::Overview };
     match extract::<CurrentSession>().await?.resume_or_begin().await {
         Ok(_) => Ok(Reply::redirect(page)),
         Err(error) => Ok(crate::ui::error_reply(&error, &site(), page.path())),

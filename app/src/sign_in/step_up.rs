@@ -6,7 +6,7 @@ use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
-use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE};
+use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE, return_host};
 use postern_core::factor::security_key;
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
@@ -32,6 +32,12 @@ async fn load_page() -> UiResult {
     state.account().ok_or(Refusal::NoSession)?;
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
+    // Tabs share the note. If another tab has used or replaced it, the gate decides again what this tab needs.
+    if let Some(host) = return_host()
+        && form.as_ref().is_none_or(|form| form.page == Page::Gate && form.echoed("host") != Some(host.as_str()))
+    {
+        return Ok(Reply::redirect(Page::Gate));
+    }
     let back = form.as_ref().map(|form| form.page).filter(|page| *page != Page::Gate).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
@@ -79,9 +85,9 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 
 /// Offers to resubmit the interrupted form, or returns to it if some fields were not saved.
 async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
-    match metrics::best_effort("intent", sign_in.notes.take::<PendingStepUp>(&context.visit, STEP_UP_NOTE).await)
-        .flatten()
-    {
+    let pending = sign_in.notes.take::<PendingStepUp>(&context.visit, STEP_UP_NOTE).await;
+    match metrics::best_effort("intent", pending).flatten().filter(|pending| pending.form.page != Page::Gate) {
+        None if return_host().is_some() => Reply::redirect(Page::Gate),
         None => Reply::done(Outcome::SteppedUp, Page::Account),
         Some(pending) if pending.form.has_all_fields => {
             let pending = PendingStepUp { is_confirmed: true, ..pending };

@@ -11,9 +11,10 @@ use super::components::ShowsRefusal;
 use super::flash::FlashMessage;
 use super::form::PageToken;
 use super::path::Page;
+use super::return_address::ReturnAddress;
 use crate::holders::{Holders, VisitState};
 use crate::session::{CurrentSession, Notes, Submissions};
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Records, Result};
 use postern_core::model::{Timestamp, Visit};
 
 /// The key of the session's flash message.
@@ -61,6 +62,10 @@ impl SiteData {
 
     pub fn now(&self) -> Timestamp {
         self.holders.backend.now()
+    }
+
+    pub(super) fn records(&self) -> &Records {
+        &self.holders.backend.records
     }
 
     /// Returns the page with the walkthrough.
@@ -153,12 +158,6 @@ impl RequestContext {
         Ok(found.filter(|(target, _)| *target == page).map(|(_, message)| message))
     }
 
-    /// Returns the forward auth host to redirect back to: the first element of the session note for [`Page::Gate`].
-    pub(crate) async fn return_host(&self) -> Result<Option<String>, InternalError> {
-        let note = self.app.notes.get(&self.visit, Page::Gate).await?;
-        Ok(note.map(|(host, serde::de::IgnoredAny)| host))
-    }
-
     /// Clears the session's flash message.
     pub(crate) async fn clear_flash(&self) -> Result<(), InternalError> {
         self.app.notes.delete(&self.visit, FLASH_KEY).await
@@ -184,6 +183,9 @@ pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
     provide_context(site.clone());
+    if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
+        address.set_current();
+    }
     if let Some(Ok(context)) =
         with_context(|parts: &Parts| RequestContext::from_extensions(Arc::clone(site), &parts.extensions))
     {

@@ -9,6 +9,7 @@ use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml as _, use_context, wit
 use super::components::{Link, ShowsRefusal};
 use super::context::{Assets, RequestContext, Script, Site, provide_request, site};
 use super::path::{self, Page};
+use super::return_address::{FRAGMENT_SCRIPT, return_host};
 use crate::i18n;
 use postern_core::model::Language;
 
@@ -98,6 +99,7 @@ pub(super) fn render_current(title: &str, scripts: &[&str], view: AnyView) -> St
 }
 
 fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
+    let fragment_script = return_host().map(|_| FRAGMENT_SCRIPT);
     let document = Document {
         portal: site.name(),
         origin: &site.origin,
@@ -107,7 +109,7 @@ fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVi
         is_signed_in: with_context(|context: &RequestContext| context.visit.is_signed_in()),
         here,
         title,
-        scripts: scripts.iter().filter_map(|name| site.assets.script(name)).collect(),
+        scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),
         content: to_html(view),
     };
     // Writing to a string cannot fail.

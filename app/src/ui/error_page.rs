@@ -8,6 +8,7 @@ use super::context::Site;
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
+use super::return_address::{ReturnAddress, return_host};
 use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::i18n::{Message, SLOT, time};
 use postern_core::engine::UseCaseError;
@@ -76,9 +77,15 @@ impl ErrorPage {
         }
     }
 
-    /// Renders the page for a request to `path`.
-    pub fn reply(&self, status: StatusCode, site: &Site, path: &str) -> Reply {
-        let view = || self.view(path, site.support.as_deref());
+    /// Renders the page for a request to `target`, a path with an optional query.
+    pub fn reply(&self, status: StatusCode, site: &Site, target: &str) -> Reply {
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let view = || {
+            if let Some(address) = ReturnAddress::from_query(site, query) {
+                address.set_current();
+            }
+            self.view(path, site.support.as_deref())
+        };
         let reply = Reply::html(render_document(site, "", self.explanation().title, &[], view)).status(status);
         match self.wait_secs() {
             Some(secs) => reply.header(header::RETRY_AFTER, secs),
@@ -122,7 +129,10 @@ impl ErrorPage {
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
                 link(t!("account-renew"), &format!("{}#codes", Page::Account))
             }
-            _ => link(t!("error-home"), Page::Overview.path()),
+            _ => match return_host() {
+                Some(host) => link(t!("gate-open", host = host), Page::Gate.path()),
+                None => link(t!("error-home"), Page::Overview.path()),
+            },
         }
     }
 }

@@ -6,6 +6,7 @@
 //! | `routes`, `reply`, `form` | declaring and running pages and forms; their results and fields |
 //! | `context`, `path` | the site, the request context, and the site map |
 //! | `flash`, `page_cookie`, `refused_form` | what a form passes to the next page or to a step-up |
+//! | `return_address` | where a tab continues after a sign-in |
 //! | `document`, `components`, `rail` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `factor` | the interface of a kind of factor |
@@ -24,6 +25,7 @@ mod rail;
 pub mod refusals;
 mod refused_form;
 mod reply;
+mod return_address;
 mod routes;
 #[cfg(test)]
 pub(crate) mod samples;
@@ -33,10 +35,11 @@ pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{Input, TOKEN_FIELD, action};
-pub use notice::{Notice, other_host};
+pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub(crate) use rail::{cards, next_step, session_view, with_rail};
 pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
 pub use reply::{Reply, UiError, UiResult, extract};
+pub(crate) use return_address::{ApplicationRequest, Destination, ReturnAddress, return_host, with_return_address};
 pub use routes::{Routes, ServerForm, SessionPolicy};
 
 /// Common imports for pages.
@@ -50,6 +53,7 @@ pub mod prelude {
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
+    pub(crate) use super::with_return_address;
     pub use super::{Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
     pub use crate::field;
 }

@@ -4,11 +4,14 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// The maximum length of a local URL, in bytes.
-const MAX_URL_LEN: usize = 2_000;
+/// The maximum length of a local URL, in bytes. It may contain a return address.
+const MAX_URL_LEN: usize = 8_000;
 
-/// The query parameters that pages read. Each page reads at most one.
-pub const QUERY_PARAMETERS: [&str; 4] = ["with", "factor", "client", "ticket"];
+/// The query parameter with the encrypted return address.
+pub const RETURN_PARAMETER: &str = "return";
+
+/// The query parameters that pages read.
+pub const QUERY_PARAMETERS: [&str; 5] = ["with", "factor", "client", "ticket", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
@@ -23,6 +26,8 @@ pub enum Page {
     /// A guided tour of all factor kinds.
     Walkthrough,
     SignIn,
+    /// A sign-out button that applications can link to.
+    SignOut,
     StepUp,
     Account,
     /// Converts an anonymous session into an account.
@@ -62,6 +67,7 @@ impl Page {
             Self::Overview => "/",
             Self::Walkthrough => "/try",
             Self::SignIn => "/sign-in",
+            Self::SignOut => "/sign-out",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
             Self::SaveVisit => "/account/keep",

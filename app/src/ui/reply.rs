@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::document::render_current;
 use super::flash::{FlashMessage, FlashRefusal, FormRefusal, Outcome};
 use super::path::Page;
+use super::return_address::with_return_address;
 use postern_core::engine::{InternalError, UseCaseError};
 
 /// The result of a page loader or a server function.
@@ -56,9 +57,10 @@ impl Reply {
             .header(header::CONTENT_TYPE, HeaderValue::from_static(media_type))
     }
 
-    /// Redirects with 303 See Other. A form that redirects to its own page clears the previous flash message.
+    /// Redirects with 303 See Other, passing on the return address. A form that redirects to its own page clears the
+    /// previous flash message.
     pub fn redirect(page: Page) -> Self {
-        Self { target: Some(page), ..Self::redirect_to(page.path()) }
+        Self { target: Some(page), ..Self::redirect_to(&with_return_address(page.path())) }
     }
 
     /// Redirects to a location that the caller has built or validated.

@@ -64,7 +64,8 @@ pub async fn layer(State(Https(https)): State<Https>, request: Request, next: Ne
     let mut response = next.run(request).await;
     add_common(response.headers_mut(), https, policy);
     // These forms redirect to the sign-in page only if they succeed.
-    if may_sign_out && response.headers().get(header::LOCATION).is_some_and(|next| next == Page::SignIn.path()) {
+    let location = response.headers().get(header::LOCATION).and_then(|location| location.to_str().ok());
+    if may_sign_out && location.and_then(|location| location.split('?').next()) == Some(Page::SignIn.path()) {
         response.headers_mut().extend([CLEAR_STORAGE]);
     }
     response

@@ -7,6 +7,7 @@ use axum::Extension;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use http::uri::PathAndQuery;
 use http::{StatusCode, header};
 use postern_app::api::{InternalErrorKind, Problem, REFERENCE, next_reference, set_retry_after};
 use postern_app::ui::{ErrorPage, Site, other_host};
@@ -38,15 +39,15 @@ pub async fn layer(
 ) -> Response {
     let start = Instant::now();
     let id = RequestId::next();
-    let (method, route, path) =
-        (method_label(request.method()), route_label(&request), request.uri().path().to_owned());
-    let format = ErrorFormat::for_path(&path);
+    let (method, route, uri) = (method_label(request.method()), route_label(&request), request.uri().clone());
+    let format = ErrorFormat::for_path(uri.path());
     request.extensions_mut().insert(format);
     // The span has the highest level, so that no filter drops it and every log line has the request id.
     let span = tracing::error_span!(target: "postern::http", "request", request_id = %id);
     let respond = async {
         let response = next.run(request).await;
-        let mut response = render_error(response, &site, &path, format);
+        let mut response =
+            render_error(response, &site, uri.path_and_query().map_or("/", PathAndQuery::as_str), format);
         set_retry_after(&mut response, site.now());
         response.headers_mut().insert(request_id::HEADER, id.header());
         let (status, duration_ms) = (response.status().as_u16(), milliseconds(start.elapsed()));
@@ -62,7 +63,7 @@ fn milliseconds(duration: Duration) -> f64 {
 }
 
 /// Renders an HTML error page or RFC 9457 problem document, unless the response is already rendered.
-fn render_error(response: Response, site: &Site, path: &str, format: ErrorFormat) -> Response {
+fn render_error(response: Response, site: &Site, target: &str, format: ErrorFormat) -> Response {
     let (status, page) = (response.status(), response.extensions().get::<ErrorPage>().cloned());
     let content_type = header_text(&response, header::CONTENT_TYPE).unwrap_or_default();
     let is_rendered = content_type.starts_with("text/html") || content_type.starts_with("application/");
@@ -72,7 +73,7 @@ fn render_error(response: Response, site: &Site, path: &str, format: ErrorFormat
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),
         ErrorFormat::Page if status == StatusCode::MISDIRECTED_REQUEST => other_host(site).into_response(),
-        ErrorFormat::Page => page.unwrap_or_else(|| error_page(&response)).reply(status, site, path).into_response(),
+        ErrorFormat::Page => page.unwrap_or_else(|| error_page(&response)).reply(status, site, target).into_response(),
     };
     for (name, value) in response.headers() {
         if !matches!(*name, header::CONTENT_TYPE | header::CONTENT_LENGTH | header::CONTENT_ENCODING) {

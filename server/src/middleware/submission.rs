@@ -10,7 +10,8 @@ use axum::body::{Body, HttpBody, to_bytes};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use http::{Method, StatusCode, header};
+use http::uri::PathAndQuery;
+use http::{Method, StatusCode, Uri, header};
 use postern_app::api::media_type;
 use postern_app::session::{
     Lease, MAX_OUTCOME_BYTES, Sessions, Submission, SubmissionState, SubmissionToken, Submitter,
@@ -40,13 +41,14 @@ pub async fn layer(State(submissions): State<Submissions>, request: Request, nex
         return next.run(request).await;
     }
     let uri = request.uri().clone();
-    let response = submissions.run_once(request, next, uri.path()).await;
+    let response = submissions.run_once(request, next, &uri).await;
     response.unwrap_or_else(|error| error_reply(&error, &submissions.site, uri.path()).into_response())
 }
 
 impl Submissions {
-    async fn run_once(&self, request: Request, next: Next, path: &str) -> Result<Response> {
-        let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, &self.site, path).into_response();
+    async fn run_once(&self, request: Request, next: Next, uri: &Uri) -> Result<Response> {
+        let (path, target) = (uri.path(), uri.path_and_query().map_or("/", PathAndQuery::as_str));
+        let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, &self.site, target).into_response();
         let (parts, body) = request.into_parts();
         let Ok(body) = to_bytes(body, MAX_FORM_BYTES).await else { return Ok(StatusCode::BAD_REQUEST.into_response()) };
         let submitter = match SubmissionToken::from_form(&body) {

@@ -176,7 +176,7 @@ impl Browser {
             let (_, field_value) = field.unwrap_or_else(|| panic!("the form of {action} has no field {name}"));
             (*value).clone_into(field_value);
         }
-        let request = self.request(Method::POST, action).form(&fields);
+        let request = self.request(Method::POST, &page.form_url(action).expect("the form")).form(&fields);
         self.send(self.with_browser_headers(request, &page.path)).await
     }
 

@@ -112,17 +112,28 @@ impl TestResponse {
     }
 
     pub fn has_form(&self, action: &str) -> bool {
-        self.attribute(&format!("form[action='{action}']"), "method").is_some()
+        self.attribute(&form_selector(action), "method").is_some()
+    }
+
+    /// Returns the URL of the form that posts to the path `action`, with its query.
+    pub fn form_url(&self, action: &str) -> Option<String> {
+        // The header has a sign-out form too, which has no query.
+        self.attributes(&form_selector(action), "action").into_iter().max_by_key(String::len)
     }
 
     /// Returns the default field values of the form that posts to `action`.
     #[track_caller]
     pub fn form(&self, action: &str) -> Vec<(String, String)> {
         let html = self.html();
-        let form = html.select(&select(&format!("form[method='post'][action='{action}']"))).next();
+        let form = html.select(&select(&form_selector(action))).next();
         let form = form.unwrap_or_else(|| panic!("no form posts to {action}: {}", self.text()));
         form.select(&select("[name]")).filter_map(field).collect()
     }
+}
+
+/// Selects the forms that post to a path, with or without a query.
+fn form_selector(action: &str) -> String {
+    format!("form[method='post'][action='{action}'], form[method='post'][action^='{action}?']")
 }
 
 fn select(selector: &str) -> Selector {

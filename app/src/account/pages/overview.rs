@@ -11,7 +11,7 @@ use crate::i18n::{SLOT, browser_name, event_source};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::NEW_RECOVERY_CODES;
 use crate::ui::prelude::*;
-use crate::ui::{cards, session_view};
+use crate::ui::{cards, return_host, session_view};
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
     AppPassword, BrowserName, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin,
@@ -94,8 +94,6 @@ async fn load_page() -> UiResult {
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
-    // A flash message means that sign-in or enrolment redirected here, so offer a link back to the application.
-    let application = if flash.is_some() { context.return_host().await? } else { None };
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
     let (catalog, HasApplications(has_applications)) = (catalog(), expect_context());
     let item = |record: &FactorRecord| FactorItem {
@@ -110,7 +108,7 @@ async fn load_page() -> UiResult {
         level: state.level.number(),
         created_at: account.created_at,
         flash: flash.unwrap_or_default(),
-        application,
+        application: return_host(),
         suspended: state.suspended().map(item).collect(),
         factors: state.enrolled().filter(|record| is_second_factor(record)).map(item).collect(),
         codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
@@ -323,7 +321,7 @@ fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCatalog
         let label = module.label();
         view! {
             <li>
-                <a class="way" href=page.path()>
+                <a class="way" href=with_return_address(page.path())>
                     <Door state=FactorCardState::Closed />
                     <span class="way-words">
                         <span class="way-name">{label.name}</span>

@@ -13,6 +13,7 @@ use crate::factors::email::cards::{AddressCard, AddressForm, AddressWording, Cod
 use crate::factors::email::{self, EmailCodes};
 use crate::i18n::{Message, SLOT};
 use crate::ui::prelude::*;
+use crate::ui::{Destination, ReturnAddress};
 
 const PAGE: Page = Page::Clients;
 
@@ -22,7 +23,6 @@ const FORM_SCOPE: &str = "clients";
 pub fn routes() -> Routes {
     email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
         .page(PAGE, load_page)
-        .form::<SignIn>(PAGE, &[])
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
 }
@@ -31,7 +31,10 @@ pub enum Stage {
     EnterAddress(AddressForm),
     EnterCode(SentCodeView),
     /// The email address belongs to an account, so the user must sign in.
-    SignIn(EmailAddress),
+    SignIn {
+        address: EmailAddress,
+        href: String,
+    },
     Keys(KeyList),
 }
 
@@ -64,15 +67,15 @@ async fn load_page() -> UiResult {
         let (keys, needs_gateway) = (clients.list_owned(&owner).await?, clients.check_gateway_key("").is_err());
         Stage::Keys(KeyList { owner, keys, is_account, needs_gateway })
     } else {
-        state.address()?.map_or_else(|| Stage::EnterAddress(AddressForm::default()), Stage::SignIn)
+        match state.address()? {
+            Some(address) => {
+                let href = ReturnAddress::new(&context.app, Destination::Page(PAGE))?.append_to(Page::SignIn.path());
+                Stage::SignIn { address, href }
+            }
+            None => Stage::EnterAddress(AddressForm::default()),
+        }
     };
     Ok(Reply::page(t!("clients-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
-}
-
-#[server(prefix = "/forms", endpoint = "clients/sign-in")]
-async fn sign_in() -> UiResult {
-    request()?.session.set_return_page(PAGE).await?;
-    Ok(Reply::redirect(Page::SignIn))
 }
 
 #[server(prefix = "/forms", endpoint = "clients/ask")]
@@ -132,10 +135,10 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
             }
             .into_any(),
         ),
-        Stage::SignIn(address) => (
+        Stage::SignIn { address, href } => (
             head(t!("clients-has-account-heading"), t!("clients-has-account", address = address.to_string()), None),
             view! {
-                <div class="actions"><ButtonForm action=SignIn::PATH label=t!("clients-sign-in") /><OtherAddress /></div>
+                <div class="actions"><ButtonLink href label=t!("clients-sign-in") /><OtherAddress /></div>
             }
             .into_any(),
         ),

@@ -75,7 +75,11 @@ pub fn samples(samples: &mut Samples) {
         ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), address_stage(no_flash())),
         ("sent", no_flash(), Stage::EnterCode(sent_code_view(next, None))),
         ("sent-wrong", no_flash(), Stage::EnterCode(sent_code_view(next, Some(Refusal::Wrong { next, hint: None })))),
-        ("has-account", no_flash(), Stage::SignIn(client(KEY).address)),
+        (
+            "has-account",
+            no_flash(),
+            Stage::SignIn { address: client(KEY).address, href: "/sign-in?return=x".to_owned() },
+        ),
         ("none", Outcome::AddressVerified.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
         ("some", no_flash(), full()),

@@ -67,7 +67,7 @@ pub fn CeremonyForm(
     view! {
         <form
             method="post"
-            action=action
+            action=with_return_address(&action)
             class="ceremony"
             novalidate=true
             hidden=true

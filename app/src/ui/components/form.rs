@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
 use crate::ui::form::{PageToken, TOKEN_FIELD};
+use crate::ui::with_return_address;
 
 /// The visual weight of a button.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -57,7 +58,7 @@ pub fn ButtonLink(
     #[prop(optional, into)]
     described: Option<String>,
 ) -> impl IntoView {
-    view! { <a class=kind.class() href=href aria-label=described>{label}</a> }
+    view! { <a class=kind.class() href=with_return_address(&href) aria-label=described>{label}</a> }
 }
 
 #[component]
@@ -72,6 +73,7 @@ pub fn PostForm(
     new_tab: bool,
     children: Children,
 ) -> impl IntoView {
+    let action = with_return_address(&action);
     view! {
         <form method="post" action=action class=class novalidate=true target=new_tab.then_some("_blank")>
             {once.then(submission_token)}

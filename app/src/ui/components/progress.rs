@@ -8,6 +8,7 @@ use super::text::embed;
 use super::time::{Countdown, TimeOfDay};
 use crate::i18n::SLOT;
 use crate::ui::path::{END_SESSION, Page, SIGN_OUT};
+use crate::ui::with_return_address;
 use postern_core::model::Timestamp;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
@@ -117,7 +118,7 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
         <li class=format!("door-card {}", state.class())>
             <Door state=state just_passed=just_passed />
             <div class="door-words">
-                <h2><a href=path>{label.name}</a></h2>
+                <h2><a href=with_return_address(path)>{label.name}</a></h2>
                 <p class="promise">{label.summary}</p>
                 <p class="state">{status}</p>
             </div>
@@ -157,7 +158,7 @@ fn Step(card: CardView, here: &'static str) -> impl IntoView {
         </span>
     };
     let current = (path == here).then_some("page");
-    view! { <li><a class="rail-door" href=path aria-current=current>{content}</a></li> }
+    view! { <li><a class="rail-door" href=with_return_address(path) aria-current=current>{content}</a></li> }
 }
 
 /// View model for the session summary.

@@ -40,7 +40,7 @@ fn target(url: &str) -> Target {
 /// Issues a forward auth cookie for the URL and returns its value.
 async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
     let state = session.app.portal.holders.load_visit_state(&session.visit).await.done();
-    match gate.issue_pass(&target(url), &state) {
+    match gate.issue_pass(&target(url), &Method::get(), &state) {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
     }
@@ -156,7 +156,7 @@ async fn account_without_a_required_second_factor_is_rejected() {
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    let result = gate(&app).issue_pass(&target(WIKI), &state);
+    let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state);
     assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }
 

@@ -91,6 +91,19 @@ pub async fn pass_email_step(app: &TestApp, browser: &mut Browser, address: &str
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 
+/// Like [`pass_email_step`], on a sign-in page that is already open.
+pub async fn pass_email_step_on(
+    app: &TestApp,
+    browser: &mut Browser,
+    page: &TestResponse,
+    address: &str,
+) -> TestResponse {
+    let before = codes_sent_to(app, address).len();
+    let page = browser.submit(page, forms::SEND, &[("address", address)]).await;
+    let code = wait_for_code(app, address, before).await;
+    browser.submit(&page, forms::CHECK, &[("code", &code)]).await
+}
+
 /// Returns a new browser signed in with only an email code, creating the account if necessary.
 pub async fn signed_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();

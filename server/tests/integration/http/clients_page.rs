@@ -14,7 +14,6 @@ pub mod forms {
     pub const SEND: &str = "/forms/clients/send";
     pub const CHECK: &str = "/forms/clients/check";
     pub const SWITCH_EMAIL: &str = "/forms/clients/another";
-    pub const SIGN_IN: &str = "/forms/clients/sign-in";
     pub const REQUEST_KEY: &str = "/forms/clients/ask";
     pub const ACTIVATE: &str = "/forms/clients/activate";
     pub const SAVED: &str = "/forms/clients/saved";
@@ -252,7 +251,7 @@ on_each_store! {
             assert_eq!(response.location().as_deref(), Some("/clients"), "{form}");
         }
         assert_eq!(keys_sent_to(&app, ADA).len(), 1);
-        let page = outsider.submit(&page, forms::SIGN_IN, &[]).await;
+        let page = outsider.open(&page.attribute("main a[href^='/sign-in']", "href").expect("a link")).await;
         page.page(200, "Sign in");
         app.advance(31);
         let before = codes_sent_to(&app, ADA).len();

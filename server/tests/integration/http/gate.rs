@@ -8,7 +8,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::process::MASTER_KEY;
 
-use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step, pending_sign_in, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step_on, pending_sign_in, signed_in};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{enrol_totp, verify_address, visitor};
 
@@ -20,6 +20,13 @@ const RULES: &str = r#"
 hosts = "wiki.example.org"
 paths = "/public"
 allow = "public"
+
+[[rule]]
+hosts = "wiki.example.org"
+paths = "/settings"
+methods = "POST"
+level = 2
+fresh = "10m"
 
 [[rule]]
 hosts = "wiki.example.org"
@@ -42,6 +49,11 @@ level = 1
 hosts = "books.example.org"
 level = 1
 who = "grace.hopper@example.org"
+
+[[rule]]
+hosts = "hr.example.org"
+level = 1
+who = ["group:payroll", "grace.hopper@example.org"]
 "#;
 
 /// The headers that a proxy sends: `X-Forwarded-*` or `X-Original-*`.
@@ -119,7 +131,7 @@ pub fn portal_path(response: &TestResponse) -> String {
 }
 
 #[track_caller]
-fn assert_returns_to(page: &TestResponse, address: &str) {
+pub fn assert_returns_to(page: &TestResponse, address: &str) {
     page.page(200, "You are signed in");
     assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     let refresh = page.attribute("meta[http-equiv=refresh]", "content");
@@ -141,19 +153,19 @@ on_each_store! {
         // After sign-up, the user lands on the account page, which links to the protected application.
         let mut browser = app.browser();
         let redirect = navigate(&app, &browser, address).await;
-        browser.open(&portal_path(&redirect)).await;
-        let page = pass_email_step(&app, &mut browser, ADA).await;
+        let page = browser.open(&portal_path(&redirect)).await;
+        let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
         page.page(200, "Your account");
-        assert_eq!(page.attributes("main a[href='/gate']", "href").len(), 1);
-        assert_returns_to(&browser.open("/gate").await, address);
-        assert!(browser.open("/account").await.attributes("main a[href='/gate']", "href").is_empty());
+        let [link] = page.attributes("main a[href^='/gate']", "href").try_into().expect("one link");
+        assert_returns_to(&browser.open(&link).await, address);
+        assert!(browser.open("/account").await.attributes("main a[href^='/gate']", "href").is_empty());
 
         let mut browser = app.browser();
         let redirect = navigate(&app, &browser, address).await;
         let page = browser.open(&portal_path(&redirect)).await;
         assert!(page.has_form(forms::SEND), "{}", page.text());
         app.advance(60);
-        let page = pass_email_step(&app, &mut browser, ADA).await;
+        let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
         assert_returns_to(&page, address);
         let [cookie] = page.cookies().try_into().expect("one cookie");
         assert!(cookie.starts_with(&format!("{GATE_COOKIE}=")), "{cookie}");
@@ -183,7 +195,8 @@ on_each_store! {
         let redirect = navigate(&app, &owner.browser, root_url).await;
         let page = owner.browser.open(&portal_path(&redirect)).await;
         page.page(403, "root.example.org needs a security key");
-        assert_eq!(page.attribute("main a", "href").as_deref(), Some("https://door.example.org/security-keys"));
+        let link = page.attribute("main a", "href").expect("a link");
+        assert!(link.starts_with("https://door.example.org/security-keys?return="), "{link}");
 
         let mut browser = owner.sign_in_again(&app, ADA).await;
         add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
@@ -199,8 +212,9 @@ on_each_store! {
         assert_allowed(&navigate(&app, &browser, code_url).await, ADA, "2");
         app.advance(601);
         let redirect = navigate(&app, &browser, code_url).await;
-        browser.open(&portal_path(&redirect)).await.page(200, "Confirm it");
-        let page = browser.open("/step-up?with=totp").await;
+        let page = browser.open(&portal_path(&redirect)).await;
+        page.page(200, "Confirm it");
+        let page = browser.open(&page.attribute("a[href^='/step-up?with=totp']", "href").expect("a link")).await;
         let digits = owner.next_code(&app);
         let page = browser.submit(&page, forms::STEP_UP, &[("code", &digits)]).await;
         assert_returns_to(&page, code_url);
@@ -280,7 +294,7 @@ async fn expired_session_is_replaced_before_sign_in() {
     let redirect = navigate(&app, &browser, address).await;
     let page = browser.open(&portal_path(&redirect)).await;
     assert!(page.has_form(forms::SEND), "{}", page.text());
-    assert_returns_to(&pass_email_step(&app, &mut browser, ADA).await, address);
+    assert_returns_to(&pass_email_step_on(&app, &mut browser, &page, ADA).await, address);
     app.advance(3_601);
     browser.open(&portal_path(&redirect)).await.page(410, "Open the application again");
 }
@@ -300,7 +314,8 @@ async fn unauthenticated_api_client_gets_401_and_browser_gets_sign_in_location()
             with_method("GET").header("accept", "application/json"),
             with_method("GET").header("accept", "text/html").header("x-requested-with", "XMLHttpRequest"),
             with_method("GET").header("accept", "text/html").header("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ=="),
-            with_method("POST").header("accept", "text/html"),
+            with_method("POST").header("accept", "text/html").header("sec-fetch-mode", "cors"),
+            with_method("PUT").header("accept", "text/html"),
             with_method("HEAD").header("accept", "text/html"),
         ] {
             let response = send(request).await;
@@ -365,9 +380,10 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
             "You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).",
         ),
     ] {
-        let redirect = navigate(&app, &cookieless, address).await;
-        app.advance(1);
-        assert_returns_to(&browser.open(&portal_path(&redirect)).await, address);
+        for _ in 0..5 {
+            let redirect = navigate(&app, &cookieless, address).await;
+            assert_returns_to(&browser.open(&portal_path(&redirect)).await, address);
+        }
         if !keeps_cookie {
             browser.cookies.remove(GATE_COOKIE);
         }
@@ -377,14 +393,6 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         assert!(page.text().contains(message) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
         assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     }
-    // Two tabs opened before the cookie was set do not count as a redirect loop.
-    let tabs = [
-        navigate(&app, &cookieless, "https://wiki.example.org/1").await,
-        navigate(&app, &cookieless, "https://wiki.example.org/2").await,
-    ];
-    app.advance(1);
-    assert_returns_to(&browser.open(&portal_path(&tabs[0])).await, "https://wiki.example.org/1");
-    assert_returns_to(&browser.open(&portal_path(&tabs[1])).await, "https://wiki.example.org/2");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -132,7 +132,7 @@ async fn basic_auth_challenge_is_sent_only_to_non_browsers() {
         for request in [
             request("GET").header("sec-fetch-site", "same-origin"),
             request("GET").header("x-requested-with", "XMLHttpRequest"),
-            request("POST").header("accept", "text/html"),
+            request("PUT").header("accept", "text/html"),
             request("GET").header("cookie", "__Secure-postern-gate=expired"),
         ] {
             let response = send(request).await;

@@ -46,7 +46,7 @@ on_each_store! {
             for (code, cookie, next) in [
                 (first, start, start_page),
                 (expired, start, start_page),
-                (code().await, "other=1", start_page),
+                (code().await, "other=1", address),
                 (wrong_host, start, "https://wiki.example.org/"),
             ] {
                 let (location, cookie, response) = check_auth(&code, cookie).await;

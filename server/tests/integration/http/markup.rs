@@ -43,7 +43,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 14] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 16] = [
+const BUTTON_ONLY_FORMS: [&str; 15] = [
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
@@ -56,7 +56,6 @@ const BUTTON_ONLY_FORMS: [&str; 16] = [
     "/forms/step-up/email/send",
     "/forms/sign-in/resend",
     "/forms/account/address/resend",
-    "/forms/clients/sign-in",
     "/forms/clients/resend",
     "/forms/clients/disable/resend",
     "/forms/clients/disable/send",

@@ -39,6 +39,7 @@ mod gate;
 mod gate_app_passwords;
 mod gate_domains;
 mod gate_headers;
+mod gate_return;
 mod guard;
 mod headers;
 mod helpers;

@@ -13,7 +13,7 @@ use crate::http::helpers::{enrol_totp, visitor};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 15] = [
+const INFALLIBLE_FORMS: [&str; 14] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
@@ -21,7 +21,6 @@ const INFALLIBLE_FORMS: [&str; 15] = [
     "/forms/account/export",
     "/forms/account/remove-app-password",
     "/forms/clients/another",
-    "/forms/clients/sign-in",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
     "/forms/session/end",

@@ -297,6 +297,22 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
     assert!(api.status == 401 && api.raw_text.contains("urn:postern:sign-in-needed"), "{api:?}");
     let (mut browser, gate_cookie) = sign_in(app, proxy).await;
 
+    // A form gets a page that leads back to where it was. A script gets a problem document, even if it accepts HTML.
+    let page = format!("http://wiki.example.org:{}/edit?q={}", proxy.address.port(), "x".repeat(3_990));
+    let form = proxy
+        .send("POST /save", &[ACCEPT_HTML, "Sec-Fetch-Site: same-origin", &format!("Referer: {page}")], "a=b")
+        .await;
+    assert!(form.status == 401 && form.raw_text.contains("reload this page"), "{form:?}");
+    let link = form.raw_text.split("href=\"https://mfa.example.org").nth(1).and_then(|rest| rest.split('"').next());
+    assert_eq!(browser.open(link.expect("a link")).await.attribute("main a", "href").as_ref(), Some(&page));
+    let script = proxy.send("GET /data", &[ACCEPT_HTML, "Sec-Fetch-Mode: cors"], "").await;
+    assert!(script.status == 401 && script.raw_text.contains("urn:postern:sign-in-needed"), "{script:?}");
+    let path = &page[page.find("/edit").expect("a path")..];
+    let (location, _) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML], "").await.redirect_and_cookie();
+    let returned = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
+    assert_eq!(returned.attribute("main a", "href"), Some(page));
+    assert_eq!(proxy.send("GET /public/search?q=m\u{fc}ller", &[], "").await.status, 200);
+
     // Without a session, only public paths reach the application.
     let public = proxy.send("GET /public/x", &SPOOFED_IDENTITY, "").await;
     assert!(public.status == 200, "{public:?}");

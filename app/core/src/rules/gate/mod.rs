@@ -123,6 +123,11 @@ impl Method {
         Self("GET".to_owned())
     }
 
+    /// Returns the `POST` method.
+    pub fn post() -> Self {
+        Self("POST".to_owned())
+    }
+
     /// Parses a method of 1 to 32 capital letters and dashes.
     ///
     /// # Errors

@@ -1,0 +1,119 @@
+//! The return address: where a browser tab continues after a sign-in, step-up or enrolment.
+//!
+//! All tabs share one session, so the address travels in the URL instead, as the query parameter `return`. Forms,
+//! button links and redirects pass it on. It is encrypted, so it can only name a destination that the portal has chosen.
+
+use data_encoding::BASE64URL_NOPAD;
+use leptos::prelude::{provide_context, use_context};
+use postern_core::engine::InternalError;
+use postern_core::port::Key;
+use postern_core::rules::gate::Target;
+use serde::{Deserialize, Serialize};
+
+use super::context::Site;
+use super::path::{Page, RETURN_PARAMETER};
+
+/// The script that passes the URL fragment along with the return address. Servers never see fragments.
+pub(super) const FRAGMENT_SCRIPT: &str = "return-address.js";
+
+#[derive(Clone, Serialize, Deserialize)]
+pub enum Destination {
+    Page(Page),
+    /// An application behind the gate, reached through [`Page::Gate`].
+    Application(ApplicationRequest),
+}
+
+/// A request that the gate has interrupted.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ApplicationRequest {
+    /// The URL to return to.
+    pub url: String,
+    /// The URL to which the page at `url` posted a form. If set, its access rule applies instead.
+    pub form_action: Option<String>,
+    /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
+    pub nonce: Option<String>,
+}
+
+/// A destination and its encrypted form.
+#[derive(Clone)]
+pub struct ReturnAddress {
+    pub destination: Destination,
+    token: String,
+}
+
+impl ReturnAddress {
+    /// Encrypts a destination. Fails if it exceeds the size limit for its kind of record.
+    pub fn new(site: &Site, destination: Destination) -> Result<Self, InternalError> {
+        let token = BASE64URL_NOPAD.encode(&site.records().seal(&key(), &destination)?);
+        Ok(Self { destination, token })
+    }
+
+    /// Reads the address from a query string. An invalid one is ignored.
+    pub(super) fn from_query(site: &Site, query: &str) -> Option<Self> {
+        let (_, token) = url::form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == RETURN_PARAMETER)?;
+        let destination = site.records().open(&key(), &BASE64URL_NOPAD.decode(token.as_bytes()).ok()?).ok()?;
+        Some(Self { destination, token: token.into_owned() })
+    }
+
+    /// Returns the address of the current request.
+    pub fn current() -> Option<Self> {
+        use_context()
+    }
+
+    /// Makes this the address that the current request passes on.
+    pub fn set_current(self) {
+        provide_context(self);
+    }
+
+    /// Returns the portal page to continue on.
+    pub const fn page(&self) -> Page {
+        match self.destination {
+            Destination::Page(page) => page,
+            Destination::Application(_) => Page::Gate,
+        }
+    }
+
+    /// Appends the address to a URL, unless the URL is external or is the destination.
+    pub fn append_to(&self, url: &str) -> String {
+        if !url.starts_with('/') || matches!(self.destination, Destination::Page(page) if page.path() == url) {
+            return url.to_owned();
+        }
+        let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+        let separator = if url.contains('?') { '&' } else { '?' };
+        format!("{url}{separator}{RETURN_PARAMETER}={}{fragment}", self.token)
+    }
+}
+
+/// Appends the current request's return address, if any, to a local URL.
+pub fn with_return_address(url: &str) -> String {
+    ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
+}
+
+/// Returns the host of the application that the current request returns to, if any.
+pub fn return_host() -> Option<String> {
+    let Destination::Application(request) = ReturnAddress::current()?.destination else { return None };
+    Some(request.url.parse::<Target>().ok()?.host().to_owned())
+}
+
+fn key() -> Key {
+    Key::new("ui", "return-address")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn address_is_appended_only_to_local_urls_other_than_its_destination() {
+        let address = ReturnAddress { destination: Destination::Page(Page::Clients), token: "x".to_owned() };
+        for (url, expected) in [
+            ("/sign-in", "/sign-in?return=x"),
+            ("/sign-in?with=totp", "/sign-in?with=totp&return=x"),
+            ("/account#codes", "/account?return=x#codes"),
+            ("/clients", "/clients"),
+            ("otpauth://totp/a?secret=b", "otpauth://totp/a?secret=b"),
+        ] {
+            assert_eq!(address.append_to(url), expected);
+        }
+    }
+}
