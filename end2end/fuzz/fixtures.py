@@ -23,8 +23,7 @@ ADMIN = {"Authorization": "Basic " + base64.b64encode(b"admin:correct horse").de
 # The gate refuses requests to the public host of the portal.
 GATE_HOST = {"Host": "127.0.0.1"}
 SHOP = "https://shop.example"
-RELYING_PARTY = {"x-mfa-RPID": "shop.example", "x-mfa-RPOrigin": SHOP}
-NAMES = {"x-mfa-RPDisplayName": "Shop", "x-mfa-Username": "ada", "x-mfa-UserDisplayName": "Ada"}
+RELYING_PARTY = {"rpId": "shop.example", "rpOrigin": SHOP}
 
 serial = itertools.count(1)
 inboxes: dict[str, queue.Queue[str]] = {}
@@ -207,29 +206,35 @@ def totp_user():
 
 @fixture("POST /mfa/webauthn/register")
 def relying_party():
-    return Fixture(headers=RELYING_PARTY)
+    return Fixture(body=RELYING_PARTY | {"username": "José"})
 
 
 @fixture("PUT /mfa/webauthn/register")
 def webauthn_registration(key=None):
-    user = call("POST", "/mfa/webauthn/register", headers=client() | NAMES | RELYING_PARTY)
-    body = (key or Authenticator(SHOP)).create(user["publicKey"])
-    return Fixture(headers=NAMES | RELYING_PARTY | {"x-mfa-UserUUID": user["uuid"]}, body=body)
+    user = call("POST", "/mfa/webauthn/register", relying_party().body, headers=client())
+    credential = (key or Authenticator(SHOP)).create(user["publicKey"])
+    return Fixture(body=RELYING_PARTY | {"userUuid": user["uuid"], "credential": credential})
 
 
-@fixture("POST /mfa/webauthn/login", "DELETE /mfa/webauthn/user", "DELETE /mfa/webauthn/credential/{key_handle_hash}")
+@fixture("GET /mfa/webauthn/credentials", "DELETE /mfa/webauthn/credential/{key_handle_hash}")
+@fixture("DELETE /mfa/webauthn/user")
 def webauthn_user(key=None):
-    registration = webauthn_registration(key)
-    registered = call("PUT", "/mfa/webauthn/register", registration.body, headers=client() | registration.headers)
-    return Fixture(path=registered, headers=registration.headers)
+    body = webauthn_registration(key).body
+    registered = call("PUT", "/mfa/webauthn/register", body, headers=client())
+    return Fixture(path=registered, headers={"x-mfa-UserUUID": body["userUuid"]})
+
+
+@fixture("POST /mfa/webauthn/login")
+def webauthn_login(key=None):
+    return Fixture(body=RELYING_PARTY | {"userUuid": webauthn_user(key).headers["x-mfa-UserUUID"]})
 
 
 @fixture("PUT /mfa/webauthn/login")
 def webauthn_assertion():
     key = Authenticator(SHOP)
-    headers = webauthn_user(key).headers
-    options = call("POST", "/mfa/webauthn/login", headers=client() | headers)["publicKey"]
-    return Fixture(headers=headers, body=key.get(options))
+    body = webauthn_login(key).body
+    options = call("POST", "/mfa/webauthn/login", body, headers=client())["publicKey"]
+    return Fixture(body=body | {"credential": key.get(options)})
 
 
 @fixture("PUT /mfa/u2f/{uuid}")

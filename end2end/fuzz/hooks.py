@@ -18,6 +18,8 @@ RESOURCE = (ParameterLocation.PATH, ParameterLocation.HEADER)
 EVERYTHING = (*RESOURCE, ParameterLocation.BODY)
 ROTATION = (EVERYTHING, EVERYTHING, RESOURCE, (), RESOURCE, RESOURCE)
 
+CEREMONY_PATHS = ("/api/v1/mfa/webauthn/register", "/api/v1/mfa/webauthn/login")
+
 SESSION_COOKIE = next(iter(fixtures.new_session()))
 SESSION_PLACEHOLDER = "set-before-call"
 
@@ -71,6 +73,10 @@ def before_call(context, case, kwargs):
         case.cookies[SESSION_COOKIE] = (cookies or shared_session())[SESSION_COOKIE]
     if case.meta.generation.mode.is_positive and isinstance(case.body, dict):
         reconcile_quorum_body(case.path, case.body)
+    if case.path in CEREMONY_PATHS and not case.meta.is_negative_at(ParameterLocation.HEADER):
+        # Parameters in headers would make the portal ignore the generated body.
+        for parameter in case.operation.definition.raw["parameters"]:
+            case.headers.pop(parameter["name"], None)
     case.headers.update(fixtures.new_network())
 
 

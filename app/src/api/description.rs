@@ -62,7 +62,10 @@ impl Description {
             .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
             .security_scheme(
                 "apiKey",
-                header_scheme("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."),
+                header_scheme(
+                    "x-mfa-apikey",
+                    "The API key, from the email or from `postern clients create`: 40 hexadecimal digits.",
+                ),
             )
             .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET_DESCRIPTION))
             .security_scheme("gateway", header_scheme("x-api-key", GATEWAY_KEY_DESCRIPTION));

@@ -218,6 +218,11 @@ impl Problem {
         Self::new(kind::MALFORMED, format!("{detail}{at}."))
     }
 
+    /// Returns the problem for a member or header with an unacceptable value. `expected` completes "`name` must be".
+    pub fn invalid(name: &str, expected: impl Display) -> Self {
+        Self::new(kind::BAD_SETTING, format!("{name} must be {expected}."))
+    }
+
     pub fn invalid_json(error: &serde_json::Error) -> Self {
         let detail = format!("The body is not valid JSON (line {}, column {}).", error.line(), error.column());
         Self::new(kind::MALFORMED, detail)
@@ -275,7 +280,7 @@ impl ToProblem for Refusal {
             Self::Missing => kind::MISSING.into(),
             Self::NotACode => new(kind::NOT_A_CODE, "A code has 6 or 8 digits."),
             Self::NotAnAddress(error) => new(kind::NOT_AN_ADDRESS, &error.to_string()),
-            Self::BadSetting(field) => new(kind::BAD_SETTING, &format!("{field} is out of range.")),
+            Self::BadSetting(field) => Problem::invalid(field, expected_value(field)),
             // Browser session routes return 200 with `status: false` instead.
             Self::Wrong { .. } | Self::Replayed { .. } => kind::WRONG.into(),
             Self::Throttled { until } => wait(kind::THROTTLED, until, "Too many failed attempts in a row."),
@@ -335,6 +340,20 @@ impl ToProblem for Refusal {
             | Self::NotConfirmed
             | Self::TooManyAppPasswords => kind::NOT_POSSIBLE.into(),
         }
+    }
+}
+
+/// Describes the valid values of a field that a use case rejects with [`Refusal::BadSetting`].
+fn expected_value(field: &str) -> &'static str {
+    match field {
+        "algorithm" => "SHA1, SHA256 or SHA512",
+        "digits" => "6 or 8",
+        "interval" | "period" => "30 to 60 seconds",
+        "initial_count" => "less than 2^63",
+        "resync_threshold" => "5 to 10",
+        "issuer" | "label" | "account" => "1 to 128 characters long, without colons or control characters",
+        "name" => "1 to 40 characters long, without control characters",
+        _ => "one of the values in the API reference",
     }
 }
 

@@ -45,8 +45,8 @@ kinds! {
     NOT_A_CODE: BAD_REQUEST "not-a-code" "Invalid code format"
         "A code has 6 or 8 digits. White space, dashes and invisible characters are ignored. This does not count as an attempt.";
     NOT_AN_ADDRESS: BAD_REQUEST "not-an-address" "Invalid email address" "The email address is not valid.";
-    BAD_SETTING: BAD_REQUEST "bad-setting" "Value out of range"
-        "A member or header is out of range, or a required header is missing. `detail` names it.";
+    BAD_SETTING: BAD_REQUEST "bad-setting" "Invalid value"
+        "A member or header has an invalid value, or a required header is missing. `detail` says what is expected.";
     NOT_A_SECRET: BAD_REQUEST "not-a-secret" "Invalid TOTP secret"
         "The secret is neither a base32 key nor an `otpauth://totp/` link that can be split. `detail` gives the reason.";
     NOT_A_RECIPIENT: BAD_REQUEST "not-a-recipient" "Invalid age key"

@@ -42,9 +42,11 @@ pub const ALL: &[(&str, &str)] = &[
     ),
     (
         CLIENT_KEYS,
-        "Security keys and passkeys (WebAuthn Level 3) for the users of a client, for any relying party. The `x-mfa-` headers \
-         name the relying party and the user. The client requests options here, passes them to the browser on its own page, \
-         and sends back the response of the browser.",
+        "Security keys and passkeys (WebAuthn Level 3) for the users of a client, for any relying party. The client requests \
+         options here, passes them to the browser on its own page, and sends back the response of the browser.\n\n\
+         Name the relying party and the user in the JSON body. Clients of serverless-mfa-api can use `x-mfa-` headers instead, \
+         encoded as UTF-8. A request with any of these headers must have `RPDisplayName`, `RPID`, `RPOrigin`, `Username`, \
+         `UserDisplayName` and, except to begin a registration, `UserUUID`. No parameter is then read from its body.",
     ),
     (
         U2F,

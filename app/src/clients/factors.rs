@@ -11,7 +11,7 @@ use postern_core::factor::security_key::{
 };
 use postern_core::factor::{Submission, totp};
 use postern_core::model::Refusal::{BadAssertion, BadRegistration};
-use postern_core::model::{Code, FactorRecord, Holder, KeyResponseError, NextAttempt, Refusal, SubjectId};
+use postern_core::model::{Code, FactorRecord, Holder, KeyResponseError, NextAttempt, Refusal, SubjectId, Timestamp};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::{engine, metrics};
@@ -55,6 +55,14 @@ impl CredentialId {
     pub fn hash(&self) -> String {
         BASE64URL_NOPAD.encode(&Sha256::digest(&self.0))
     }
+}
+
+/// A user's security key, with its history.
+#[derive(Debug)]
+pub struct RegisteredKey {
+    pub key: State,
+    pub added_at: Timestamp,
+    pub last_used_at: Option<Timestamp>,
 }
 
 impl Caller {
@@ -205,15 +213,20 @@ impl Caller {
     /// # Errors
     ///
     /// `TooManyChallenges`, or `NotEnrolled` if the user has no key for the relying party.
-    pub async fn begin_login(&self, params: &CeremonyParams, id: &SubjectId) -> Result<RequestChallengeResponse> {
+    pub async fn begin_login(
+        &self,
+        rp: &RelyingParty,
+        id: &SubjectId,
+        user_verification: Preference,
+    ) -> Result<RequestChallengeResponse> {
         let user = self.user(SecurityKeys, id).await?;
         let mut keys = user.security_keys().await?;
-        keys.retain(|key| is_usable_for(key, &params.rp));
+        keys.retain(|key| is_usable_for(key, rp));
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
-        let (state, mut options) = AuthenticationCeremony::begin(params.rp.clone(), &keys)?;
-        if params.user_verification == Preference::Discouraged {
+        let (state, mut options) = AuthenticationCeremony::begin(rp.clone(), &keys)?;
+        if user_verification == Preference::Discouraged {
             security_key::discourage_user_verification(&mut options);
         }
         let slot = (user.key.slot(), CeremonyKind::Authentication);
@@ -247,6 +260,20 @@ impl Caller {
             Ok(CredentialId(assertion.credential_id))
         };
         self.record_attempt(SecurityKeys, attempt.await).await
+    }
+
+    /// Returns a user's WebAuthn and U2F keys for all relying parties, oldest first.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if there is no such user.
+    pub async fn list_keys(&self, id: &SubjectId) -> Result<Vec<RegisteredKey>> {
+        let user = self.user(SecurityKeys, id).await?;
+        let holder = user.load(&mut user.update()).await?;
+        let read = |&FactorRecord { ref state, added_at, last_used_at, .. }: &FactorRecord| {
+            State::read(state).map(|key| RegisteredKey { key, added_at, last_used_at })
+        };
+        Ok(holder.factors.iter().map(read).collect::<Result<_, _>>()?)
     }
 
     /// Deletes a user and all their security keys.

@@ -14,7 +14,7 @@ mod service;
 mod user;
 
 pub use error::{ClientRefusal, Result, UseCaseError};
-pub use factors::{CeremonyParams, CredentialId, Preference, TotpEnrolment};
+pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};

@@ -295,7 +295,7 @@ impl ToProblem for VaultRefusal {
                     InvalidText::Totps => "totps",
                     InvalidText::Name => "name",
                 };
-                Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or out of range: {text}."))
+                Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or invalid: {text}."))
             }
             Self::NoVault => Problem::from_error(problem_kind::NO_VAULT, self),
             Self::EntryGone => Problem::from_error(problem_kind::ENTRY_GONE, self),

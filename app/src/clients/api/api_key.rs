@@ -4,7 +4,7 @@
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::request::Parts;
-use postern_core::model::{ClientOptions, Network, Refusal};
+use postern_core::model::{ClientOptions, Network};
 use serde_json::json;
 use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 
@@ -368,12 +368,11 @@ async fn change_options(
     caller: Caller,
     Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
 ) -> ApiResult<Json<Options>> {
-    let invalid = |name: &str| Refusal::BadSetting(name.to_owned());
     if throttled_status.is_some_and(|status| !matches!(status, 401 | 429)) {
-        return Err(invalid("throttledStatus").into());
+        return Err(Problem::invalid("throttledStatus", "401 or 429"));
     }
     if enrolment_hours.is_some_and(|hours| !(24..=168).contains(&hours)) {
-        return Err(invalid("enrolmentHours").into());
+        return Err(Problem::invalid("enrolmentHours", "24 to 168"));
     }
     let change = |options: &mut ClientOptions| {
         options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);

@@ -6,6 +6,7 @@ mod shared;
 mod totp;
 mod u2f;
 mod webauthn;
+mod webauthn_params;
 
 use utoipa_axum::router::OpenApiRouter;
 

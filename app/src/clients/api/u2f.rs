@@ -66,7 +66,7 @@ struct RegisterRequest {
     ),
 )]
 async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
-    let app_id: AppId = app_id.parse().map_err(|_| Refusal::BadSetting("appId".to_owned()))?;
+    let app_id = app_id.parse::<AppId>().map_err(|error| Problem::from_error(problem_kind::BAD_SETTING, &error))?;
     let (id, ceremony) = caller.begin_u2f(app_id).await?;
     let challenge = RegisterRequest {
         version: VERSION,

@@ -1,7 +1,7 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
 use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
-use postern_core::model::{Refusal, Visit};
+use postern_core::model::Visit;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use super::service::{KeyAdded, SecurityKeys, parse_id};
@@ -257,7 +257,11 @@ struct StoreVaultId {
     )]
     credential_id: Bytes,
     /// The encrypted ID of the vault: 64 bytes as unpadded base64url.
-    #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
+    #[schema(
+        value_type = String,
+        pattern = "^[A-Za-z0-9_-]{85}[AQgw]$",
+        example = "wqDaFqL6-UMfw2LBAMqau_8MEALTs67OZwIxP1GywMxHkHwZMrXk4-006FTjWga2JXeNqA5WCX8yOGA_a2JeiA"
+    )]
     wrapped_vault_id: Bytes,
 }
 
@@ -282,7 +286,7 @@ async fn store_vault_id(
     Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();
-    let wrapped = wrapped.map_err(|_| Refusal::BadSetting("wrapped_vault_id".to_owned()))?;
+    let wrapped = wrapped.map_err(|_| Problem::invalid("wrapped_vault_id", "64 bytes long"))?;
     keys.store_vault_id(&visit, &credential_id.0, wrapped).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -128,7 +128,13 @@ struct CreateDrill {
     threshold: u64,
     /// One entry per custodian: the public key from `POST /shares`, optionally followed by a space and a name of up to
     /// 60 characters. In a form, repeat the field.
-    #[schema(value_type = Vec<DrillMember>, min_items = 2, max_items = 255)]
+    #[schema(
+        value_type = Vec<DrillMember>, min_items = 2, max_items = 255,
+        example = json!([
+            "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo Ada",
+            "PUAXw-hDiVqStwqnTRt-vJyYLM8uxJaMwM1V8Sr0Zgw Bob"
+        ])
+    )]
     custodians: Vec<String>,
 }
 

@@ -162,7 +162,7 @@ impl ApiClient {
     }
 
     pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Result<Value> {
-        let options = self.caller().await.begin_login(&user(origin), id).await?;
+        let options = self.caller().await.begin_login(&user(origin).rp, id, Preference::Preferred).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 

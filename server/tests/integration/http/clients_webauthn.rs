@@ -1,8 +1,9 @@
-//! `/api/v1/mfa/webauthn`: WebAuthn with the relying party specified in request headers.
+//! `/api/v1/mfa/webauthn`: WebAuthn with the relying party specified in the body or in request headers.
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::testing::Authenticator;
 use reqwest::Method;
+use reqwest::header::HeaderValue;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use testkit::app::TestApp;
@@ -14,6 +15,7 @@ use crate::http::clients::{service, service_for};
 
 const REGISTER: &str = "/webauthn/register";
 const LOGIN: &str = "/webauthn/login";
+const CREDENTIALS: &str = "/webauthn/credentials";
 const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
 
 pub async fn begin(service: &mut Service, route: &str, origin: &str, user: Option<&str>) -> TestResponse {
@@ -139,6 +141,78 @@ on_each_store! {
         request_headers.extend([("x-mfa-RPIcon", "https://shop.example/i.png".to_owned()), ("X-MFA-UserIcon", "x".repeat(2000))]);
         let creation_options = service.call_with_headers(Method::POST, REGISTER, Value::Null, &request_headers).await.expect(200);
         assert_eq!(creation_options["publicKey"]["user"]["name"], "Bäh \u{1f511}");
+    }
+
+    async fn header_errors_say_what_is_wrong(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        for (username, expected) in [
+            (None, "The header x-mfa-Username is missing or empty."),
+            (Some(b"Jos\xe9".as_slice()), "x-mfa-Username must be encoded as UTF-8."),
+            (Some(b"a\tb".as_slice()), "x-mfa-Username must be free of control characters"),
+            (Some([b'a'; 256].as_slice()), "x-mfa-Username must be 1 to 255 characters long."),
+        ] {
+            let mut request = service.http.request(Method::POST, "/api/v1/mfa/webauthn/register");
+            let credentials = [("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())];
+            for (name, value) in headers(SHOP, None).into_iter().chain(credentials).filter(|(name, _)| *name != "x-mfa-Username") {
+                request = request.header(name, value);
+            }
+            if let Some(username) = username {
+                request = request.header("x-mfa-Username", HeaderValue::from_bytes(username).expect("a value"));
+            }
+            let problem = service.http.send(request).await.problem(400, "bad-setting");
+            assert!(problem["detail"].as_str().expect("text").starts_with(expected), "{problem}");
+        }
+    }
+
+    async fn ceremonies_accept_parameters_in_json_body(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key = Authenticator::new(1);
+        let mut body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "username": "José 李", "residentKey": "discouraged" });
+        let options = service.post(REGISTER, body.clone()).await.expect(200);
+        let public_key = &options["publicKey"];
+        assert_eq!([&public_key["user"]["name"], &public_key["user"]["displayName"]], ["José 李"; 2]);
+        assert_eq!(public_key["rp"], json!({ "id": "shop.example", "name": "shop.example" }));
+        assert_eq!(public_key["authenticatorSelection"]["residentKey"], "discouraged");
+        body["userUuid"] = options["uuid"].clone();
+        body["credential"] = key.create(&options, SHOP, |_| {});
+        service.put(REGISTER, body.clone()).await.expect(200);
+        let options = service.post(LOGIN, body.clone()).await.expect(200);
+        body["credential"] = key.get(&options, SHOP, |_| {});
+        assert_eq!(service.put(LOGIN, body.clone()).await.expect(200)["key_handle_hash"], key_handle_hash(&key));
+
+        for (name, value) in [("rpId", "Shop.example"), ("rpOrigin", BANK), ("username", ""), ("userUuid", "ada"), ("residentKey", "yes")] {
+            let mut invalid = body.clone();
+            invalid[name] = value.into();
+            let problem = service.post(REGISTER, invalid).await.problem(400, "bad-setting");
+            assert!(problem["detail"].as_str().expect("text").starts_with(&format!("{name} must be ")), "{problem}");
+        }
+    }
+
+    async fn body_cannot_choose_the_user_if_parameters_are_in_headers(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let (victim, _) = register_key(&mut service, SHOP, None, &mut Authenticator::new(1)).await;
+        let body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "username": "eve", "userUuid": victim });
+        let options = service.call_with_headers(Method::POST, REGISTER, body, &headers(SHOP, None)).await.expect(200);
+        assert_ne!(options["uuid"], victim);
+    }
+
+    async fn list_shows_keys_of_own_user_with_last_use(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let (mut shop_key, mut bank_key) = (Authenticator::new(1), Authenticator::new(2));
+        let (user, shop_hash) = register_key(&mut service, SHOP, None, &mut shop_key).await;
+        let (_, bank_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
+        log_in(&mut service, BANK, &user, &mut bank_key).await.expect(200);
+        let header = [("x-mfa-UserUUID", user)];
+        let list = service.call_with_headers(Method::GET, CREDENTIALS, Value::Null, &header).await.expect(200);
+        let summary = |key: &Value| json!([key["key_handle_hash"], key["rpId"], key["lastUsedAt"].is_string()]);
+        let keys: Vec<_> = list["credentials"].as_array().expect("a list").iter().map(summary).collect();
+        assert_eq!(keys, [json!([shop_hash, "shop.example", false]), json!([bank_hash, "login.bank.example", true])]);
+        assert_eq!(list["credentials"][0]["credentialId"], BASE64URL_NOPAD.encode(&shop_key.id));
+        other.call_with_headers(Method::GET, CREDENTIALS, Value::Null, &header).await.problem(404, "not-enrolled");
     }
 
     async fn failed_webauthn_ceremonies_return_specific_error_types(backend: Backend) {

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::browser::TestResponse;
 use testkit::on_each_store;
+use testkit::service::SHOP;
 
 use crate::http::input_openapi::{Sender, example, headers, name};
 
@@ -17,6 +18,16 @@ fn client_routes(sender: &Sender) -> Vec<(Method, String, Value)> {
     operations
 }
 
+/// Returns whether a request must have a header. Ceremonies that take their parameters from headers need more than the
+/// OpenAPI document can require, because the body is an alternative.
+fn is_required(operation: &Value, header: &Value) -> bool {
+    let is_optional = match name(header) {
+        "x-mfa-UserUUID" => operation["operationId"] == "beginClientRegistration",
+        name => !testkit::service::headers(SHOP, None).iter().any(|(required, _)| *required == name),
+    };
+    header["required"] == true || !is_optional
+}
+
 /// Builds a request with all required headers except the credentials and `left_out`.
 fn request_without(
     sender: &Sender,
@@ -24,7 +35,7 @@ fn request_without(
     left_out: &str,
 ) -> RequestBuilder {
     let request = sender.browser.request(method.clone(), path).json(&json!([]));
-    let others = headers(operation).filter(|item| item["required"] == true && name(item) != left_out);
+    let others = headers(operation).filter(|item| is_required(operation, item) && name(item) != left_out);
     others.fold(request, |request, item| request.header(name(item), example(item)))
 }
 
@@ -73,7 +84,7 @@ on_each_store! {
         for route in client_routes(&sender) {
             let header_names: Vec<String> = headers(&route.2).filter(|item| item.get("example").is_some()).map(|item| name(item).to_owned()).collect();
             for header in header_names {
-                let required = headers(&route.2).any(|item| name(item) == header && item["required"] == true);
+                let required = headers(&route.2).any(|item| name(item) == header && is_required(&route.2, item));
                 let long = "1".repeat(256);
                 let longer = "1".repeat(20_000);
                 let mut values: Vec<Vec<&[u8]>> = vec![

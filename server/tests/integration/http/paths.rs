@@ -85,8 +85,8 @@ on_each_store! {
 
         let mut service = service(&app).await;
         for (body, prefix) in [
-            (json!({ "period": 29 }), "period"),
-            (json!({ "digits": 7 }), "digits"),
+            (json!({ "period": 29 }), "period must be 30 to 60 seconds."),
+            (json!({ "digits": 7 }), "digits must be 6 or 8."),
             (json!({ "algorithm": "MD5" }), "algorithm"),
             (json!({ "issuer": "Shop: the big one" }), "issuer"),
             (json!({ "label": "shop:ada" }), "label"),
