@@ -1,5 +1,6 @@
 //! The API reference: the OpenAPI document at `/api/openapi.json`, and a page that is generated from it at `/api/docs`.
 
+mod curl;
 mod page;
 mod schema;
 

@@ -4,7 +4,8 @@
 use leptos::prelude::*;
 use serde_json::Value;
 
-use super::schema::{Document, Member, list, text};
+use super::curl;
+use super::schema::{Document, Member, entries, list, requires_authentication, text};
 use crate::api::problem_kind::{self, Kind};
 use crate::ui::components::{Disclosure, escape_textarea};
 
@@ -31,10 +32,6 @@ pub fn reference(document: &Value) -> AnyView {
     .into_any()
 }
 
-fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
-    object.as_object().into_iter().flatten()
-}
-
 fn anchor(tag: &Value) -> String {
     text(&tag["name"]).to_lowercase().replace(' ', "-")
 }
@@ -58,6 +55,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
     let (id, request) = (text(&operation["operationId"]), &operation["requestBody"]);
     let parameters = parameters(document, operation);
     let example = request.pointer(JSON_SCHEMA).map(|schema| document.example(schema));
+    let curl = curl::command(document, method, path, operation, example.as_ref());
     let parameter_views = parameters.iter().map(|parameter| {
         let kind = format!("in the {}, {}", text(&parameter["in"]), document.kind(&parameter["schema"]));
         let (name, description) = (text(&parameter["name"]), text(&parameter["description"]));
@@ -79,6 +77,8 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
             </summary>
             <div class="disclosed">
                 {paragraphs_view(&text(&operation["description"]))}
+                <h4>"Example request"</h4>
+                <pre class="key example curl"><code>{curl}</code></pre>
                 {definitions(parameter_views.collect()).map(|list| view! { <h4>"Parameters"</h4>{list} })}
                 {example.is_some().then(|| body(document, "Request body".to_owned(), request))}
                 {responses}
@@ -92,11 +92,9 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
 
 /// Returns the authentication headers, then the parameters. Cookies are left out, as browsers send them automatically.
 fn parameters(document: Document<'_>, operation: &Value) -> Vec<Value> {
-    let is_required = list(&operation["security"]).all(|schemes| entries(schemes).next().is_some());
-    let schemes = list(&operation["security"]).flat_map(entries);
-    let schemes = schemes.map(|(name, _)| document.0["components"]["securitySchemes"][name].clone());
+    let schemes = document.security_schemes(operation).cloned();
     let headers = schemes.filter(|scheme| scheme["in"] == "header").map(|mut header| {
-        header["required"] = is_required.into();
+        header["required"] = requires_authentication(operation).into();
         header["schema"]["type"] = "string".into();
         header
     });

@@ -39,6 +39,12 @@ impl<'a> Document<'a> {
         self.parts(schema).into_iter().map(|part| &part[name]).find(|value| !value.is_null()).unwrap_or(&Value::Null)
     }
 
+    /// Returns the security schemes that an operation accepts.
+    pub fn security_schemes(self, operation: &'a Value) -> impl Iterator<Item = &'a Value> {
+        let schemes = &self.0["components"]["securitySchemes"];
+        list(&operation["security"]).flat_map(entries).map(move |(name, _)| &schemes[name])
+    }
+
     pub fn members(self, schema: &'a Value) -> Vec<Member> {
         self.members_at(schema, 0)
     }
@@ -120,6 +126,15 @@ impl<'a> Document<'a> {
 
 pub(super) fn list(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
+}
+
+pub(super) fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+/// Returns whether an operation rejects anonymous requests.
+pub(super) fn requires_authentication(operation: &Value) -> bool {
+    list(&operation["security"]).all(|schemes| entries(schemes).next().is_some())
 }
 
 pub(super) fn text(value: &Value) -> String {

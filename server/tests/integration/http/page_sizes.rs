@@ -17,7 +17,7 @@ const BUDGET: [(&str, usize); 6] = [
     ("/sign-in", 22_000),
     ("/quorum", 32_000),
     ("/vault", 57_000),
-    ("/api/docs", 59_000),
+    ("/api/docs", 65_000),
 ];
 
 #[tokio::test]
