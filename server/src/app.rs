@@ -1,5 +1,6 @@
 //! The composition root: chooses the adapters, opens the services, and runs the listeners and background tasks.
 
+use std::io::{self, IsTerminal as _};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -144,7 +145,9 @@ impl App {
         }
 
         let mail = Arc::new(ReloadableTransport::new(match &config.mail {
-            Mail::Demo => Arc::new(Outbox(services.demo.outbox.clone())),
+            Mail::Demo => {
+                Arc::new(Outbox { demo: services.demo.outbox.clone(), has_terminal: io::stderr().is_terminal() })
+            }
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
         let (clock, emails) = (Arc::clone(&platform.clock), services.emails.clone());

@@ -1,5 +1,6 @@
 //! The transport trait, the demo outbox, and a transport that can be replaced on reload.
 
+use std::io::{self, Write as _};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use async_trait::async_trait;
@@ -21,18 +22,37 @@ pub trait Transport: Mailer {
 }
 
 /// Demo transport that shows each email at `/outbox` to the session that requested it.
-pub struct Outbox(pub DemoOutbox);
+///
+/// Emails without a session, such as API keys, are printed to standard error if that is a terminal. Otherwise they are
+/// rejected, because they would end up in a log.
+pub struct Outbox {
+    pub demo: DemoOutbox,
+    pub has_terminal: bool,
+}
 
 impl Transport for Outbox {}
 
 #[async_trait]
 impl Mailer for Outbox {
     async fn deliver(&self, email: &Email, _id: &str) -> Result<(), DeliveryError> {
-        let Some(session) = email.requested_by else {
-            tracing::info!(to = ?email.to, "the demo dropped an email that no session caused");
-            return Ok(());
-        };
-        self.0.deliver(session, email).await.map_err(|error| DeliveryError::Transient(error.to_string()))
+        if let Some(session) = email.requested_by {
+            return self
+                .demo
+                .deliver(session, email)
+                .await
+                .map_err(|error| DeliveryError::Transient(error.to_string()));
+        }
+        if !self.has_terminal {
+            let reason = "the demo needs a terminal to show an email that no browser session requested; run it in one, \
+                          set smtp.url, or get API keys with `postern clients create`";
+            return Err(DeliveryError::Permanent(reason.to_owned()));
+        }
+        let (to, subject, body) = (&email.to, email.subject.expose(), email.text.expose().trim_end());
+        let text = format!("\n--- Demo email to {to} ---\nSubject: {subject}\n\n{body}\n--- End of email ---\n\n");
+        let text = text.replace(|c: char| c.is_control() && c != '\n', "");
+        // A paused terminal blocks the writer.
+        let printed = tokio::task::spawn_blocking(move || io::stderr().write_all(text.as_bytes())).await;
+        printed.map_err(io::Error::other).flatten().map_err(|error| DeliveryError::Permanent(error.to_string()))
     }
 }
 

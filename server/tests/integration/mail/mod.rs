@@ -243,14 +243,15 @@ async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
-    let outbox = Outbox(portal.demo.outbox.clone());
+    let outbox = Outbox { demo: portal.demo.outbox.clone(), has_terminal: false };
     let mut email = email(&clock);
     for subject in ["first", "second"] {
         email.subject = Secret::new(subject.to_owned());
         outbox.deliver(&email, "email-id").await.expect("the store is up");
     }
     email.requested_by = None;
-    outbox.deliver(&email, "email-id").await.expect("dropped");
+    let failure = outbox.deliver(&email, "email-id").await.expect_err("no session and no terminal");
+    assert!(matches!(failure, DeliveryError::Permanent(_)), "{failure}");
     let subjects = async |handle| {
         let emails = portal.demo.outbox.emails(SessionHandle::from([handle; 16])).await.expect("the store is up");
         emails.iter().map(|email| email.subject.expose().clone()).collect::<Vec<_>>()
