@@ -127,9 +127,24 @@ impl Clients {
             return Err(Refusal::SendTooSoon { until }.into());
         }
         self.emails.count_send(address, network, now).await?;
+        self.insert_key(network, address).await
+    }
+
+    /// Creates and activates an API key without an email or its rate limits. Returns the key and its secret.
+    ///
+    /// # Errors
+    ///
+    /// `TooManyApiKeys` for this owner.
+    pub async fn create_for_operator(&self, owner: &EmailAddress) -> Result<(ApiKey, ApiSecret)> {
+        let Client { key, .. } = self.insert_key(Network::LOCAL, owner).await?;
+        let secret = self.create_secret(Network::LOCAL, owner, key.as_str(), false).await?;
+        Ok((key, secret))
+    }
+
+    async fn insert_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
         let mut key = [0; 20];
         self.backend.entropy.fill(&mut key);
-        let client = Client::new(self.backend.entropy.id(), key.into(), address.clone(), now);
+        let client = Client::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now());
         self.slot(client.key.as_str()).write(&client, Expect::Absent).await?;
         tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
         Ok(client)

@@ -406,10 +406,16 @@ impl RestorePlan {
     /// `store` must be empty or the store that was merged. Carried-over records are never deleted, so an interrupted
     /// restore can be retried. The store cannot be opened until the final write.
     ///
+    /// `on_progress` is called after each batch with the number of values written and the total.
+    ///
     /// # Errors
     ///
     /// Fails if the store is unavailable or full.
-    pub async fn write(self, store: &dyn Store) -> Result<RestoreReport, StoreError> {
+    pub async fn write(
+        self,
+        store: &dyn Store,
+        on_progress: impl Fn(usize, usize),
+    ) -> Result<RestoreReport, StoreError> {
         let Self { mut values, report, now } = self;
         let version = identity_key("version");
         if !report.used_newer_store {
@@ -428,12 +434,15 @@ impl RestorePlan {
         drop(scan);
         // Order matters for retries: missing accounts signal an incomplete import, and checkpoints signal a complete
         // one.
+        let (mut written, total) = (0, values.len());
         let history: Values = values.extract_if(.., |(key, _), _| *key == checkpoints()).collect();
         let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == HOLDER).collect();
         for stage in [values, accounts, history] {
             let mut stage = stage.into_iter().map(|((key, _), content)| StoredValue { key, content });
             while stage.len() > 0 {
+                written += stage.len().min(IMPORT_BATCH);
                 store.import(stage.by_ref().take(IMPORT_BATCH).collect(), now).await?;
+                on_progress(written, total);
             }
         }
         if !report.is_move {

@@ -44,18 +44,19 @@ const MAX_PASSES: usize = 5;
 impl Maintenance {
     /// Re-encrypts all records until a pass finds nothing to change, and then retires the older keys: at once if
     /// `drop_old`, else after [`OLD_KEY_GRACE_PERIOD`]. Returns `None` if records changed during every pass.
+    /// `on_progress` is called after each page with the number of records re-encrypted so far.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Result<Option<RotationCounts>> {
+    pub async fn rotate_keys(&self, drop_old: bool, on_progress: impl Fn(u64)) -> Result<Option<RotationCounts>> {
         let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
         for _ in 0..MAX_PASSES {
             let (mut pass, mut pages) = (RotationCounts::default(), std::pin::pin!(self.reseal(grace).await?));
             while let Some(page) = pages.try_next().await? {
                 pass += page;
-                on_page();
+                on_progress(changed + pass.changed);
             }
             changed += pass.changed;
             if pass.changed + pass.contended == 0 {

@@ -1,5 +1,5 @@
-//! `postern check-config --connect`: checks that store, master key, mail server and certificate match the
-//! configuration. Changes nothing, and can run beside a running portal.
+//! `postern check-config`. With `--connect`, also checks that the store, master key, mail server and certificate match
+//! the configuration. Changes nothing, and can run beside a running portal.
 
 use std::io;
 use std::path::Path;
@@ -15,7 +15,13 @@ use crate::platform::{SystemClock, SystemEntropy};
 use crate::telemetry::format_error_chain;
 use crate::{mail, store};
 
-pub(super) async fn run(config: &Config) -> Result<()> {
+/// Prints the effective settings, the results of the checks if `connect` is set, and a verdict.
+pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
+    println!("{}", config.effective());
+    if !connect {
+        println!("The configuration is valid. Add --connect to test the store and the mail server.");
+        return Ok(());
+    }
     let mut results = vec![("store", store(config).await), ("mail", mail(config).await)];
     if let Some(files) = config.certificate_files() {
         let host = config.public_origin.host();
@@ -28,7 +34,9 @@ pub(super) async fn run(config: &Config) -> Result<()> {
             Err(error) => println!("{subject}: FAILED: {}", format_error_chain(&**error)),
         }
     }
-    ensure!(results.iter().all(|(_, result)| result.is_ok()), "some checks failed");
+    let failed: Vec<_> = results.iter().filter(|(_, result)| result.is_err()).map(|(subject, _)| *subject).collect();
+    ensure!(failed.is_empty(), "the configuration is valid, but these checks failed: {}", failed.join(", "));
+    println!("\nThe configuration is valid, and all checks passed.");
     Ok(())
 }
 
@@ -55,10 +63,10 @@ pub async fn store(config: &Config) -> Result<String> {
     let version = status.version.map(|version| format!(" {version}")).unwrap_or_default();
     Ok(match state {
         StoreState::Initialized { identity, .. } if expected.is_some() => {
-            format!("{kind}{version} responds, the master key opens it, and it is the one in use before ({identity})")
+            format!("{kind}{version} responds, the master key opens it, and its ID is unchanged ({identity})")
         }
         StoreState::Initialized { .. } => format!("{kind}{version} responds, and the master key opens it"),
-        StoreState::Empty => format!("{kind}{version} responds; it is empty, so any master key will do"),
+        StoreState::Empty => format!("{kind}{version} responds; it is empty, so it accepts any master key"),
     })
 }
 
@@ -75,7 +83,7 @@ async fn check_running_portal(config: &Config) -> Result<Option<String>> {
 /// Checks the mail server. Returns a summary.
 pub async fn mail(config: &Config) -> Result<String> {
     let Mail::Smtp(settings) = &config.mail else {
-        return Ok("none: this is the demo, which shows its emails at /outbox".to_owned());
+        return Ok("not configured; the demo shows emails at /outbox".to_owned());
     };
     mail::probe(config).await?;
     let (server, from) = (&settings.server, &settings.from.email);

@@ -6,16 +6,17 @@ mod doctor;
 mod health;
 mod operator;
 mod password;
+mod progress;
 mod quorum;
 mod restore;
 mod serve;
 
 use std::ffi::OsString;
-use std::io;
+use std::io::{self, IsTerminal as _};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, anyhow};
 use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
 use postern_core::model::{EmailAddress, Language};
@@ -37,7 +38,8 @@ use restore::RestoreArgs;
     name = "postern",
     version = VERSION,
     about = "A self-hosted portal for multi-factor authentication.",
-    after_help = "Every command accepts the settings that `postern serve --help` lists."
+    after_help = examples(&["serve --address 127.0.0.1:8080"])
+        + "\n\nEvery command accepts the settings that `postern serve --help` lists."
 )]
 struct CommandLine {
     #[arg(
@@ -55,15 +57,18 @@ struct CommandLine {
 enum Command {
     /// Runs the portal (the default command)
     Serve,
-    /// Checks the configuration and prints the effective settings, without secrets
+    /// Validates the configuration and prints the effective settings
+    #[command(after_help = examples(&["check-config --connect"]))]
     CheckConfig {
-        /// Also connects to the store and the mail server
+        /// Also tests the connections to the store and the mail server
         #[arg(long)]
         connect: bool,
     },
     /// Diagnoses the installation and suggests fixes
+    #[command(after_help = examples(&["doctor --from-proxy --ntp pool.ntp.org"]))]
     Doctor(DoctorArgs),
     /// Sends a test email
+    #[command(after_help = examples(&["send-test-email ada@example.org"]))]
     SendTestEmail {
         /// The recipient's email address
         #[arg(value_name = "ADDRESS")]
@@ -72,26 +77,32 @@ enum Command {
         #[arg(long, default_value = "en")]
         language: Language,
     },
-    /// Shows and deletes accounts, invites people, and unblocks those who are locked out
+    /// Manages accounts, invitations and groups
+    #[command(after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(AccountsArgs),
-    /// Shows, disables, deletes, imports and exports API keys
+    /// Manages API keys, and imports or exports their users
+    #[command(after_help = examples(&["clients create ops@shop.example"]))]
     Clients(ClientsArgs),
-    /// Splits an authenticator key among custodians, and creates codes with enough of them
+    /// Shares a TOTP secret among several custodians
+    #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
     Quorum(QuorumArgs),
     /// Writes an online backup of the store
+    #[command(after_help = examples(&["backup /var/backups/postern"]))]
     Backup {
-        /// A new file, or a folder, for a file with a timestamped name
+        /// A new file, or a folder in which to create a timestamped file
         #[arg(value_name = "FILE | FOLDER")]
         target: PathBuf,
-        /// Marks the store as moved, so that no portal opens it any more. Stop the portal first
+        /// Also marks the store as moved, which prevents its further use (stop the portal first)
         #[arg(long = "move")]
         moves: bool,
     },
-    /// Restores a backup and its journal. Stop the portal first
+    /// Restores a backup and its journal (stop the portal first)
+    #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
     Restore(RestoreArgs),
-    /// Re-encrypts all records with the newest master key, without downtime
+    /// Re-encrypts all records with the newest master key
+    #[command(after_help = examples(&["rotate-keys"]))]
     RotateKeys {
-        /// Lets you remove the older keys at once, after a leak. Their sessions and emailed links stop working
+        /// Retires the older keys immediately, for example after a leak. Sessions and emailed links that use them stop working
         #[arg(long)]
         drop_old: bool,
         /// Prints JSON
@@ -99,18 +110,25 @@ enum Command {
         json: bool,
     },
     /// Hashes a password for admin.password_hash
+    #[command(after_help = examples(&["hash-password"]))]
     HashPassword,
-    /// Checks that the running portal is alive
+    /// Checks that the portal is running
+    #[command(after_help = examples(&["health"]))]
     Health,
     /// Creates a TLS certificate for development
+    #[command(after_help = examples(&["dev-cert data/dev-cert --host postern.localhost"]))]
     DevCert(DevCertArgs),
-    /// Writes the manual pages
+    /// Generates man pages
+    #[command(after_help = examples(&["man /usr/local/share/man/man1"]))]
     Man {
+        /// The output folder
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
     },
     /// Prints shell completions
+    #[command(after_help = examples(&["completions bash"]))]
     Completions {
+        /// The target shell
         #[arg(value_name = "SHELL")]
         shell: Shell,
     },
@@ -149,11 +167,14 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout());
         }
         command => {
-            let config = Config::load(&sources)?;
+            let config = Config::load(&sources).map_err(|errors| match command {
+                Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
+                _ => errors.into(),
+            })?;
             // Only `serve` logs to stdout; other commands use it for their output.
             let (logger, _flush) = match command {
-                Command::Serve => Logger::install(&config, io::stdout())?,
-                _ => Logger::install(&config, io::stderr())?,
+                Command::Serve => Logger::install(&config, io::stdout(), io::stdout().is_terminal())?,
+                _ => Logger::install(&config, progress::Stderr, io::stderr().is_terminal())?,
             };
             for path in config.exposed_secret_files() {
                 tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
@@ -169,10 +190,7 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
 async fn run_with_config(command: Command, config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
     match command {
         Command::Serve => serve::run(config, sources, logger).await,
-        Command::CheckConfig { connect } => {
-            print!("{}", config.effective());
-            if connect { check::run(config).await } else { Ok(()) }
-        }
+        Command::CheckConfig { connect } => check::run(config, connect).await,
         Command::Doctor(args) => doctor::run(config, args).await,
         Command::SendTestEmail { to, language } => {
             mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;
@@ -220,6 +238,12 @@ fn definition() -> clap::Command {
         .mut_subcommand("serve", |serve| serve.args(flags()).after_help(after_help))
 }
 
+/// Formats the end of a command's help. `lines` are command lines without the program name.
+fn examples(lines: &[&str]) -> String {
+    let heading = if lines.len() == 1 { "Example:" } else { "Examples:" };
+    lines.iter().fold(heading.to_owned(), |text, line| text + "\n  postern " + line)
+}
+
 fn flag(setting: &'static Setting) -> Option<Arg> {
     let Setting { name, help, default, secrecy, .. } = setting;
     let caution =
@@ -227,4 +251,45 @@ fn flag(setting: &'static Setting) -> Option<Arg> {
     let default = default.map_or(String::new(), |default| format!(" [default: {default}]"));
     let help = format!("{}{caution} [key: {name}] [env: {}]{default}", help.replace('`', ""), setting.variable());
     Some(Arg::new(name).long(setting.flag()?).value_name("VALUE").global(true).help_heading("Settings").help(help))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SCREEN_COLUMNS: usize = 80;
+    const SCREEN_ROWS: usize = 36;
+
+    /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
+    fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {
+        let args = name.split(' ').chain(["--help"]);
+        let help = definition().term_width(SCREEN_COLUMNS).try_get_matches_from(args).expect_err("help is an error");
+        let subcommands = command.get_subcommands().filter(|subcommand| subcommand.get_name() != "serve");
+        let nested = subcommands.flat_map(|subcommand| helps(&format!("{name} {}", subcommand.get_name()), subcommand));
+        std::iter::once((name.to_owned(), help.to_string())).chain(nested).collect()
+    }
+
+    #[test]
+    fn every_help_fits_on_a_screen() {
+        let helps = helps("postern", &definition());
+        assert!(helps.iter().any(|(name, _)| name == "postern quorum drill answer"));
+        for (_, help) in helps {
+            let is_narrow = help.lines().all(|line| line.chars().count() <= SCREEN_COLUMNS);
+            assert!(is_narrow && help.lines().count() <= SCREEN_ROWS, "{help}");
+        }
+    }
+
+    #[test]
+    fn every_help_has_a_valid_example_of_its_command() {
+        for (name, help) in helps("postern", &definition()) {
+            let (_, section) = help.split_once("\nExample").unwrap_or_else(|| panic!("no example: {help}"));
+            let lines: Vec<_> = section.lines().skip(1).take_while(|line| !line.is_empty()).collect();
+            assert!(!lines.is_empty(), "{help}");
+            for line in lines {
+                assert!(line.trim_start().starts_with(&name), "{name}: {line}");
+                let line = line.replace("$KEY", &"ab".repeat(20));
+                assert_eq!(parse(line.split_whitespace()).err().map(|error| error.to_string()), None, "{line}");
+            }
+        }
+    }
 }

@@ -13,6 +13,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Store, StoredValue};
 use postern_core::seal::MasterBytes;
 
+use super::progress;
 use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::config::Config;
@@ -25,22 +26,22 @@ const STAGING_DIR: &str = "restoring";
 #[derive(Debug, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct RestoreArgs {
-    /// The backup, or a folder with backups, of which the newest is used. The journal beside it is replayed
+    /// A backup file, or a folder from which to take the newest. The journal in the same folder is replayed
     #[arg(value_name = "FILE", required_unless_present = "undo_move")]
     file: Option<PathBuf>,
-    /// Restores vaults as of this time, such as 2027-01-15T08:00:00Z; with --discard-newer also accounts and API keys
+    /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API keys
     #[arg(long, value_name = "TIME")]
     at: Option<Timestamp>,
     /// Ignores the replaced store and changes after --at. Deleted accounts and removed factors come back
     #[arg(long)]
     discard_newer: bool,
-    /// Lets portals open the store here again, after `postern backup --move`. Only if the backup is not used elsewhere
+    /// Reverts `postern backup --move`. Only safe if the backup was not restored elsewhere
     #[arg(long, exclusive = true)]
     undo_move: bool,
-    /// Only checks that the backup and its journal are complete and that the master key opens them
+    /// Verifies the backup and its journal without restoring
     #[arg(long)]
     check: bool,
-    /// Leaves out unreadable records, and the journal after a gap or damage, instead of failing
+    /// Skips unreadable records and the rest of a damaged journal instead of failing
     #[arg(long)]
     partial: bool,
     /// Replaces an existing store, and keeps its newer accounts, vaults and API keys
@@ -58,7 +59,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     let now = platform.clock.now();
     let Some(path) = &args.file else {
         undo_move(&*store::open(config).await?.store(), now).await?;
-        println!("Portals open the store here again. Delete the file of the move.");
+        println!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
     let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
@@ -126,7 +127,9 @@ impl Restore<'_> {
     }
 
     fn read_backup(&self, path: &Path, at: Option<Timestamp>) -> Result<(Header, Vec<StoredValue>)> {
-        let (mut decoder, header) = Decoder::begin(BufReader::new(File::open(path)?))?;
+        let file = File::open(path)?;
+        let bar = progress::bar("Reading", file.metadata()?.len());
+        let (mut decoder, header) = Decoder::begin(BufReader::new(bar.wrap_read(file)))?;
         ensure!(header.store_version == Restorer::STORE_VERSION, "it needs Postern {}", header.version);
         if let Some(at) = at {
             ensure!(header.created_at <= at, "it was made later, at {}", header.created);
@@ -165,7 +168,9 @@ impl Restore<'_> {
 
     async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
         let old_store = old_store.filter(|_| !self.args.discard_newer);
+        let spinner = progress::spinner("Verifying");
         let plan = self.restorer.plan(snapshot, old_store).await;
+        drop(spinner);
         if plan.report.has_diverged {
             bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
@@ -242,7 +247,14 @@ impl Restore<'_> {
 
     /// Returns the report and the identity of the restored store.
     async fn write(&self, plan: RestorePlan, target: &OpenStore, as_of: Timestamp) -> Result<(RestoreReport, String)> {
-        let report = plan.write(&*target.store()).await?;
+        let bar = progress::bar("Restoring", 1);
+        let on_progress = |written, total| {
+            bar.set_length(total as u64);
+            bar.set_position(written as u64);
+        };
+        let report = plan.write(&*target.store(), on_progress).await?;
+        drop(bar);
+        let _spinner = progress::spinner("Updating indexes");
         let portal = app::open_services_on_store(&self.staging_config(), target, &self.master_keys).await?;
         portal.maintenance.complete_restore(&report, as_of).await?;
         Ok((report, portal.maintenance.store_identity().to_owned()))
@@ -250,9 +262,11 @@ impl Restore<'_> {
 }
 
 fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestamp) {
-    println!("Restored. Everybody has to sign in again.");
+    println!("Restored. All users must sign in again.");
     if report.is_move {
-        println!("Recovery codes, app passwords and HOTP counters are unchanged. Delete the file of the move.");
+        println!(
+            "Recovery codes, app passwords and HOTP counters are unchanged. Delete the backup that was made with --move."
+        );
         return;
     }
     println!("Every account gets an email when the portal starts.");
@@ -274,7 +288,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         }
     }
     println!(
-        "Accounts taken from the backup: {}. Their recovery codes, app passwords and trusted browsers are void.\n\
+        "Accounts taken from the backup: {}. Their recovery codes, app passwords and trusted browsers are revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost:\n\
          - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
          - An account that enrolled its first second factor later opens with an email code alone.\n\

@@ -6,12 +6,14 @@
 //! | `SIGHUP` | Reloads the log filter, the gate and the mail server. |
 //! | `SIGUSR1`, `SIGUSR2` | Ignored. By default they would terminate the process. |
 
+use std::io::{self, IsTerminal as _};
 use std::sync::Arc;
 
 use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::gate::Gate;
 use tokio::signal::unix::{Signal, SignalKind, signal};
+use url::Url;
 
 use crate::app::{App, Platform};
 use crate::config::{Config, ConfigSources, Mail};
@@ -66,6 +68,9 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     let lease = if store::is_shared(config) { Some(InstanceLease::acquire(store).await) } else { None };
     let address = socket.local_addr()?;
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
+    if io::stderr().is_terminal() {
+        eprintln!("{}", startup_summary(config));
+    }
     if let Err(error) = process::notify_ready() {
         tracing::warn!(%error, "cannot notify systemd");
     }
@@ -74,6 +79,23 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         Some(lease) => lease.hold_during(serving).await,
         None => serving.await,
     }
+}
+
+/// Returns the URL to open, the store in use and where emails go. Contains no credentials.
+fn startup_summary(config: &Config) -> String {
+    let origin = &config.public_origin;
+    let store = match config.redis_url.as_ref().map(|url| Url::parse(url.expose())) {
+        None => format!("embedded, in {}", config.data_dir.display()),
+        Some(Ok(url)) => format!("Redis at {}", &url[url::Position::BeforeHost..url::Position::AfterPort]),
+        Some(Err(_)) => "Redis".to_owned(),
+    };
+    let emails = match &config.mail {
+        Mail::Demo => format!("not sent (demo): see {origin}/outbox, or this terminal for API keys and invitations"),
+        Mail::Smtp(settings) => format!("sent through {}:{}", settings.server.host, settings.server.port),
+    };
+    format!(
+        "\nPostern is ready. Press Ctrl+C to stop it.\n\n  Open:    {origin}\n  Store:   {store}\n  Emails:  {emails}\n"
+    )
 }
 
 /// `SIGTERM` and `SIGINT`.
@@ -130,5 +152,27 @@ impl Reloader {
         let gate_rules = config.gate.rules.iter().count();
         tracing::warn!(log = %config.log, gate_rules, needs_restart = pending.join(", "), "configuration reloaded");
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn startup_summary_names_servers_without_credentials() {
+        let variables = [
+            (
+                "POSTERN_REDIS_URL",
+                "redis-sentinel://user:hunter2@db:26379?sentinelServiceName=a&sentinelPassword=hunter2",
+            ),
+            ("POSTERN_SMTP_URL", "smtp://user:hunter2@localhost:2525"),
+            ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ];
+        let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+        let config = Config::load(&ConfigSources { variables, ..ConfigSources::default() }).expect("valid settings");
+        let summary = startup_summary(&config);
+        assert!(summary.contains("Redis at db:26379\n") && summary.contains("through localhost:2525\n"), "{summary}");
+        assert!(!summary.contains("hunter2"), "{summary}");
     }
 }

@@ -1,7 +1,7 @@
 //! Log output: text on a terminal, JSON otherwise. Logging never blocks; if the reader is too slow, lines are dropped
 //! and counted.
 
-use std::io::{BufWriter, IsTerminal, Write};
+use std::io::{BufWriter, Write};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::Duration;
 
@@ -35,10 +35,10 @@ impl Logger {
     /// Installs the global subscriber. Keep the guard until the process exits.
     pub(crate) fn install(
         config: &Config,
-        output: impl Write + IsTerminal + Send + 'static,
+        output: impl Write + Send + 'static,
+        is_terminal: bool,
     ) -> anyhow::Result<(Self, FlushGuard)> {
         let (filter, handle) = reload::Layer::new(EnvFilter::try_new(&config.log)?);
-        let is_terminal = output.is_terminal();
         let (writer, guard) = non_blocking(output);
         let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(&config.log) };
         let format = format_layer(config.log_format, is_terminal, BoxMakeWriter::new(writer));

@@ -17,4 +17,5 @@ mod response;
 pub mod sentinel;
 pub mod service;
 pub mod smtp;
+pub mod terminal;
 pub mod wait;

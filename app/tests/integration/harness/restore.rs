@@ -33,6 +33,6 @@ pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) 
     match plan.report.problems.first() {
         Some(problem) => Err(StoreError(problem.clone())),
         None if plan.report.has_diverged => Err(StoreError("the store has diverged".to_owned())),
-        None => plan.write(store).await,
+        None => plan.write(store, |_, _| ()).await,
     }
 }

@@ -4,12 +4,14 @@ use std::path::Path;
 
 use anyhow::{Result, ensure};
 use data_encoding::BASE64;
+use indicatif::HumanBytes;
 use nix::unistd::Uid;
 use postern_core::port::Clock as _;
 
 use super::client::{self, Connection};
 use super::protocol::{Reply, Request};
 use crate::backup::{BackupFile, write_file};
+use crate::cli::progress;
 use crate::config::Config;
 use crate::platform::SystemClock;
 use crate::{app, process, store};
@@ -21,11 +23,17 @@ use crate::{app, process, store};
 /// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move.
 pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()> {
     let mut file = BackupFile::create(target, SystemClock.now())?;
+    let spinner = progress::spinner("Backing up");
     let values = if is_move {
         write_and_mark_moved(config, &mut file).await?
     } else {
         let append = |reply| match reply {
-            Reply::Chunk(chunk) => Ok(file.append(&BASE64.decode(chunk.as_bytes())?)?),
+            Reply::Chunk(chunk) => {
+                let bytes = BASE64.decode(chunk.as_bytes())?;
+                spinner.inc(bytes.len() as u64);
+                spinner.set_message(HumanBytes(spinner.position()).to_string());
+                Ok(file.append(&bytes)?)
+            }
             _ => Ok(()),
         };
         serde_json::from_value(client::send(config, Request::Backup, append).await?.json)?
@@ -34,7 +42,12 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
     if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
         file.chown_if_in(&backup.dir)?;
     }
-    println!("{}: {values} values", file.finish()?.display());
+    let path = file.finish()?;
+    drop(spinner);
+    if is_move {
+        println!("The source store is marked as moved and can no longer be opened.");
+    }
+    println!("{}: {values} values", path.display());
     Ok(())
 }
 
@@ -49,7 +62,6 @@ async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<
     services.maintenance.mark_moved().await?;
     let user = process::current_user_name();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
-    println!("The store here is marked as moved, and no portal opens it any more.");
     Ok(contents.values)
 }
 

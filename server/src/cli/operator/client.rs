@@ -35,7 +35,7 @@ pub(super) async fn send(
         }
         check_store_exists(config)?;
         if request.sends_email() {
-            eprintln!("postern: the portal is not running here; emails are sent when it is");
+            eprintln!("postern: the portal is not running; emails are queued until it starts");
         }
     }
     let (services, user) = (app::open_for_command(config).await?, process::current_user_name());
@@ -46,7 +46,7 @@ pub(super) async fn send(
 
 /// Fails if the store does not exist, because opening it would create an empty store.
 pub(super) fn check_store_exists(config: &Config) -> Result<()> {
-    ensure!(store::exists(config), "there is no store in {}; is data_dir right?", config.data_dir.display());
+    ensure!(store::exists(config), "there is no store in {}; check data_dir", config.data_dir.display());
     Ok(())
 }
 
@@ -59,7 +59,7 @@ async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Re
             reply => on_reply(reply)?,
         }
     }
-    bail!(Failure("the portal stopped before the command was done".to_owned()))
+    bail!(Failure("the portal stopped before the command finished".to_owned()))
 }
 
 /// A connection to the operator socket, for one request.

@@ -43,6 +43,11 @@ async fn dispatch(
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
         Request::Accounts(command) => accounts(admin, command, replies).await?,
+        Request::Clients(ClientsCommand::Create { owner }) => {
+            let (key, secret) = clients.create_for_operator(&owner).await?;
+            let secret = secret.to_text();
+            Output { text: text::credentials(&key, &secret), json: json!({ "key": key, "secret": secret }) }
+        }
         Request::Clients(ClientsCommand::List) => Output::new(clients.list().await?.as_slice(), text::clients),
         Request::Clients(ClientsCommand::Disable(client)) => {
             done(clients.disable_for_operator(&client.key.to_string()).await?)
@@ -68,7 +73,7 @@ async fn dispatch(
         Request::CheckConfig { canary } => {
             maintenance.ping_store().await?;
             if !canary.is_some_and(|canary| maintenance.verify_canary(&canary)) {
-                return Ok(failed("it has another master key than this configuration"));
+                return Ok(failed("it uses a different master key"));
             }
             Output::done()
         }
@@ -80,7 +85,7 @@ async fn dispatch(
             Output::new(&export.contents.values, usize::to_string)
         }
         Request::RotateKeys { drop_old } => {
-            match maintenance.rotate_keys(drop_old, || _ = replies.try_send(Reply::Progress)).await? {
+            match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {
                 Some(counts) => Output::new(&counts, |counts| text::rotation(counts, drop_old)),
                 None => return Ok(failed("records changed during every pass: run the command again")),
             }
@@ -150,14 +155,14 @@ fn refusal_message(refusal: &ClientRefusal) -> String {
             refusal.to_string()
         }
         ClientRefusal::Shared(Refusal::BadSetting(field)) if field == "group" => {
-            "this account is in 32 groups already".to_owned()
+            "an account can be in at most 32 groups".to_owned()
         }
         ClientRefusal::Shared(Refusal::BadSetting(field)) => format!("unknown {field}: see `postern accounts show`"),
         ClientRefusal::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => {
-            "this address is reserved: free it with `postern accounts release-address`".to_owned()
+            "this address is reserved: release it with `postern accounts release-address`".to_owned()
         }
         ClientRefusal::Shared(Refusal::AddressNotReserved) => "this is not a reserved former address".to_owned(),
-        ClientRefusal::Shared(Refusal::AddressTaken) => "this address has an account already".to_owned(),
+        ClientRefusal::Shared(Refusal::AddressTaken) => "an account with this address already exists".to_owned(),
         other => format!("refused: {}", other.code()),
     }
 }

@@ -17,6 +17,7 @@ use std::io::{self, BufRead, IsTerminal as _};
 
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
+use indicatif::HumanCount;
 use postern_app::admin::AccountSummary;
 use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
@@ -27,6 +28,7 @@ pub use self::protocol::Request;
 use self::protocol::{AccountsCommand, ClientsCommand, Confirmed, Failure, Output, Reply};
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
+use super::{examples, progress};
 use crate::config::Config;
 
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
@@ -46,9 +48,11 @@ pub struct OperatorArgs<C: Subcommand> {
 pub enum ClientsSubcommand {
     #[command(flatten)]
     Request(ClientsCommand),
-    /// Adds the users of serverless-mfa-api or of another portal, who keep their factors
+    /// Imports users and their factors from serverless-mfa-api or Postern
+    #[command(after_help = examples(&["clients import --api-key $KEY --secret-file secret users.jsonl"]))]
     Import(ImportArgs),
-    /// Prints all users of an API key with their secrets, one per line
+    /// Prints an API key's users and their secrets as JSON Lines
+    #[command(after_help = examples(&["clients export --api-key $KEY --secret-file secret"]))]
     Export(ClientCredentials),
 }
 
@@ -73,13 +77,20 @@ pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
 pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
     let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List)), Vec::new());
-    let collect = |reply| {
-        if let Reply::Accounts(page) = reply {
-            accounts.extend(page);
+    let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
+    let on_reply = |reply| {
+        match (reply, &spinner) {
+            (Reply::Accounts(page), _) => accounts.extend(page),
+            (Reply::Progress(records), Some(spinner)) => {
+                spinner.set_message(format!("{} records", HumanCount(records)));
+            }
+            _ => {}
         }
         Ok(())
     };
-    match client::send(config, request, collect).await {
+    let result = client::send(config, request, on_reply).await;
+    drop(spinner);
+    match result {
         Ok(_) if is_list => account_list(accounts).print(as_json),
         Err(error) if as_json && error.is::<Failure>() => {
             println!("{}", json!({ "error": error.to_string() }));
@@ -104,7 +115,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         eprint!("This will {effect}. To confirm, type the {noun} again: ");
         let mut input = String::new();
         terminal.read_line(&mut input)?;
-        ensure!(matches(input.trim()), "that is not the {noun}; nothing was done");
+        ensure!(matches(input.trim()), "the {noun} does not match; nothing was changed");
         Ok(())
     };
     let (effect, account) = match request {
@@ -159,6 +170,7 @@ mod tests {
             ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group list", "", json!(null)),
+            ("clients create", ADA, json!({ "owner": ADA })),
             ("clients list", "", json!(null)),
             ("clients disable", &KEY.to_uppercase(), json!(KEY)),
             ("clients delete", KEY, json!(KEY)),

@@ -9,6 +9,8 @@ use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, S
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use crate::cli::examples;
+
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Request {
@@ -42,32 +44,40 @@ pub enum Request {
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AccountsCommand {
-    /// Lists all accounts, one per line
+    /// Lists all accounts
+    #[command(after_help = examples(&["accounts list --json"]))]
     List,
-    /// Shows an account with its factors, sessions and last activity
+    /// Shows an account's factors, sessions and activity
+    #[command(after_help = examples(&["accounts show ada@example.org"]))]
     Show(Account),
-    /// Explains why somebody cannot sign in
+    /// Explains why a user cannot sign in
+    #[command(after_help = examples(&["accounts why ada@example.org --from 192.0.2.7"]))]
     Why {
         #[command(flatten)]
         account: Account,
-        /// The IP address they connect from, whose network has limits of its own
+        /// The user's IP address, to check the rate limits of its network
         #[arg(long, value_name = "IP")]
         from: Option<IpAddr>,
     },
-    /// Resets failed attempts
+    /// Clears failed attempts and lockouts
+    #[command(after_help = examples(&["accounts unblock ada@example.org"]))]
     Unblock(Account),
-    /// Removes all second factors and app passwords, and ends all sessions; the owner then needs a recovery link
+    /// Removes all second factors, app passwords and sessions; the owner then needs a recovery link
+    #[command(after_help = examples(&["accounts reset-factors ada@example.org"]))]
     ResetFactors(Confirmed<Account>),
-    /// Prints a single-use link with which the owner can enrol new factors within 24 hours
+    /// Prints a single-use link for enrolling new factors, valid for 24 hours
+    #[command(after_help = examples(&["accounts recovery-link ada@example.org"]))]
     RecoveryLink(Account),
-    /// Approves a security key for level 3, and makes it usable again if it is suspended
+    /// Approves a security key for level 3, and lifts its suspension
+    #[command(after_help = examples(&["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
     ApproveKey {
         #[command(flatten)]
         account: Account,
-        /// The fingerprint that the key's holder reads from their account page
+        /// The key's fingerprint, as shown on the user's account page
         fingerprint: String,
     },
     /// Removes one second factor and ends the sessions that used it
+    #[command(after_help = examples(&["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
     RemoveFactor {
         #[command(flatten)]
         account: Account,
@@ -75,20 +85,25 @@ pub enum AccountsCommand {
         #[arg(allow_hyphen_values = true)]
         id: FactorId,
     },
-    /// Changes the email address of an account and ends all its sessions
+    /// Changes an account's email address and ends its sessions
+    #[command(after_help = examples(&["accounts set-address ada@example.org lovelace@example.org"]))]
     SetAddress {
         #[command(flatten)]
         account: Account,
         /// The new email address
         new_address: EmailAddress,
     },
-    /// Allows sign-up with an address that is reserved because an account used to have it
+    /// Allows sign-up with an account's reserved former address
+    #[command(after_help = examples(&["accounts release-address ada@example.org"]))]
     ReleaseAddress(Account),
-    /// Ends all sessions of an account
+    /// Signs an account out everywhere
+    #[command(after_help = examples(&["accounts end-sessions ada@example.org"]))]
     EndSessions(Account),
     /// Deletes an account permanently
+    #[command(after_help = examples(&["accounts delete ada@example.org"]))]
     Delete(Confirmed<Account>),
-    /// Invites somebody by email to create an account, even where sign-up is closed
+    /// Emails an invitation, which works even if sign-up is closed
+    #[command(after_help = examples(&["accounts invite ada@example.org --language fr"]))]
     Invite {
         #[command(flatten)]
         account: Account,
@@ -96,19 +111,23 @@ pub enum AccountsCommand {
         #[arg(long, value_name = "LANGUAGE", default_value = "en")]
         language: Language,
     },
-    /// Manages the groups of accounts, which rules of the gate can name
+    /// Manages the groups that gate rules can refer to
     #[command(subcommand, arg_required_else_help = false)]
+    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
     Group(GroupCommand),
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum GroupCommand {
-    /// Adds an account to a group, which needs no other preparation
+    /// Adds an account to a group, creating the group if necessary
+    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
     Add(Membership),
     /// Removes an account from a group
+    #[command(after_help = examples(&["accounts group remove ada@example.org staff"]))]
     Remove(Membership),
-    /// Lists all groups with their accounts
+    /// Lists all groups and their members
+    #[command(after_help = examples(&["accounts group list"]))]
     List,
 }
 
@@ -124,12 +143,22 @@ pub struct Membership {
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum ClientsCommand {
-    /// Lists all API keys, one per line
+    /// Creates an active API key and prints it with its secret
+    #[command(after_help = examples(&["clients create ops@shop.example --json"]))]
+    Create {
+        /// The owner's email address. No email is sent
+        #[arg(value_name = "ADDRESS")]
+        owner: EmailAddress,
+    },
+    /// Lists all API keys
+    #[command(after_help = examples(&["clients list"]))]
     List,
     // Needs no confirmation: it has to be fast if a secret leaked, and keeps all records.
-    /// Disables an API key and its secret; its records are kept
+    /// Disables an API key, but keeps its users
+    #[command(after_help = examples(&["clients disable $KEY"]))]
     Disable(Client),
-    /// Deletes an API key permanently, with all records of its users
+    /// Permanently deletes an API key and all its users
+    #[command(after_help = examples(&["clients delete $KEY"]))]
     Delete(Confirmed<Client>),
 }
 
@@ -156,7 +185,7 @@ pub struct Client {
 pub struct Confirmed<T: Args> {
     #[command(flatten)]
     pub target: T,
-    /// Does not ask for confirmation
+    /// Skips the confirmation prompt
     #[arg(long)]
     #[serde(skip)]
     pub yes: bool,
@@ -188,8 +217,8 @@ pub enum Reply {
     /// A page of the account list. The command sorts and formats it, so that the portal needs little memory.
     Accounts(Vec<AccountSummary>),
     Chunk(String),
-    /// A keep-alive message for long-running commands.
-    Progress,
+    /// The number of records processed so far. Also keeps the connection alive.
+    Progress(u64),
     Done(Output),
     Failed(Failure),
 }

@@ -61,7 +61,7 @@ impl<'a> ServerlessMfa<'a> {
     fn client(&self, item: &Value) -> Result<PortableClient> {
         let hash = text(item, "hashedApiSecret").context("the API key was never activated")?;
         let is_valid = bcrypt::verify(self.secret.expose(), hash).unwrap_or(false);
-        ensure!(is_valid, "the API secret is not that of the API key");
+        ensure!(is_valid, "the API secret does not match the API key");
         let email = text(item, "email").and_then(|email| email.parse().ok());
         let email = email.context("the record of the API key has no valid email address")?;
         // Callers of serverless-mfa-api expect 401 for a failed verification.

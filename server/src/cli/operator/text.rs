@@ -6,7 +6,7 @@ use postern_app::admin::{AccountSummary, AccountView, Diagnosis, FactorView, Inv
 use postern_app::clients::ClientSummary;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{DisplayAddress, GroupName, SendLimit};
+use postern_core::model::{ApiKey, DisplayAddress, GroupName, Secret, SendLimit};
 use serde::Serialize;
 
 pub fn json_line(value: &impl Serialize) -> String {
@@ -23,18 +23,22 @@ pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
     format!("{}\nThis link works once, until {}. {warning}\n", link.url.expose(), link.expires_at)
 }
 
+pub fn credentials(key: &ApiKey, secret: &Secret<String>) -> String {
+    format!("API key:     {key}\nAPI secret:  {}\nStore the secret now. It cannot be shown again.\n", secret.expose())
+}
+
 pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
     let RotationCounts { changed, newest, of_clients, contended: _, unreadable } = counts;
     let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
-        (true, format!("{changed} records were sealed with the newest master key, {newest} had been already.")),
-        (*of_clients > 0, format!("{of_clients} belong to users of clients, and are sealed with API secrets.")),
-        (*unreadable > 0, format!("{unreadable} cannot be read with any master key.")),
+        (true, format!("Re-encrypted {changed} records; {newest} already used the newest master key.")),
+        (*of_clients > 0, format!("{of_clients} records of API clients are encrypted with API secrets instead.")),
+        (*unreadable > 0, format!("{unreadable} records cannot be decrypted with any master key.")),
         (*unreadable > 0 && !drop_old, "The older keys stay in use.".to_owned()),
         (
             drop_old,
-            "Remove the older keys from master_key now, restart all instances, and make a new backup. The restart voids \
-             the sessions, queued emails and links that these keys sealed."
+            "Remove the older keys from master_key now, restart all instances, and make a new backup. The restart \
+             invalidates the sessions, queued emails and links that were encrypted with these keys."
                 .to_owned(),
         ),
         (
@@ -186,11 +190,11 @@ fn reason_text(reason: &Reason) -> String {
         }
         Reason::FactorWaits { factor, until } => {
             format!(
-                "{factor}: too many wrong answers; the next attempt is allowed at {until}. Unblocking ends the wait."
+                "{factor}: too many failed attempts; the next attempt is allowed at {until}. Unblocking ends the wait."
             )
         }
         Reason::FactorBlocked { factor } => format!(
-            "{factor}: locked after 50 wrong answers, until another factor or a recovery code is passed. Unblocking unlocks it."
+            "{factor}: locked after 50 failed attempts, until another factor or a recovery code is verified. Unblocking unlocks it."
         ),
         Reason::RecoveryLinkNeeded => {
             "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
@@ -220,7 +224,7 @@ fn reason_text(reason: &Reason) -> String {
                 .to_owned()
         }
         Reason::SecondFactorNeeded => {
-            "the portal asks for a second factor and the account has none: it can do nothing but add one.".to_owned()
+            "a second factor is required and the account has none. The user must add one after signing in.".to_owned()
         }
         Reason::NoRecoveryCodeLeft => "all its recovery codes are used.".to_owned(),
     }
@@ -320,7 +324,7 @@ mod tests {
             (Reason::NoAccount, "creates one"),
             (Reason::SignUpClosed, "Invite it"),
             (Reason::Invited { until: until() }, "2027-01-15"),
-            (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many wrong answers"),
+            (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many failed attempts"),
             (Reason::FactorBlocked { factor: factor() }, "Unblocking unlocks it"),
             (Reason::RecoveryLinkNeeded, "recovery-link"),
             (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),

@@ -18,6 +18,7 @@ use super::client::send;
 use super::protocol::{Failure, Output, Reply, Request};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
 use super::text::{json_line, sanitize};
+use crate::cli::progress;
 use crate::config::Config;
 
 const MAX_BATCH_USERS: usize = 500;
@@ -30,7 +31,7 @@ pub struct ClientCredentials {
     /// The API key
     #[arg(long, value_name = "KEY")]
     pub api_key: ApiKey,
-    /// A file with the API secret and nothing else
+    /// A file that contains only the API secret
     #[arg(long, value_name = "FILE")]
     secret_file: PathBuf,
 }
@@ -40,22 +41,23 @@ impl ClientCredentials {
         let path = self.secret_file.display();
         let text = Secret::new(std::fs::read_to_string(&self.secret_file).map_err(|error| anyhow!("{path}: {error}"))?);
         let secret = Secret::new(token_chars(text.expose()).collect::<String>());
-        ensure!(secret.expose().parse::<ApiSecret>().is_ok(), "{path}: it contains no API secret");
+        ensure!(secret.expose().parse::<ApiSecret>().is_ok(), "{path} does not contain an API secret");
         Ok(secret)
     }
 }
 
 #[derive(Debug, Args)]
+#[command(override_usage = "postern clients import [OPTIONS] --api-key <KEY>\n       --secret-file <FILE> <FILE>...")]
 pub struct ImportArgs {
     #[command(flatten)]
     credentials: ClientCredentials,
-    /// The domain that security keys belong to, which serverless-mfa-api-go does not store: x-mfa-RPID
+    /// The RP ID of security keys (x-mfa-RPID), which serverless-mfa-api does not store
     #[arg(long, value_name = "DOMAIN")]
     rp_id: Option<String>,
-    /// Reads and checks everything, and writes nothing
+    /// Validates the files without importing anything
     #[arg(long)]
     dry_run: bool,
-    /// Exports of the DynamoDB tables, or one of `postern clients export`; they may be compressed with gzip
+    /// DynamoDB table exports or `postern clients export` output, optionally gzipped
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
 }
@@ -76,19 +78,25 @@ pub(super) async fn import(
     ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
 ) -> Result<Output> {
     let (secret, key) = (credentials.read_secret()?, credentials.api_key);
+    let spinner = progress::spinner("Reading");
     let ImportData { client, users, mut report } = ImportData::read(&files, &key, &secret, rp_id.as_deref())?;
+    drop(spinner);
     let add_hint = |error: anyhow::Error| match client {
         None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
         _ => error,
     };
     let (total, mut remaining) = (users.len(), users.into_iter());
+    let bar = progress::bar("Importing", total as u64);
     // Always send at least one batch, so that the API client is created.
     loop {
         let (users, client) = (next_batch(&mut remaining), client.clone());
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
         let output = send(config, request, |_| Ok(())).await.map_err(add_hint)?;
         report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
-        eprintln!("{} of {total} users", total - remaining.len());
+        bar.set_position((total - remaining.len()) as u64);
+        if bar.is_hidden() {
+            eprintln!("{} of {total} users", bar.position());
+        }
         if remaining.len() == 0 {
             return Ok(Output::new(&Report { dry_run, ..report }, Report::text));
         }
@@ -164,7 +172,7 @@ impl ImportData {
         if let Some(client) = line.get_mut("client").map(Value::take) {
             let client: PortableClient = serde_json::from_value(client)
                 .map_err(|error| anyhow!("{record}: the client cannot be read: {error}"))?;
-            ensure!(client.key == *key, "{record}: this is the export of another API key");
+            ensure!(client.key == *key, "{record}: this export belongs to a different API key");
             self.client = Some(client);
             return Ok(());
         }

@@ -4,12 +4,14 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
+use crate::cli::examples;
+
 #[derive(Debug, Args)]
 #[command(arg_required_else_help = false)]
 pub struct QuorumArgs {
     #[command(subcommand)]
     pub(super) command: QuorumCommand,
-    /// The address of the portal, with https:// [default: the public origin]
+    /// The portal's URL [default: the public origin]
     #[arg(long, value_name = "URL", global = true)]
     pub(super) portal: Option<String>,
     /// Prints JSON
@@ -19,47 +21,57 @@ pub struct QuorumArgs {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum QuorumCommand {
-    /// Splits an authenticator key into shares
+    /// Splits a TOTP secret into shares
+    #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3 --out shares"]))]
     Deal(DealArgs),
-    /// Starts a session with your share, to get codes
+    /// Starts a session with your share
+    #[command(after_help = examples(&["quorum ask --share-file my.share --private-file session.key"]))]
     Ask(AskArgs),
-    /// Submits your share to the session of another custodian
+    /// Submits your share to another custodian's session
+    #[command(after_help = examples(&["quorum join $SESSION --share-file my.share"]))]
     Join(JoinArgs),
-    /// Creates a code in your session, when enough custodians have joined
+    /// Generates a code once enough custodians have joined
+    #[command(after_help = examples(&["quorum code $SESSION --private-file session.key"]))]
     Code(RequesterArgs),
     /// Shows how many custodians have joined a session
+    #[command(after_help = examples(&["quorum status $SESSION"]))]
     Status {
-        /// The id of the session, or its link
+        /// The session ID or link
         #[arg(allow_hyphen_values = true)]
         session: String,
     },
     /// Ends your session and deletes its shares
+    #[command(after_help = examples(&["quorum end $SESSION --private-file session.key"]))]
     End(RequesterArgs),
-    /// Shows that the custodians of a group still have their shares
+    /// Checks that custodians still have their shares
     #[command(subcommand)]
+    #[command(after_help = examples(&["quorum drill status $DRILL"]))]
     Drill(DrillCommand),
 }
 
 #[derive(Debug, Subcommand)]
 pub(super) enum DrillCommand {
     /// Answers a drill with your share, which does not leave this machine
+    #[command(after_help = examples(&["quorum drill answer $DRILL --share-file my.share"]))]
     Answer {
-        /// The id of the drill, or its link
+        /// The drill ID or link
         #[arg(allow_hyphen_values = true)]
         drill: String,
-        /// File with your share. Else it is typed, or read from standard input
+        /// File with your share [default: prompt or standard input]
         #[arg(long, value_name = "FILE")]
         share_file: Option<PathBuf>,
     },
     /// Starts a new drill, which all custodians have to answer
+    #[command(after_help = examples(&["quorum drill start $DRILL"]))]
     Start {
-        /// The id of the drill, or its link
+        /// The drill ID or link
         #[arg(allow_hyphen_values = true)]
         drill: String,
     },
     /// Shows who has answered
+    #[command(after_help = examples(&["quorum drill status $DRILL"]))]
     Status {
-        /// The id of the drill, or its link
+        /// The drill ID or link
         #[arg(allow_hyphen_values = true)]
         drill: String,
     },
@@ -70,10 +82,10 @@ pub(super) struct DealArgs {
     /// The number of shares, 2 or more
     #[arg(long, value_name = "NUMBER")]
     pub shares: u64,
-    /// The number of shares that create a code together, 2 or more
+    /// The number of shares needed to generate a code, 2 or more
     #[arg(long, value_name = "NUMBER")]
     pub threshold: u64,
-    /// File with the key in base32 or an otpauth:// link. Else it is typed, or read from standard input
+    /// File with the key in base32 or an otpauth:// link [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub secret_file: Option<PathBuf>,
     /// File with a public key for each share, one per line. Each share is encrypted for its custodian
@@ -92,23 +104,23 @@ pub(super) struct DealArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct AskArgs {
-    /// File with your share. Else it is typed, or read from standard input
+    /// File with your share [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub share_file: Option<PathBuf>,
     /// How long the session lasts, 60 to 86400 seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 3600)]
     pub ttl: u64,
-    /// New file for the private key of the session, which is printed otherwise
+    /// Writes the session's private key to this new file instead of printing it
     #[arg(long, value_name = "FILE")]
     pub private_file: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(super) struct JoinArgs {
-    /// The id of the session, or its link
+    /// The session ID or link
     #[arg(allow_hyphen_values = true)]
     pub session: String,
-    /// File with your share. Else it is typed, or read from standard input
+    /// File with your share [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub share_file: Option<PathBuf>,
 }
@@ -116,10 +128,10 @@ pub(super) struct JoinArgs {
 /// The arguments of commands that need the private key of a session.
 #[derive(Debug, Args)]
 pub(super) struct RequesterArgs {
-    /// The id of the session, or its link
+    /// The session ID or link
     #[arg(allow_hyphen_values = true)]
     pub session: String,
-    /// File with the private key of the session. Else it is typed, or read from standard input
+    /// File with the session's private key [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub private_file: Option<PathBuf>,
 }

@@ -86,6 +86,6 @@ impl PortalClient {
     }
 
     fn error(&self, reason: &str) -> anyhow::Error {
-        anyhow!("the portal at {} {reason}; --portal names another one", self.origin)
+        anyhow!("the portal at {} {reason}; use --portal to select another one", self.origin)
     }
 }

@@ -110,7 +110,7 @@ fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Share
     // Skip blank lines and comments, like `age -R`.
     let is_key = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
     let recipients: Vec<String> = recipients.lines().filter(is_key).map(str::to_owned).collect();
-    ensure!(args.recipients.is_none() || !recipients.is_empty(), "the file of the recipients has no key");
+    ensure!(args.recipients.is_none() || !recipients.is_empty(), "the recipients file contains no public key");
     let secret = read_secret(args.secret_file.as_deref(), "Key in base32, or otpauth:// link")?;
     let (size, threshold) = (args.shares, args.threshold);
     if let Some(portal) = portal {

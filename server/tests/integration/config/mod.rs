@@ -408,10 +408,12 @@ fn check_config_prints_effective_settings_or_exits_1_with_all_errors() {
     let message = String::from_utf8_lossy(&valid.stdout);
     assert_eq!(valid.status.code(), Some(0));
     assert!(message.contains("[flag --totp-skew]") && message.contains("(set)") && !message.contains(KEY), "{message}");
+    assert!(message.lines().last().is_some_and(|line| line.starts_with("The configuration is valid.")), "{message}");
 
     let invalid = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
     let message = String::from_utf8_lossy(&invalid.stderr);
     assert_eq!(invalid.status.code(), Some(1));
+    assert!(message.ends_with("\nThe configuration is invalid.\n"), "{message}");
     assert!(
         message.contains("2 configuration errors") && message.contains("totp.skew") && message.contains("log_format"),
         "{message}"

@@ -17,10 +17,8 @@ async fn check_config_passes_on_fresh_install_and_creates_no_files() {
         let data_dir = data_dir.to_string_lossy().into_owned();
         let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", &data_dir)], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 0, "{output}");
-        assert!(
-            output.contains("store: not created yet") && output.contains("mail: none: this is the demo"),
-            "{output}"
-        );
+        assert!(output.contains("store: not created yet") && output.contains("mail: not configured"), "{output}");
+        assert!(output.ends_with("The configuration is valid, and all checks passed.\n"), "{output}");
         assert!(postern.files().is_empty(), "{:?}", postern.files());
     }
 }
@@ -39,12 +37,12 @@ async fn check_config_detects_wrong_master_key_with_server_running_or_stopped() 
     assert!(status == 0 && output.contains("responds and has the same master key"), "{output}");
     for (set, unset) in [(&[("POSTERN_MASTER_KEY", OTHER_KEY)][..], &[][..]), (&[], &["POSTERN_MASTER_KEY"])] {
         let (status, output) = postern.run(CHECK, set, unset);
-        assert!(status == 1 && output.contains("store: FAILED") && output.contains("another master key"), "{output}");
+        assert!(status == 1 && output.contains("store: FAILED") && output.contains("different master key"), "{output}");
     }
     postern.process.stop();
     let files = postern.files();
     let (status, output) = postern.run(CHECK, &[], &[]);
-    assert!(status == 0 && output.contains("the master key opens it, and it is the one in use before"), "{output}");
+    assert!(status == 0 && output.contains("the master key opens it, and its ID is unchanged"), "{output}");
     let (status, output) = postern.run(CHECK, &[("POSTERN_MASTER_KEY", OTHER_KEY)], &[]);
     assert!(status == 1 && output.contains("does not decrypt the store"), "{output}");
     let (status, output) = postern.run(CHECK, &[], &["POSTERN_MASTER_KEY"]);
@@ -74,7 +72,7 @@ async fn check_config_fails_if_store_id_changed() {
     let marker = postern.process.data_dir().join("store-id");
     let identity = fs::read_to_string(&marker).expect("a marker");
     let (status, output) = postern.run(CHECK, &[], &[]);
-    assert!(status == 0 && output.contains("the one in use before") && output.contains(identity.trim()), "{output}");
+    assert!(status == 0 && output.contains("its ID is unchanged") && output.contains(identity.trim()), "{output}");
     fs::write(&marker, "0123456789abcdef\n").expect("written");
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 1 && output.contains("identity has changed") && output.contains("0123456789abcdef"), "{output}");
@@ -87,6 +85,7 @@ async fn check_config_reports_store_status_even_if_smtp_is_unreachable() {
     let (status, output) = postern.run(CHECK, &mail, &[]);
     assert!(status == 1 && output.contains("store: not created yet"), "{output}");
     assert!(output.contains("mail: FAILED") && output.contains("127.0.0.1:1 (smtp.url)"), "{output}");
+    assert!(output.ends_with("these checks failed: mail\n"), "{output}");
 }
 
 #[tokio::test]

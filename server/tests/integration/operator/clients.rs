@@ -62,3 +62,19 @@ async fn disabled_key_fails_authentication() {
     postern.clients(&["disable", &key]).expect("the command succeeds");
     assert!(!postern.accepts_credentials(&key, &secret).await);
 }
+
+#[tokio::test]
+async fn created_keys_authenticate_without_activation_or_email_rate_limit() {
+    let mut postern = Postern::embedded().await.running();
+    let text = postern.clients(&["create", ADA]).expect("the command succeeds");
+    let value = |label: &str| text.lines().find_map(|line| line.strip_prefix(label)).expect(label).trim();
+    let json = postern.clients_json(&["create", ADA]);
+    let member = |name: &str| json[name].as_str().expect(name);
+    let list = postern.clients_json(&["list"]);
+    assert_eq!((&list[1]["address"], &list[1]["state"]), (&json!(ADA), &json!("active")));
+    let log = postern.process.stop().join("\n");
+    for (key, secret) in [(value("API key:"), value("API secret:")), (member("key"), member("secret"))] {
+        assert!(postern.accepts_credentials(key, secret).await);
+        assert!(!log.contains(key) && !log.contains(secret), "{log}");
+    }
+}

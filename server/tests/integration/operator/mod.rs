@@ -5,6 +5,7 @@ mod check;
 mod clients;
 mod custodians;
 mod doctor;
+mod progress;
 
 use std::io::{Read, Write as _};
 use std::os::unix::fs::PermissionsExt;
@@ -32,7 +33,7 @@ fn exercise_commands(postern: &Postern) {
         (&json!("factor-waits"), &json!("totp"))
     );
     let output = postern.accounts(&["why", ADA]).expect("a response");
-    assert!(output.contains("totp: too many wrong answers"), "{output}");
+    assert!(output.contains("totp: too many failed attempts"), "{output}");
 
     assert_eq!(postern.accounts(&["unblock", ADA]).expect("the command succeeds"), "Done.\n");
     assert_eq!(postern.json(&["why", ADA])["reasons"], json!([]));
@@ -69,7 +70,7 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["end-sessions", ADA]).expect("succeeds without sessions");
 
     let invited = postern.accounts(&["invite", ADA]).expect_err("there is an account");
-    assert!(invited.contains("this address has an account already"), "{invited}");
+    assert!(invited.contains("an account with this address already exists"), "{invited}");
     let invited = postern.json(&["invite", "bob@example.org"]);
     assert_eq!(postern.json(&["why", "bob@example.org"])["reasons"][0]["until"], invited["until"]);
 
