@@ -4,7 +4,7 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants recording
+.PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants recording
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library
 
@@ -32,6 +32,19 @@ help: ## Lists these targets
 
 run: ## Starts Postern at http://localhost:3000
 	cargo run --locked
+
+DEMO_REDIS_PORT := 6390
+DEMO_REDIS := redis-cli -p $(DEMO_REDIS_PORT)
+
+# Redis runs as a daemon, so that Ctrl+C stops Postern first.
+demo-redis: ## Starts the same demo on its own Redis, with data in data/demo-redis; needs redis-server
+	cargo build --locked
+	@if $(DEMO_REDIS) ping >/dev/null 2>&1; then echo 'Port $(DEMO_REDIS_PORT) is in use: set DEMO_REDIS_PORT'; exit 1; fi
+	mkdir -p -m 700 data/demo-redis
+	redis-server --bind 127.0.0.1 --port $(DEMO_REDIS_PORT) --dir data/demo-redis --appendonly yes --logfile redis.log \
+	--pidfile redis.pid --daemonize yes
+	trap '$(DEMO_REDIS) shutdown' EXIT; \
+	'$(TARGET)/debug/postern' --data-dir data/demo-redis --redis-url redis://127.0.0.1:$(DEMO_REDIS_PORT)
 
 dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated certificate
 	cargo run --locked -- dev-cert data/dev-cert
