@@ -8,6 +8,7 @@ use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
 use testkit::process::Process;
 use testkit::smtp::SmtpServer;
+use testkit::terminal::Terminal;
 
 const CLIENTS: &str = include_str!("../../../../docs/clients.md");
 const MAIL: &str = include_str!("../../../../docs/mail.md");
@@ -38,18 +39,17 @@ fn bash(commands: &str, to: SocketAddr) -> (Child, TempDir) {
     (bash, home)
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn client_api_example_obtains_api_key_and_verifies_code() {
-    let mail = SmtpServer::start().await;
-    let process = Process::start(&[
-        ("POSTERN_SMTP_URL", &mail.url()),
-        ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000"),
-    ]);
-    let (mut bash, _home) = bash(commands(CLIENTS, 0), process.address);
-    let email = mail.wait_for(1).await.pop().expect("an email");
+#[test]
+fn client_api_example_obtains_api_key_from_demo_terminal_and_verifies_code() {
+    let process = Process::new(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
+    let mut terminal = Terminal::start(&process.command(&[]));
+    let summary = terminal.read_until("/outbox");
+    assert!(summary.contains("Open:    http://localhost:3000") && summary.contains("Store:   embedded"), "{summary}");
+    let (mut bash, _home) = bash(&[commands(CLIENTS, 0), commands(CLIENTS, 2)].join("\n"), process.address);
+    terminal.read_until("Demo email to ops@shop.example");
+    let email = terminal.read_until("End of email");
     let is_key = |word: &&str| word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let key = email.text.split_whitespace().find(is_key).expect("a key");
+    let key = email.split_whitespace().find(is_key).expect("a key");
     writeln!(bash.stdin.take().expect("piped stdin"), "{key}").expect("the write succeeds");
     let output = bash.wait_with_output().expect("the command finishes");
     let stdout = String::from_utf8_lossy(&output.stdout);
@@ -59,6 +59,47 @@ async fn client_api_example_obtains_api_key_and_verifies_code() {
     assert_eq!(right, r#"{"message":"Valid","status":200}"#);
     assert!(replayed.contains("urn:postern:wrong") && replayed.contains("401"), "{replayed}");
     assert_eq!(removed, "204");
+}
+
+#[test]
+fn demo_without_terminal_logs_api_key_email_as_rejected() {
+    let mut process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
+    let request = commands(CLIENTS, 0).split_once("\nread ").expect("a prompt for the key").0;
+    let (mut bash, _home) = bash(request, process.address);
+    assert!(bash.wait().expect("the command finishes").success());
+    let line = process.wait_for_line("\"email ");
+    assert!(line.contains("email rejected") && line.contains("postern clients create"), "{line}");
+    assert!(!process.stop().join("\n").contains("delivered"));
+}
+
+/// The examples name resources that do not exist, so many of them fail. None may fail for its syntax or credentials.
+#[test]
+fn curl_examples_of_api_reference_are_well_formed_requests() {
+    let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
+    let (download, _home) = bash("curl -s http://localhost:3000/api/docs", process.address);
+    let page = download.wait_with_output().expect("the command finishes").stdout;
+    let page = scraper::Html::parse_document(&String::from_utf8_lossy(&page));
+    let select = |selector| scraper::Selector::parse(selector).expect("a selector");
+    let examples: Vec<String> = page.select(&select("pre.curl")).map(|example| example.text().collect()).collect();
+    assert_eq!(examples.len(), page.select(&select("details.operation")).count());
+    assert!(examples.len() > 50);
+
+    let created = process.command(&["clients", "create", "ops@shop.example", "--json"]).output().expect("the binary");
+    let created: serde_json::Value = serde_json::from_slice(&created.stdout).expect("JSON");
+    let (key, secret) = (&created["key"], &created["secret"]);
+    let session = "curl -o /dev/null -b cookies.txt -c cookies.txt http://localhost:3000/api/v1/session";
+    for example in examples.iter().filter(|example| !example.contains("/openapi.json")) {
+        let script = format!("X_MFA_APIKEY={key} X_MFA_APISECRET={secret}\n{session} -s\n{example} -s");
+        let (bash, _home) = bash(&script, process.address);
+        let output = bash.wait_with_output().expect("the command finishes");
+        let response = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success(), "{example}");
+        for problem in ["malformed", "bad-setting", "media-type", "method", "not-found", "no-session", "no-client"] {
+            // A key rotation has its credentials in the body, and security key responses are placeholders.
+            let is_placeholder = example.contains("oldKeyId") || example.contains("clientData");
+            assert!(is_placeholder || !response.contains(&format!("urn:postern:{problem}\"")), "{example}\n{response}");
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
