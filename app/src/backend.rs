@@ -6,6 +6,7 @@ use std::time::Duration;
 use postern_core::engine::{InternalError, Records};
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
+use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::LookupKey;
 
@@ -48,6 +49,7 @@ pub struct Settings {
     pub sign_up: SignUp,
     /// Whether accounts must enrol a second factor before doing anything else.
     pub require_second_factor: bool,
+    pub session_timeouts: SessionTimeouts,
     /// How long a trusted browser may skip the second factor; `None` disables trusted browsers.
     pub browser_trust: Option<Duration>,
     /// How long an account's activity is kept.
@@ -71,6 +73,7 @@ impl Default for Settings {
             is_demo: false,
             sign_up: SignUp::Open,
             require_second_factor: false,
+            session_timeouts: SessionTimeouts::default(),
             browser_trust: Some(Duration::from_hours(30 * 24)),
             activity_retention: Duration::from_hours(90 * 24),
             unused_account_ttl: None,

@@ -324,6 +324,7 @@ async fn open_services(
         support: config.support_contact.clone(),
         sign_up: config.sign_up.clone(),
         require_second_factor: config.require_second_factor,
+        session_timeouts: config.session_timeouts,
         browser_trust: config.browser_trust,
         activity_retention: config.activity_retention,
         unused_account_ttl: config.unused_account_ttl,

@@ -52,7 +52,7 @@ error-page-too-old = Diese Seite ist zu alt
 error-session-expired = Ihre Sitzung ist abgelaufen
     .text = Eine Sitzung dauert 60 Minuten. Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
 error-signed-out = Sie sind abgemeldet
-    .text = Sitzungen enden nach 60 Minuten ohne Aktivität und spätestens nach 12 Stunden. Sie enden auch, wenn Sie sie in einem anderen Browser beenden oder den Faktor entfernen, mit dem Sie sich angemeldet haben. An Ihrem Konto hat sich nichts geändert.
+    .text = Sitzungen enden nach { $idle } ohne Aktivität und spätestens nach { $lifetime }. Sie enden auch, wenn Sie sie in einem anderen Browser beenden oder den Faktor entfernen, mit dem Sie sich angemeldet haben. An Ihrem Konto hat sich nichts geändert.
 error-ended = Sie haben diese Sitzung beendet
     .text = Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
 error-rate-limited = Zu viele Anfragen
@@ -183,6 +183,7 @@ duration-hours =
         [one] { $count } Stunde
        *[other] { $count } Stunden
     }
+duration-timeout-days = { $count } Tagen
 
 ## Session
 
@@ -916,7 +917,7 @@ account-codes-left =
     }
 account-few-codes = Rufen Sie neue Codes ab, bevor Sie keine mehr haben.
 account-sessions = Sitzungen
-account-sessions-text = Hier sind Sie angemeldet. Eine Sitzung endet nach einer Stunde ohne Nutzung, spätestens nach 12 Stunden.
+account-sessions-text = Hier sind Sie angemeldet. Eine Sitzung endet nach { $idle } ohne Nutzung, spätestens nach { $lifetime }.
 account-this-session = diese Sitzung
 account-started = begonnen: { $time }
 account-last-active = zuletzt aktiv: { $time }

@@ -57,7 +57,7 @@ error-page-too-old = This page is too old
 error-session-expired = Your session has ended
     .text = A session lasts 60 minutes. Everything you set up in it has been deleted. You can start again.
 error-signed-out = You are signed out
-    .text = Sessions end after 60 minutes without activity and after 12 hours at the latest. They also end when you end them in another browser or remove the factor you signed in with. Your account has not changed.
+    .text = Sessions end after { $idle } without activity and after { $lifetime } at the latest. They also end when you end them in another browser or remove the factor you signed in with. Your account has not changed.
 error-ended = You ended this session
     .text = Everything you set up in it has been deleted. You can start again.
 error-rate-limited = Too many requests
@@ -190,6 +190,8 @@ duration-hours =
         [one] { $count } hour
        *[other] { $count } hours
     }
+# Two days or more. Follows the word "after".
+duration-timeout-days = { $count } days
 
 ## Session
 
@@ -923,7 +925,7 @@ account-codes-left =
     }
 account-few-codes = Get new codes before you run out.
 account-sessions = Sessions
-account-sessions-text = Where you are signed in. A session ends after an hour without use, and after 12 hours in any case.
+account-sessions-text = Where you are signed in. A session ends after { $idle } without use, and after { $lifetime } in any case.
 account-this-session = this session
 account-started = started { $time }
 account-last-active = last active { $time }

@@ -52,7 +52,7 @@ error-page-too-old = Cette page a expiré
 error-session-expired = Votre session est terminée
     .text = Une session dure 60 minutes. Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
 error-signed-out = Votre session est fermée
-    .text = Une session prend fin après 60 minutes d’inactivité, et au plus tard après 12 heures. Elle prend aussi fin si vous la fermez depuis un autre navigateur ou supprimez le facteur utilisé pour vous connecter. Votre compte n’a pas été modifié.
+    .text = Une session prend fin après { $idle } d’inactivité, et au plus tard après { $lifetime }. Elle prend aussi fin si vous la fermez depuis un autre navigateur ou supprimez le facteur utilisé pour vous connecter. Votre compte n’a pas été modifié.
 error-ended = Vous avez fermé cette session
     .text = Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
 error-rate-limited = Trop de requêtes
@@ -187,6 +187,7 @@ duration-hours =
         [one] { $count } heure
        *[other] { $count } heures
     }
+duration-timeout-days = { $count } jours
 
 ## Session
 
@@ -920,7 +921,7 @@ account-codes-left =
     }
 account-few-codes = Générez de nouveaux codes avant d’en manquer.
 account-sessions = Sessions
-account-sessions-text = Vos connexions en cours. Une session prend fin après une heure d’inactivité, et au plus tard après 12 heures.
+account-sessions-text = Vos connexions en cours. Une session prend fin après { $idle } d’inactivité, et au plus tard après { $lifetime }.
 account-this-session = cette session
 account-started = ouverture : { $time }
 account-last-active = dernière activité : { $time }

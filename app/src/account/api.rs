@@ -17,8 +17,8 @@ pub(super) fn routes() -> OpenApiRouter<Holders> {
 struct SessionResponse {
     #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
     created_at: String,
-    /// Sessions without an account last 60 minutes. Account sessions last up to 12 hours, and end after 60 minutes
-    /// without use.
+    /// Sessions without an account last 60 minutes. By default, account sessions last up to 12 hours, and end after
+    /// 60 minutes without use.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: String,
     /// The assurance level: 0 for no factor, 1 for email, 2 for email plus a one-time code or trusted browser, 3 for

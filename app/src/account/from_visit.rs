@@ -2,9 +2,7 @@
 
 use super::service::Accounts;
 use crate::email::AccountChange;
-use crate::holders::{
-    AuthEvent, SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, log_result, session_origin,
-};
+use crate::holders::{AuthEvent, SignedIn, UniqueKey, VisitState, address_of, credentials, log_result, session_origin};
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
@@ -64,7 +62,7 @@ impl Accounts {
         for credential in credentials(&new_holder)? {
             self.holders.index.reserve(UniqueKey::Credential(&credential), visit.session.holder, now).await?;
         }
-        let signed_in_visit = account_visit(visit, visit.session.holder, now);
+        let signed_in_visit = self.holders.account_visit(visit, visit.session.holder, now);
         let device = self.holders.new_device(visit.session.holder);
         self.holders
             .update(visit, |holder, tx| {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::backend::Backend;
 use crate::email::{AccountChange, ReportEffects};
-use crate::holders::{Holders, ReportTicket, UniqueKey, account_visit, report_ticket_key, restore_address};
+use crate::holders::{Holders, ReportTicket, UniqueKey, report_ticket_key, restore_address};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::{Result, UseCaseError};
@@ -63,7 +63,7 @@ impl Reports {
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
     pub async fn preview(&self, visit: &Visit, token: &str) -> Result<ReportLinkDetails> {
         let (ticket, holder) = self.load_report_ticket(visit, token).await?;
-        let effects = ticket.effects(&holder, self.backend.now())?;
+        let effects = ticket.effects(&holder, self.backend.settings.session_timeouts, self.backend.now())?;
         Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
@@ -79,7 +79,7 @@ impl Reports {
         let mut reporter = visit.clone();
         reporter.session.holder = id;
         let reported = self.holders.update_account(id, |holder, tx| {
-            let effects = ticket.effects(holder, tx.now)?;
+            let effects = ticket.effects(holder, self.backend.settings.session_timeouts, tx.now)?;
             assurance::report(holder, ticket.scope.address, ticket.first_reportable_change(holder), tx.now);
             let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
             tx.effects.event = Some(event);
@@ -133,7 +133,7 @@ impl Reports {
                 PendingSignIn { holder: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..visit.session.clone() }));
         }
-        let owner = account_visit(visit, id, now);
+        let owner = self.holders.account_visit(visit, id, now);
         self.holders
             .update_account(id, |holder, tx| {
                 let former = ticket.former_address(holder, tx.now).ok_or(Refusal::LinkExpired)?.record.id;

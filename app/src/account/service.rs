@@ -183,7 +183,7 @@ impl Accounts {
         let mut update = self.backend.records.update(&key, now);
         loop {
             let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
-            check_session(visit, Some(&holder), now)?;
+            check_session(visit, Some(&holder), self.backend.settings.session_timeouts, now)?;
             let address = self.authorize_deletion(visit, &holder, confirmation, now)?;
             self.holders.index.renew_entries(id, &holder, now).await?;
             let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;

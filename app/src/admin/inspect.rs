@@ -6,8 +6,8 @@ use futures::stream::{self, Stream};
 
 use super::service::AdminService;
 use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView};
+use crate::holders::address_of;
 use crate::holders::keys::HOLDER;
-use crate::holders::{address_of, is_live};
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{email_code, recovery_codes, security_key};
@@ -17,6 +17,7 @@ use postern_core::model::{
 };
 use postern_core::port::{Scope, StoredValue};
 use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// The maximum number of events in the details of an account.
 const MAX_EVENTS: usize = 10;
@@ -42,7 +43,9 @@ impl AdminService {
 
     fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
         let holder: Option<Holder> = self.backend.records.decrypt_scanned(value)?;
-        holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(summarize_account(&holder, now)))
+        holder.map_or(Ok(None), |holder| {
+            InternalError::skip_unreadable(summarize_account(&holder, self.backend.settings.session_timeouts, now))
+        })
     }
 
     /// Returns the details of an account.
@@ -54,11 +57,13 @@ impl AdminService {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
         let AccountSummary { address, created_at, last_used_at, app_passwords, .. } =
-            summarize_account(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
+            summarize_account(&found.holder, self.backend.settings.session_timeouts, now)?
+                .ok_or(Refusal::NotEnrolled)?;
         let usable = second_factors(&found.holder).map(|record| factor(record, false));
         let suspended = found.holder.suspended().map(|record| factor(record, true));
         let factors = usable.chain(suspended).collect::<Result<_, InternalError>>()?;
-        let sessions = sessions(&found.holder, now).into_iter().map(session).collect();
+        let sessions =
+            sessions(&found.holder, self.backend.settings.session_timeouts, now).into_iter().map(session).collect();
         let activity = self.holders.activity.list(found.id, now).await?;
         let activity = summarize(&activity, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
         Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
@@ -143,9 +148,13 @@ impl AdminService {
 }
 
 /// Returns the summary of an account; `None` for an anonymous user.
-fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
+fn summarize_account(
+    holder: &Holder,
+    timeouts: SessionTimeouts,
+    now: Timestamp,
+) -> Result<Option<AccountSummary>, InternalError> {
     let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
-    let sessions = sessions(holder, now);
+    let sessions = sessions(holder, timeouts, now);
     let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
     Ok(Some(AccountSummary {
         address: (&address).into(),
@@ -163,9 +172,9 @@ fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
     holder.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
 }
 
-fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
+fn sessions(holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
     let origins = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
-    let mut live: Vec<_> = origins.filter(|origin| is_live(origin, now)).collect();
+    let mut live: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
     live.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     live
 }

@@ -190,7 +190,9 @@ impl Gate {
             expires_at: now,
             pending: None,
         };
-        Ok(Some(VisitState { session, now, level, must_enrol: self.holders.lacks_second_factor(&holder), holder }))
+        let (must_enrol, timeouts) =
+            (self.holders.lacks_second_factor(&holder), self.backend.settings.session_timeouts);
+        Ok(Some(VisitState { session, now, level, must_enrol, timeouts, holder }))
     }
 }
 

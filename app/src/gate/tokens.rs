@@ -15,7 +15,6 @@ use postern_core::model::{Browser, HolderId, Network, Session, SessionHandle, Se
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::gate::Target;
 use postern_core::rules::level::Level;
-use postern_core::rules::limits::ACCOUNT_SESSION_LIFETIME;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -43,6 +42,7 @@ pub struct Pass {
     holder: HolderId,
     handle: SessionHandle,
     started_at: Timestamp,
+    expires_at: Timestamp,
     /// The session's assurance level when the cookie was issued.
     pub level: Level,
     pub issued_at: Timestamp,
@@ -65,7 +65,7 @@ impl Pass {
             holder: self.holder,
             kind: SessionKind::Account,
             started_at: self.started_at,
-            expires_at: self.started_at + ACCOUNT_SESSION_LIFETIME,
+            expires_at: self.expires_at,
             pending: None,
         };
         Visit::new(session, network, Browser::default())
@@ -124,7 +124,7 @@ impl Tokens {
 
     pub fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
         let Session { handle, holder, started_at, expires_at, .. } = state.session;
-        let pass = Pass { holder, handle, started_at, level: state.level, issued_at: state.now };
+        let pass = Pass { holder, handle, started_at, expires_at, level: state.level, issued_at: state.now };
         let value = self.encrypt(&format!("gate-pass/{domain}"), &pass)?;
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
     }

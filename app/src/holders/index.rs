@@ -27,8 +27,8 @@ use postern_core::{assurance, metrics};
 /// How long an entry is reserved for a record that is about to be written.
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
-/// Margin by which an index entry outlives its account. Entries are renewed at sign-in, but session activity and
-/// notification links can extend the account's TTL after that.
+/// Margin by which an index entry outlives its account. It is added to the maximum session lifetime: entries are renewed
+/// at sign-in, but session activity and notification links can extend the account's TTL after that.
 const ENTRY_EXTRA_LIFETIME: Duration = Duration::from_hours(4 * 24);
 
 /// Dummy account ID loaded on an index miss, to prevent account enumeration by timing.
@@ -237,7 +237,8 @@ impl AccountIndex {
     }
 
     fn entry_expiry(&self, now: Timestamp) -> Option<Timestamp> {
-        self.repository.account_expiry(now).map(|expires_at| expires_at + ENTRY_EXTRA_LIFETIME)
+        let margin = self.backend.settings.session_timeouts.max_lifetime + ENTRY_EXTRA_LIFETIME;
+        self.repository.account_expiry(now).map(|expires_at| expires_at + margin)
     }
 
     /// Extends an index entry's TTL, or makes it permanent if `protect` is set. Never recreates a deleted entry.

@@ -6,7 +6,6 @@ use data_encoding::BASE64URL_NOPAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::state::is_live;
 use crate::backend::Backend;
 use crate::email::{ChangeOrigin, ReportEffects};
 use postern_core::assurance;
@@ -18,6 +17,7 @@ use postern_core::model::{
 };
 use postern_core::port::Key;
 use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// Maximum link token length in characters. Typical tokens have about 350.
 const MAX_TICKET_LEN: usize = 800;
@@ -51,7 +51,12 @@ impl ReportTicket {
     }
 
     /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
-    pub fn effects(&self, holder: &Holder, now: Timestamp) -> Result<ReportEffects, Refusal> {
+    pub fn effects(
+        &self,
+        holder: &Holder,
+        timeouts: SessionTimeouts,
+        now: Timestamp,
+    ) -> Result<ReportEffects, Refusal> {
         let account = holder.account.as_ref().ok_or(Refusal::LinkExpired)?;
         let is_address_gone = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
         if is_address_gone || account.changes.is_void(self.scope) {
@@ -68,7 +73,7 @@ impl ReportTicket {
             older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
         let sessions = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
-            sessions_ended: sessions.filter(|origin| is_live(origin, now)).count(),
+            sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
             needs_recovery: assurance::requires_second_factor(holder) && !has_older_factor,

@@ -65,7 +65,7 @@ impl Holders {
         let now = self.backend.now();
         visit.session.check_live(now)?;
         let check_access = |stored: Option<Holder>| {
-            check_session(visit, stored.as_ref(), now)?;
+            check_session(visit, stored.as_ref(), self.backend.settings.session_timeouts, now)?;
             Ok(stored.unwrap_or_default())
         };
         let (session, mut elevated) = (&visit.session, false);
@@ -325,7 +325,7 @@ impl Holders {
     /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
     pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(Holder, Revision)>> {
         let stored = self.repository.load(visit.session.holder, now).await?;
-        check_session(visit, stored.as_ref().map(|(holder, _)| holder), now)?;
+        check_session(visit, stored.as_ref().map(|(holder, _)| holder), self.backend.settings.session_timeouts, now)?;
         Ok(stored)
     }
 

@@ -6,7 +6,7 @@ use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
 use super::service::Holders;
-use super::state::{VisitState, has_address, is_live};
+use super::state::{VisitState, has_address};
 use super::transaction::Transaction;
 use crate::email::AccountChange;
 use crate::email::DemoOutbox;
@@ -99,7 +99,14 @@ impl Holders {
     fn visit_state(&self, visit: &Visit, holder: Holder, now: Timestamp) -> VisitState {
         let level = level(&holder, visit.session.handle);
         let must_enrol = holder.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&holder));
-        VisitState { session: visit.session.clone(), now, level, must_enrol, holder }
+        VisitState {
+            session: visit.session.clone(),
+            now,
+            level,
+            must_enrol,
+            timeouts: self.backend.settings.session_timeouts,
+            holder,
+        }
     }
 
     /// Ends the session at the user's request. An anonymous user's data is deleted too.
@@ -164,6 +171,14 @@ impl Holders {
         Ok((holder, now))
     }
 
+    /// Returns a copy of `visit` that is signed in to the given account.
+    pub(crate) fn account_visit(&self, visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
+        let (kind, expires_at) = (SessionKind::Account, now + self.backend.settings.session_timeouts.max_lifetime);
+        let session =
+            Session { handle: visit.session.handle, holder, kind, started_at: now, expires_at, pending: None };
+        Visit { session, ..visit.clone() }
+    }
+
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`Visit`].
     pub(crate) async fn prepare_passkey_session(
         &self,
@@ -172,7 +187,7 @@ impl Holders {
         now: Timestamp,
     ) -> Result<(Visit, NewAccountSession)> {
         self.index.renew_entries(found.id, &found.holder, now).await?;
-        let signed_in_visit = account_visit(visit, found.id, now);
+        let signed_in_visit = self.account_visit(visit, found.id, now);
         let entry = SessionEntry {
             handle: signed_in_visit.session.handle,
             proofs: Vec::new(),
@@ -218,7 +233,8 @@ impl Holders {
         tx: &mut Transaction<'_>,
     ) -> Result<()> {
         let now = tx.now;
-        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| is_live(origin, now)));
+        let timeouts = self.backend.settings.session_timeouts;
+        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_live(origin, now)));
         holder.add_session(new_session.entry.clone());
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         holder.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
@@ -290,14 +306,6 @@ impl Holders {
 /// Returns the former email address that a pending sign-in restores.
 pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Timestamp) -> Option<FormerAddress> {
     holder.account.as_ref()?.former_address(pending.restores?, now).cloned()
-}
-
-/// Returns a copy of `visit` that is signed in to the given account.
-pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
-    let (kind, ends_at) = (SessionKind::Account, now + limits::ACCOUNT_SESSION_LIFETIME);
-    let session =
-        Session { handle: visit.session.handle, holder, kind, started_at: now, expires_at: ends_at, pending: None };
-    Visit { session, ..visit.clone() }
 }
 
 /// Returns the start time, browser and network of a session, for the account's record.

@@ -9,7 +9,7 @@ use postern_core::model::{
     SessionHandle, SessionOrigin, Timestamp, Visit,
 };
 use postern_core::rules::level::Level;
-use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// Snapshot of the current session and its user record.
 #[derive(Debug)]
@@ -20,6 +20,7 @@ pub struct VisitState {
     pub level: Level,
     /// Whether the user must enrol a second factor first, due to portal policy or account recovery.
     pub must_enrol: bool,
+    pub(crate) timeouts: SessionTimeouts,
     pub(crate) holder: Holder,
 }
 
@@ -100,29 +101,25 @@ impl VisitState {
     /// Returns the account's active sessions, most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
         let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
-        let mut live: Vec<_> = entries.filter(|(_, origin)| is_live(origin, self.now)).collect();
+        let mut live: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
         live.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         live
     }
 }
 
-/// Returns whether a session is within its idle and absolute timeouts. Future timestamps beyond the allowed clock skew
-/// invalidate it.
-pub fn is_live(origin: &SessionOrigin, now: Timestamp) -> bool {
-    let is_ahead = origin.at.max(origin.seen_at) > now + limits::CLOCK_SKEW;
-    !is_ahead
-        && now < origin.seen_at + limits::SESSION_IDLE_TIMEOUT
-        && now < origin.at + limits::ACCOUNT_SESSION_LIFETIME
-}
-
 /// Fails with [`Refusal::NoSession`] if the session has ended or belongs to another user.
-pub fn check_session(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
+pub fn check_session(
+    visit: &Visit,
+    holder: Option<&Holder>,
+    timeouts: SessionTimeouts,
+    now: Timestamp,
+) -> Result<(), Refusal> {
     visit.session.check_live(now)?;
     let has_ended = |holder: &Holder| {
         let handle = visit.session.handle;
         let is_authenticated =
             || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
-        holder.session_origin(handle).is_some_and(|origin| !is_live(origin, now) || !is_authenticated())
+        holder.session_origin(handle).is_some_and(|origin| !timeouts.is_live(origin, now) || !is_authenticated())
     };
     match holder {
         None if !visit.is_signed_in() => Ok(()),

@@ -26,6 +26,7 @@ use postern_core::model::{
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::throttle::{Policy, ThrottleState};
 
 /// The result of a successful verification.
@@ -96,9 +97,9 @@ impl<'a> VerificationRequest<'a> {
     }
 
     /// Checks that the session or pending sign-in is still valid for this user.
-    fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
+    fn check(self, holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Result<(), Refusal> {
         match self.new_session {
-            None => check_session(self.visit, Some(holder), now),
+            None => check_session(self.visit, Some(holder), timeouts, now),
             Some(new_session) if new_session.is_valid(holder) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
@@ -281,7 +282,7 @@ impl VerificationContext for HolderVerification<'_> {
     }
 
     fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Refusal> {
-        self.request.check(holder, now)?;
+        self.request.check(holder, self.holders.backend.settings.session_timeouts, now)?;
         let visit = self.request.visit;
         let may_add = self.holders.authorize(AccountAction::AddFactor, visit, holder, now);
         Ok((Privileges::for_session(holder, visit.session.handle, now), may_add))

@@ -1,5 +1,7 @@
 //! Dates and durations in the current language. Dates are in UTC.
 
+use std::time::Duration;
+
 use postern_core::model::Timestamp;
 use time::OffsetDateTime;
 
@@ -51,6 +53,16 @@ pub fn rounded_duration(secs: u64) -> String {
     match (secs + 1800) / 3600 {
         0..=2 => duration(secs),
         hours => t!("duration-hours", count = hours),
+    }
+}
+
+/// Formats a timeout in the largest unit that divides it at least twice, as in `60 minutes`, `12 hours` or `30 days`.
+pub fn timeout(duration: Duration) -> String {
+    const DAY: u64 = 24 * 60;
+    match duration.as_secs() / 60 {
+        minutes if minutes > DAY && minutes.is_multiple_of(DAY) => t!("duration-timeout-days", count = minutes / DAY),
+        minutes if minutes > 60 && minutes.is_multiple_of(60) => t!("duration-hours", count = minutes / 60),
+        minutes => t!("duration-minutes", count = minutes),
     }
 }
 
@@ -108,6 +120,12 @@ mod tests {
         assert_eq!(ago(3599).as_deref(), Some("59 minutes ago"));
         assert_eq!(ago(7200).as_deref(), Some("2 hours ago"));
         assert_eq!(ago(86_400), None);
+    }
+
+    #[test]
+    fn timeouts_are_not_rounded_to_a_larger_unit() {
+        let texts = [60, 90, 720, 1440, 2160, 43_200].map(|minutes| timeout(Duration::from_mins(minutes)));
+        assert_eq!(texts, ["60 minutes", "90 minutes", "12 hours", "24 hours", "36 hours", "30 days"]);
     }
 
     #[test]

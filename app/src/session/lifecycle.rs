@@ -13,6 +13,7 @@ use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
 use postern_core::port::{Expect, Key, StoreError, Write};
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use tower_sessions::session::{Error, Id};
 use tower_sessions::{Expiry, Session as StoredSession};
 
@@ -24,9 +25,6 @@ use crate::holders::{Holders, SignedIn, VisitState};
 
 // The key in the tower-sessions data map.
 const SESSION_KEY: &str = "session";
-
-/// The cookie outlives every session, so that a page can report that the session has ended.
-const COOKIE_MAX_AGE: Duration = Duration::from_hours(13);
 
 /// How long an expired account session stays stored, so that a page can say "signed out". It grants nothing.
 const EXPIRED_RETENTION: Duration = Duration::from_hours(1);
@@ -153,6 +151,11 @@ impl Sessions {
 
     fn rotation_key(&self, id: Id) -> Key {
         Key::new(self.backend.lookup.name("rotated session", &id.to_string()), "rotated")
+    }
+
+    /// The cookie outlives every session, so that a page can report that the session has ended.
+    fn cookie_max_age(&self) -> Duration {
+        self.backend.settings.session_timeouts.max_lifetime.max(VISITOR_SESSION_LIFETIME) + EXPIRED_RETENTION
     }
 
     fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
@@ -296,7 +299,7 @@ impl CurrentSession {
             Some(session) => self.save(&session, method).await?,
             None => None,
         };
-        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), COOKIE_MAX_AGE));
+        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
         for cookie in cookies.iter().chain(&session_cookie) {
             cookies::set(response, cookie);
         }

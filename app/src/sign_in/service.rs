@@ -8,8 +8,8 @@ use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::holders::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
-    Recipient, RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor,
-    address_of, has_address, log_result, recovery_ticket_key, restored_address, session_origin,
+    Recipient, RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, address_factor, address_of,
+    has_address, log_result, recovery_ticket_key, restored_address, session_origin,
 };
 use crate::session::Notes;
 use postern_core::assurance;
@@ -130,7 +130,7 @@ impl SignIn {
                 Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, expires_at, restores: None });
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..visit.session.clone() }));
         }
-        let signed_in_visit = account_visit(visit, found.id, now);
+        let signed_in_visit = self.holders.account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
         let update = self.holders.update_account(found.id, |holder, tx| {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
@@ -166,7 +166,7 @@ impl SignIn {
         let visitor = visit.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
         let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
-        let signed_in_visit = account_visit(visit, id, now);
+        let signed_in_visit = self.holders.account_visit(visit, id, now);
         let device = self.holders.new_device(id);
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
@@ -214,7 +214,7 @@ impl SignIn {
     ) -> Result<SignedIn> {
         let now = self.backend.now();
         let (pending, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        let signed_in_visit = account_visit(visit, pending.holder, now);
+        let signed_in_visit = self.holders.account_visit(visit, pending.holder, now);
         let device = self.holders.new_device(pending.holder);
         let restores = restored_address(pending, &holder, now);
         let email = restores.as_ref().map(|former| &former.record).or(holder.find_by_kind(&EMAIL));

@@ -16,6 +16,7 @@ use crate::holders::{Holders, VisitState};
 use crate::session::{CurrentSession, Notes, Submissions};
 use postern_core::engine::{InternalError, Records, Result};
 use postern_core::model::{Timestamp, Visit};
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// The key of the session's flash message.
 const FLASH_KEY: &str = "message";
@@ -66,6 +67,10 @@ impl SiteData {
 
     pub(super) fn records(&self) -> &Records {
         &self.holders.backend.records
+    }
+
+    pub fn session_timeouts(&self) -> SessionTimeouts {
+        self.holders.backend.settings.session_timeouts
     }
 
     /// Returns the page with the walkthrough.

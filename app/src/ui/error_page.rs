@@ -13,6 +13,7 @@ use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::i18n::{Message, SLOT, time};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ErrorPage {
@@ -50,7 +51,7 @@ pub enum ErrorPage {
 }
 
 impl ErrorPage {
-    fn explanation(&self) -> Message {
+    fn explanation(&self, timeouts: SessionTimeouts) -> Message {
         match self {
             Self::NotFound => message!("error-not-found"),
             Self::Forbidden => message!("error-cross-origin"),
@@ -59,7 +60,10 @@ impl ErrorPage {
             Self::AlreadySubmitted => message!("error-already-submitted"),
             Self::PageTooOld => message!("error-page-too-old"),
             Self::SessionExpired => message!("error-session-expired"),
-            Self::SignedOut => message!("error-signed-out"),
+            Self::SignedOut => {
+                let (idle, lifetime) = (time::timeout(timeouts.idle), time::timeout(timeouts.max_lifetime));
+                Message::new(t!("error-signed-out"), t!("error-signed-out", "text", idle = idle, lifetime = lifetime))
+            }
             Self::Ended => message!("error-ended"),
             Self::RateLimited { .. } => message!("error-rate-limited"),
             Self::InternalError { .. } => message!("error-internal"),
@@ -80,21 +84,22 @@ impl ErrorPage {
     /// Renders the page for a request to `target`, a path with an optional query.
     pub fn reply(&self, status: StatusCode, site: &Site, target: &str) -> Reply {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let timeouts = site.session_timeouts();
         let view = || {
             if let Some(address) = ReturnAddress::from_query(site, query) {
                 address.set_current();
             }
-            self.view(path, site.support.as_deref())
+            self.view(path, site.support.as_deref(), timeouts)
         };
-        let reply = Reply::html(render_document(site, "", self.explanation().title, &[], view)).status(status);
+        let reply = Reply::html(render_document(site, "", self.explanation(timeouts).title, &[], view)).status(status);
         match self.wait_secs() {
             Some(secs) => reply.header(header::RETRY_AFTER, secs),
             None => reply,
         }
     }
 
-    pub(super) fn view(&self, path: &str, support: Option<&str>) -> AnyView {
-        let Message { title, text } = self.explanation();
+    pub(super) fn view(&self, path: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
+        let Message { title, text } = self.explanation(timeouts);
         let detail = if let Self::InternalError { reference } = self {
             let reference = view! { <code class="reference">{reference.clone()}</code> };
             Some(embed(&t!("error-reference", reference = SLOT), reference))

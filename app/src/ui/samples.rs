@@ -11,6 +11,7 @@ use super::error_page::ErrorPage;
 use super::form::PageToken;
 use super::path::Page;
 use postern_core::model::Timestamp;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// Returns the fixed timestamp used by all sample pages.
 pub fn at() -> Timestamp {
@@ -60,6 +61,8 @@ pub fn error_pages(samples: &mut Samples) {
         ("away", ErrorPage::Unavailable { wait_secs: 5 }),
         ("busy", ErrorPage::Overloaded { wait_secs: 5 }),
     ] {
-        samples.add(format!("message-{name}"), "", || page.view("/", Some("the front desk, extension 12")));
+        samples.add(format!("message-{name}"), "", || {
+            page.view("/", Some("the front desk, extension 12"), SessionTimeouts::default())
+        });
     }
 }

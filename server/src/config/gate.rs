@@ -12,9 +12,9 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::error::{ConfigErrors, ParseResult, expected};
-use super::parse;
 use super::schema::{Field, Reader, list, optional, setting, settings};
 use super::sources::{TomlFile, decimal};
+use super::{parse, session};
 
 settings! {
     struct GateSection {
@@ -30,7 +30,9 @@ settings! {
 
 pub(super) fn section() -> Field<GateSettings> {
     GateSection::section().validate(|GateSection { file, cookie_domains, remote_user }, reader| {
-        let rules = file.and_then(|file| RulesParser { file: &file, errors: &mut reader.errors }.parse());
+        let session_lifetime = session::max_lifetime(reader);
+        let rules =
+            file.and_then(|file| RulesParser { file: &file, session_lifetime, errors: &mut reader.errors }.parse());
         let settings = GateSettings { rules: rules.unwrap_or_default(), cookie_domains, remote_user };
         validate_cookie_scope(&settings, reader);
         Some(settings)
@@ -60,6 +62,8 @@ type Value<'a> = Spanned<DeValue<'a>>;
 /// Parses the rules file and reports every error with its line.
 struct RulesParser<'a> {
     file: &'a TomlFile,
+    /// `None` if `session.max_lifetime` is invalid.
+    session_lifetime: Option<Duration>,
     errors: &'a mut ConfigErrors,
 }
 
@@ -107,7 +111,7 @@ impl RulesParser<'_> {
                 "methods" => rule.methods = self.list(key, value, method),
                 "allow" => is_public = self.scalar(key, value, parse::one_of([("public", ())])).is_some(),
                 "level" => level = self.scalar(key, value, parse::integer(1..=3)),
-                "fresh" => fresh = self.scalar(key, value, max_age),
+                "fresh" => fresh = self.scalar(key, value, max_age(self.session_lifetime)),
                 "who" => allowed_members = self.list(key, value, member),
                 _ => {
                     let message = "unknown key; expected hosts, paths, methods, allow, level, fresh or who";
@@ -175,8 +179,10 @@ fn member(text: &str) -> ParseResult<Member> {
 }
 
 /// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.
-fn max_age(text: &str) -> ParseResult<Duration> {
-    let range = Duration::from_secs(30)..=Duration::from_hours(12);
-    let age = humantime::parse_duration(text).ok().filter(|age| range.contains(age));
-    age.ok_or_else(|| expected("a duration from 30s to 12h", text))
+fn max_age(session_lifetime: Option<Duration>) -> impl Fn(&str) -> ParseResult<Duration> {
+    let range = Duration::from_secs(30)..=session_lifetime.unwrap_or(Duration::MAX);
+    move |text| {
+        let age = humantime::parse_duration(text).ok().filter(|age| range.contains(age));
+        age.ok_or_else(|| expected("a duration from 30s to session.max_lifetime", text))
+    }
 }

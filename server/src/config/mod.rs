@@ -11,6 +11,7 @@ mod master_keys;
 mod origin;
 mod parse;
 mod schema;
+mod session;
 mod sources;
 mod tls;
 
@@ -28,6 +29,7 @@ use postern_app::admin::Admin;
 use postern_app::gate::GateSettings;
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::{MasterBytes, PasswordHash};
 
@@ -106,6 +108,7 @@ settings! {
         pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
         /// Whether an account must add a second factor before it can do anything else.
         pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
+        pub session_timeouts: SessionTimeouts = session::section(),
         /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
         pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
         /// Retention period of account activity: 1d to 3650d.

@@ -9,12 +9,6 @@ use crate::model::Session;
 /// Lifetime of a visitor's session and of all factors enrolled in it.
 pub const VISITOR_SESSION_LIFETIME: Duration = Duration::from_hours(1);
 
-/// Idle timeout for signed-in sessions.
-pub const SESSION_IDLE_TIMEOUT: Duration = Duration::from_hours(1);
-
-/// Absolute timeout for signed-in sessions.
-pub const ACCOUNT_SESSION_LIFETIME: Duration = Duration::from_hours(12);
-
 /// Precision with which the last use of a session is recorded, so that not every request causes a write.
 pub const LAST_SEEN_PRECISION: Duration = Duration::from_mins(1);
 

@@ -7,7 +7,7 @@ use super::activity::describe_event;
 use super::flash::{AccountOutcome, flash_note};
 use crate::account::service::Accounts;
 use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
-use crate::i18n::{SLOT, browser_name, event_source};
+use crate::i18n::{SLOT, browser_name, event_source, time};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::NEW_RECOVERY_CODES;
 use crate::ui::prelude::*;
@@ -17,6 +17,7 @@ use postern_core::model::{
     AppPassword, BrowserName, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin,
     Timestamp, TrustedBrowser, summarize,
 };
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 const PAGE: Page = Page::Account;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
@@ -61,6 +62,7 @@ pub struct Overview {
     pub codes: Option<CodesLeft>,
     pub current_session: SessionHandle,
     pub sessions: Vec<(SessionHandle, SessionOrigin)>,
+    pub timeouts: SessionTimeouts,
     pub trusted: Vec<TrustedBrowser>,
     /// `None` hides the section.
     pub app_passwords: Option<Vec<AppPassword>>,
@@ -114,6 +116,7 @@ async fn load_page() -> UiResult {
         codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
         current_session: state.session.handle,
         sessions: state.sessions().into_iter().map(|(entry, origin)| (entry.handle, origin.clone())).collect(),
+        timeouts: state.timeouts,
         trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
         app_passwords: has_applications().then(|| account.app_passwords.clone()),
         events: summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect(),
@@ -224,7 +227,7 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
                 {(!suspended.is_empty()).then(|| view! { <SuspendedFactors factors=suspended now /> })}
                 <Factors factors flash catalog=catalog.clone() now />
                 <RecoveryCodes codes has_factor />
-                <Sessions sessions=account.sessions current=account.current_session now />
+                <Sessions sessions=account.sessions current=account.current_session timeouts=account.timeouts now />
                 {(!trusted.is_empty()).then(|| view! { <TrustedBrowsers browsers=trusted now /> })}
                 {app_passwords.map(|passwords| view! { <AppPasswords passwords now /> })}
                 <Activity events=account.events catalog now />
@@ -458,6 +461,7 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_factor: bool) -> impl IntoView {
 fn Sessions(
     mut sessions: Vec<(SessionHandle, SessionOrigin)>,
     current: SessionHandle,
+    timeouts: SessionTimeouts,
     now: Timestamp,
 ) -> impl IntoView {
     sessions.sort_by_key(|(handle, _)| *handle != current);
@@ -488,9 +492,9 @@ fn Sessions(
             </li>
         }
     }));
-    view! {
-        <Section id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>{list}{end_others}</Section>
-    }
+    let (idle, lifetime) = (time::timeout(timeouts.idle), time::timeout(timeouts.max_lifetime));
+    let text = t!("account-sessions-text", idle = idle, lifetime = lifetime);
+    view! { <Section id="sessions" title=t!("account-sessions") text>{list}{end_others}</Section> }
 }
 
 fn browser_heading(name: &BrowserName) -> String {

@@ -22,6 +22,7 @@ use postern_core::model::{
     AddressError, AppPassword, AppPasswordValue, BrowserName, Event, EventKind, EventSource, FactorKind, FactorRecord,
     LastUse, NextAttempt, Refusal, Secret, SendLimit, SessionOrigin, Timestamp, TrustedBrowser,
 };
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 const ADDRESS: &str = "ada@example.org";
 const PHONE: &str = "Ada\u{2019}s phone";
@@ -106,6 +107,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
             session(2, safari.clone(), "2001:db8:85a3:8d3::/64", 30_000, 900),
             session(3, BrowserName::default(), "198.51.100.23", 9000, 4000),
         ],
+        timeouts: SessionTimeouts::default(),
         trusted: vec![trusted(1, firefox, 2400), trusted(2, safari, 900_000)],
         app_passwords: Some(vec![
             app_password("Calendar", &["calendar.example.org"], Some(-20_000_000), Some(240)),

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_app::backend::Settings;
 use postern_app::gate::{
     Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
 };
@@ -9,6 +10,7 @@ use postern_core::model::{Grade, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -169,4 +171,18 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     ada.submit_current_totp(&phone).await.done();
     let rejected = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE_HOST_URL).await]).await;
     assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
+}
+
+#[tokio::test]
+async fn gate_cookie_lasts_as_long_as_configured_session() {
+    let session_timeouts = SessionTimeouts { idle: HOUR * 20, max_lifetime: HOUR * 30 };
+    let app = TestApp::with(Settings { session_timeouts, ..Settings::default() }).await;
+    let (gate, ada) = (gate(&app), email_account(&app).await);
+    let pass = pass(&gate, &ada, WIKI).await;
+    for _ in 0..2 {
+        app.advance_to_just_before(HOUR * 15);
+        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+    }
+    app.advance(MINUTE);
+    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }

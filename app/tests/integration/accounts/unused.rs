@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use postern_app::backend::Settings;
+use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use crate::accounts::setup::{HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -55,6 +56,17 @@ async fn session_activity_extends_account_expiry() {
         app.advance_to_just_before(HOUR);
         assert!(ada.has_valid_session().await);
     }
+    app.advance_to_just_before(MONTH);
+    assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
+}
+
+#[tokio::test]
+async fn account_is_found_by_address_after_long_session_extended_its_expiry() {
+    let session_timeouts = SessionTimeouts { idle: MONTH, max_lifetime: MONTH };
+    let app = TestApp::with(Settings { session_timeouts, ..monthly_expiry() }).await;
+    let ada = email_account(&app).await;
+    app.advance_to_just_before(MONTH);
+    assert!(ada.has_valid_session().await);
     app.advance_to_just_before(MONTH);
     assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }

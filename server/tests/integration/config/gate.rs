@@ -49,6 +49,16 @@ fn rules_are_loaded_in_file_order() {
 }
 
 #[test]
+fn fresh_cannot_exceed_configured_session_lifetime() {
+    let dir = TestDir::new();
+    let file = dir.file("gate.toml", &RULES.replace("10m", "1d")).to_string_lossy().into_owned();
+    let with_lifetime = |text| [&settings(&file)[..], &[("POSTERN_SESSION_MAX_LIFETIME", text)]].concat();
+    assert!(load(&with_lifetime("24h")).is_ok());
+    let errors = load_errors(&variables(&with_lifetime("23h")));
+    assert_errors_match(&errors, &[&["fresh", "from 30s to session.max_lifetime"]]);
+}
+
+#[test]
 fn all_rule_errors_are_reported_with_line_numbers() {
     let dir = TestDir::new();
     let file = dir.file(

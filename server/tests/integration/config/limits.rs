@@ -1,5 +1,7 @@
 //! Settings for limits, quotas and durations.
 
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
 use super::{load, load_error, load_file, variables};
 
 #[test]
@@ -45,4 +47,21 @@ fn unused_vaults_expire_only_if_configured() {
     assert_eq!(load(&[]).expect("a valid configuration").unused_vault_ttl, None);
     assert_eq!(load_ttl("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
     assert!(load_error(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
+}
+
+#[test]
+fn session_timeouts_need_a_unit_and_idle_timeout_cannot_exceed_lifetime() {
+    const IDLE: &str = "POSTERN_SESSION_IDLE_TIMEOUT";
+    const LIFETIME: &str = "POSTERN_SESSION_MAX_LIFETIME";
+    assert_eq!(load(&[]).expect("a valid configuration").session_timeouts, SessionTimeouts::default());
+    let timeouts = load(&[(IDLE, "5m"), (LIFETIME, "30d")]).expect("a valid configuration").session_timeouts;
+    assert_eq!((timeouts.idle.as_secs(), timeouts.max_lifetime.as_secs()), (300, 30 * 86_400));
+    for name in [IDLE, LIFETIME] {
+        for text in ["12", "0", "299s", "31d", "never"] {
+            let message = load_error(&[(name, text)]);
+            assert!(message.contains(name) && message.contains("expected a duration from 5m to 30d"), "{message}");
+        }
+    }
+    assert!(load_error(&[(IDLE, "13h")]).contains("13h exceeds session.max_lifetime, which is 12h"));
+    assert!(load_error(&[(LIFETIME, "30m")]).contains("1h exceeds session.max_lifetime, which is 30m"));
 }

@@ -133,3 +133,25 @@ on_each_store! {
         assert_eq!(crate::http::accounts::factors(&mut owner.browser).await.len(), 2);
     }
 }
+
+#[tokio::test]
+async fn session_cookie_and_texts_follow_configured_timeouts() {
+    const HOUR: u64 = 3600;
+    let settings = [("POSTERN_SESSION_IDLE_TIMEOUT", "20h"), ("POSTERN_SESSION_MAX_LIFETIME", "2d")];
+    let app = TestApp::with(testkit::app::Backend::Embedded, &settings).await;
+    let cookies = app.browser().get("/sign-in").await.cookies();
+    assert!(cookies[0].contains(&format!("Max-Age={}", 49 * HOUR)), "{cookies:?}");
+    let (mut active, mut idle) = (signed_in(&app, ADA).await, signed_in(&app, GRACE).await);
+    app.advance(20 * HOUR - 1);
+    let text = active.get("/account").await.text();
+    assert!(text.contains("after 20 hours without use, and after 2 days in any case"), "{text}");
+    app.advance(1);
+    let text = idle.get("/account").await.text();
+    assert!(text.contains("after 20 hours without activity and after 2 days at the latest"), "{text}");
+    for secs in [14 * HOUR, 14 * HOUR - 1] {
+        app.advance(secs);
+        active.get("/account").await.page(200, "Your account");
+    }
+    app.advance(1);
+    assert_signed_out(&mut active).await;
+}

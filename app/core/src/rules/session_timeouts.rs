@@ -1,0 +1,30 @@
+//! When a signed-in session ends by itself (NIST SP 800-63B-4 §5.2).
+
+use std::time::Duration;
+
+use super::limits::CLOCK_SKEW;
+use crate::model::{SessionOrigin, Timestamp};
+
+/// The timeouts of signed-in sessions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SessionTimeouts {
+    /// Time without a request after which a session ends.
+    pub idle: Duration,
+    /// Time since sign-in after which a session ends, even if it is in use.
+    pub max_lifetime: Duration,
+}
+
+impl Default for SessionTimeouts {
+    fn default() -> Self {
+        Self { idle: Duration::from_hours(1), max_lifetime: Duration::from_hours(12) }
+    }
+}
+
+impl SessionTimeouts {
+    /// Returns whether a session is within both timeouts. Future timestamps beyond the allowed clock skew invalidate
+    /// it.
+    pub fn is_live(self, origin: &SessionOrigin, now: Timestamp) -> bool {
+        let is_ahead = origin.at.max(origin.seen_at) > now + CLOCK_SKEW;
+        !is_ahead && now < origin.seen_at + self.idle && now < origin.at + self.max_lifetime
+    }
+}

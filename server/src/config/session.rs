@@ -1,0 +1,44 @@
+//! The timeouts of signed-in sessions.
+
+use std::time::Duration;
+
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+use super::error::{ParseResult, expected};
+use super::schema::{Field, Reader, setting, settings};
+
+const IDLE_TIMEOUT: &str = "session.idle_timeout";
+const MAX_LIFETIME: &str = "session.max_lifetime";
+
+settings! {
+    struct SessionSection {
+        /// Time without a request after which a signed-in session ends: 5m to 30d, at most `session.max_lifetime`.
+        /// Requests to applications behind the gate count.
+        idle: Duration = setting(IDLE_TIMEOUT, "60m", timeout),
+        /// Time since sign-in after which a session ends, even if it is in use: 5m to 30d.
+        max_lifetime: Duration = setting(MAX_LIFETIME, "12h", timeout),
+    }
+}
+
+pub(super) fn section() -> Field<SessionTimeouts> {
+    SessionSection::section().validate(|SessionSection { idle, max_lifetime }, reader| {
+        if self::max_lifetime(reader).is_some_and(|max_lifetime| idle > max_lifetime) {
+            let (idle, max_lifetime) = (humantime::format_duration(idle), humantime::format_duration(max_lifetime));
+            reader.error(IDLE_TIMEOUT, format!("{idle} exceeds {MAX_LIFETIME}, which is {max_lifetime}"));
+        }
+        Some(SessionTimeouts { idle, max_lifetime })
+    })
+}
+
+/// Returns the maximum session lifetime for validating other settings, or `None` if it is invalid.
+pub(super) fn max_lifetime(reader: &Reader) -> Option<Duration> {
+    timeout(reader.text(MAX_LIFETIME)?).ok()
+}
+
+/// The unit is required, because `12` could mean minutes or hours. The lower bound leaves room for the last use of a
+/// session being recorded only once a minute.
+fn timeout(text: &str) -> ParseResult<Duration> {
+    let range = Duration::from_mins(5)..=Duration::from_hours(30 * 24);
+    let timeout = humantime::parse_duration(text).ok().filter(|timeout| range.contains(timeout));
+    timeout.ok_or_else(|| expected("a duration from 5m to 30d", text))
+}
