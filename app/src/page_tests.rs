@@ -285,6 +285,18 @@ fn sign_in_does_not_reveal_account_before_email_is_verified() {
     }
 }
 
+#[test]
+fn trust_checkbox_precedes_the_controls_that_submit_its_form() {
+    let pages = all_pages();
+    let before_checkbox: Vec<_> =
+        pages.iter().filter_map(|(name, html)| Some((name, html.split_once("name=\"trust\"")?.0))).collect();
+    assert!(!before_checkbox.is_empty());
+    for (name, html) in before_checkbox {
+        let form = html.rsplit("<form").next().unwrap_or_default();
+        assert!(!form.contains("name=\"code\"") && !form.contains("<button"), "{name}");
+    }
+}
+
 fn attributes<'a>(html: &'a str, start: &str) -> Vec<&'a str> {
     html.split(start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }

@@ -216,8 +216,8 @@ pub fn challenge(request: ChallengeRequest<'_>, label: String, wrong: Message) -
     };
     let form = view! {
         <PostForm once=true action=request.action>
-            {with_demo_panel(field, panel)}
             <TrustBrowser days=request.trust_days />
+            {with_demo_panel(field, panel)}
         </PostForm>
     };
     ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }

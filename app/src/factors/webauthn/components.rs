@@ -18,8 +18,8 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let form = view! {
         <p>{t!("webauthn-challenge-text")}</p>
         <CeremonyForm action=request.action options=request.key_options ceremony="get">
-            <Submit label=t!("webauthn-challenge") />
             <TrustBrowser days=request.trust_days />
+            <Submit label=t!("webauthn-challenge") />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }

@@ -312,7 +312,8 @@ pub fn escape_textarea(text: &str) -> String {
 /// The name of the "trust this browser" checkbox.
 pub const TRUST_FIELD: &str = "trust";
 
-/// The "trust this browser" checkbox. Renders nothing if `days` is `None`.
+/// The "trust this browser" checkbox. Renders nothing if `days` is `None`. It belongs at the top of its form, because a
+/// code field submits the form after the last digit.
 #[component]
 pub fn TrustBrowser(
     /// Trust duration in days.
@@ -320,7 +321,7 @@ pub fn TrustBrowser(
 ) -> impl IntoView {
     days.map(|days| {
         view! {
-            <label class="tick">
+            <label class="tick trust">
                 <input type="checkbox" name=TRUST_FIELD value="yes" />
                 <span class="tick-words">
                     <span>{t!("challenge-trust-browser", count = days)}</span>
