@@ -243,6 +243,7 @@ test.describe("on a phone", () => {
 /** Signs in by email, starting from the sign-in page, with a code from the outbox. */
 async function signInByKeyboard({ signIn, outbox, page }: Visitor) {
   await tabTo(signIn, signIn.address);
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.type("ada@example.org");
   await signIn.navigate(() => page.keyboard.press("Enter"));
   await enter(signIn, link("outbox"));
@@ -255,7 +256,7 @@ async function signInByKeyboard({ signIn, outbox, page }: Visitor) {
 
 type Where = (pageObject: BasePage) => Locator;
 
-function link(name: string): Where {
+function link(name: string | RegExp): Where {
   return ({ page }) => page.getByRole("link", { name, exact: true });
 }
 

@@ -739,6 +739,7 @@ sign-in-step-if-any = falls vorhanden
 sign-in-second-heading = Zweiten Faktor bestätigen
 sign-in-second-intro = Sie melden sich als { $address } an. Ihr E-Mail-Code war richtig.
 sign-in-not-you = Das sind nicht Sie?
+sign-in-forget-address = Diese Adresse vergessen
 sign-in-start-over = Von vorn beginnen
 sign-in-no-account-heading = Für diese E-Mail-Adresse gibt es kein Konto
 sign-in-no-account-intro = Sie haben { $address } bestätigt. Neue Konten gibt es nur auf Einladung.

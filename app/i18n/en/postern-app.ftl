@@ -747,6 +747,7 @@ sign-in-step-if-any = if you have one
 sign-in-second-heading = Confirm your second factor
 sign-in-second-intro = You are signing in as { $address }. Your email code was correct.
 sign-in-not-you = Not you?
+sign-in-forget-address = Forget this address
 sign-in-start-over = Start over
 sign-in-no-account-heading = There is no account for this email address
 sign-in-no-account-intro = You have confirmed { $address }. New accounts are by invitation only.

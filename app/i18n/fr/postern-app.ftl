@@ -743,6 +743,7 @@ sign-in-step-if-any = si vous en avez un
 sign-in-second-heading = Confirmez votre second facteur
 sign-in-second-intro = Vous vous connectez avec { $address }. Le code reçu par e-mail est correct.
 sign-in-not-you = Ce n’est pas vous ?
+sign-in-forget-address = Oublier cette adresse
 sign-in-start-over = Recommencer
 sign-in-no-account-heading = Aucun compte ne correspond à cette adresse e-mail
 sign-in-no-account-intro = Vous avez confirmé { $address }. La création de compte se fait uniquement sur invitation.

@@ -78,7 +78,7 @@ impl Accounts {
         self.holders.index.protect_addresses(&signed_in_visit).await;
         self.holders.index.accept_invitation(&address, now).await;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
-        Ok(SignedIn { is_new: true, ..signed_in })
+        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 }
 

@@ -15,8 +15,8 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EventKind, FormerAddress, Holder, HolderId, Network, PendingSignIn, Proof, Refusal, Session,
-    SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
+    DeviceId, EmailAddress, EventKind, FormerAddress, Holder, HolderId, Network, PendingSignIn, Proof, Refusal,
+    Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects, Window};
 use postern_core::rules::level::Level;
@@ -62,6 +62,8 @@ pub struct SignedIn {
     pub session: Session,
     /// IDs for the device cookie, with this account's ID first.
     pub devices: Vec<DeviceId>,
+    /// The address that the user entered, for the browser to remember. `None` after a sign-in with a passkey.
+    pub address: Option<EmailAddress>,
     /// Whether the sign-in created the account.
     pub is_new: bool,
 }
@@ -276,7 +278,7 @@ impl Holders {
         }
         let others = signed_in_visit.browser.devices.iter().filter(|other| !other.has_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
-        SignedIn { session: signed_in_visit.session.clone(), devices, is_new: false }
+        SignedIn { session: signed_in_visit.session.clone(), devices, address: None, is_new: false }
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.

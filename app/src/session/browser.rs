@@ -27,8 +27,8 @@ pub fn language(headers: &HeaderMap, https: bool) -> Language {
     chosen.or_else(accepted).unwrap_or_default()
 }
 
-/// Lifetime of the language and device cookies.
-const COOKIE_MAX_AGE: Duration = Duration::from_hours(365 * 24);
+/// Lifetime of the language, device and address cookies.
+pub(super) const COOKIE_MAX_AGE: Duration = Duration::from_hours(365 * 24);
 
 /// How many bytes of `User-Agent` are examined.
 const MAX_USER_AGENT_BYTES: usize = 512;

@@ -19,7 +19,7 @@ use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
-use super::{browser, cookies};
+use super::{address_cookie, browser, cookies};
 use crate::backend::Backend;
 use crate::holders::{Holders, SignedIn, VisitState};
 
@@ -244,14 +244,16 @@ impl CurrentSession {
         }
     }
 
-    /// Switches to the signed-in session and sets the device cookie.
+    /// Switches to the signed-in session and sets the device and address cookies.
     ///
     /// # Errors
     ///
     /// Fails if the session cannot be serialised.
-    pub async fn sign_in(&self, SignedIn { session, devices, .. }: SignedIn) -> Result<(), InternalError> {
+    pub async fn sign_in(&self, SignedIn { session, devices, address, .. }: SignedIn) -> Result<(), InternalError> {
+        let Sessions { backend, https, .. } = &*self.0.sessions;
+        let address = address.map(|address| address_cookie::build(&backend.records, &address, *https)).transpose()?;
         self.update(&session).await?;
-        self.state().cookies.push(browser::device_cookie(&devices, self.0.sessions.https));
+        self.state().cookies.extend(address.into_iter().chain([browser::device_cookie(&devices, *https)]));
         metrics::count_session_start(session.kind);
         Ok(())
     }

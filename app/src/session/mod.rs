@@ -3,6 +3,7 @@
 //! Middleware calls [`Sessions::load`] before a handler and [`CurrentSession::commit`] after it. Handlers never rotate
 //! the id or set the cookie themselves. See `docs/decisions/sessions.md`.
 
+pub(crate) mod address_cookie;
 pub mod browser;
 pub mod cookies;
 mod lifecycle;

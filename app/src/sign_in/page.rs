@@ -8,11 +8,14 @@ use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, Sent
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::holders::SignedIn;
 use crate::i18n::{Message, support_contact};
+use crate::session::address_cookie;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
 use crate::ui::{ReturnAddress, return_host};
-use postern_core::engine::UseCaseError;
+use http::header;
+use http::request::Parts;
+use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
@@ -62,7 +65,18 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
         return Ok(code_step(SentCodeView::new(&code, Some(&flash), now)));
     }
     let has_factors = context.state().await?.enrolled().any(is_second_factor);
-    Ok(address_step(&flash, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
+    let remembered = remembered_address(context, sign_in).await?;
+    Ok(address_step(&flash, remembered, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
+}
+
+/// Returns the address with which this browser last signed in, as long as that account knows the browser.
+async fn remembered_address(context: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
+    let (records, https) = (&sign_in.holders.backend.records, context.app.is_https());
+    let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
+    let Some(address) = address else { return Ok(None) };
+    // A damaged account must not keep this browser from signing in to another one.
+    let is_known = sign_in.knows_browser(&context.visit, &address).await;
+    InternalError::skip_unreadable(is_known.map(|is_known| is_known.then(|| address.to_string())))
 }
 
 /// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
@@ -87,11 +101,12 @@ async fn resend_code() -> UiResult {
     Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
+/// Returns to an empty address field.
 #[server(prefix = "/forms", endpoint = "sign-in/another")]
 async fn cancel() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     context.session.update(&sign_in.cancel(&context.visit).await?).await?;
-    Ok(Reply::redirect(PAGE))
+    Ok(Reply::redirect(PAGE).header(header::SET_COOKIE, address_cookie::removal(context.app.is_https()).to_string()))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/check")]
@@ -163,12 +178,18 @@ pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
 /// Renders the email address step. `has_factors` is set if the anonymous session has second factors to carry over.
 pub fn address_step(
     flash: &FlashMessage,
+    remembered: Option<String>,
     can_sign_up: bool,
     has_factors: bool,
     origin: &str,
     now: Timestamp,
 ) -> AnyView {
-    let form = AddressForm::new(Some(flash), now, &SignInWording);
+    let mut form = AddressForm::new(Some(flash), now, &SignInWording);
+    let mut forget = None;
+    if let Some(address) = remembered.filter(|_| form.value.is_empty() && !form.is_invalid) {
+        form.value = address;
+        forget = Some(not_you(t!("sign-in-forget-address")));
+    }
     let note = match flash.outcome() {
         Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
         Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
@@ -191,6 +212,7 @@ pub fn address_step(
         {passkey.note}
         {save}
         <AddressCard send=SendCode::PATH form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
+        {forget}
         {passkey.form}
         {can_sign_up.then(|| view! { <p class="quiet">{t!("sign-in-creates-account")}</p> })}
     }
@@ -212,9 +234,16 @@ pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge
         {steps(Some(email_verified_at))}
         <Heading title=t!("sign-in-second-heading") lede=t!("sign-in-second-intro", address = address) />
         {challenge.view()}
+        {not_you(t!("sign-in-start-over"))}
+    }
+    .into_any()
+}
+
+fn not_you(label: String) -> AnyView {
+    view! {
         <div class="way-out">
             <span class="quiet">{t!("sign-in-not-you")}</span>
-            <ButtonForm action=Cancel::PATH label=t!("sign-in-start-over") kind=Kind::Quiet />
+            <ButtonForm action=Cancel::PATH label kind=Kind::Quiet />
         </div>
     }
     .into_any()

@@ -39,6 +39,7 @@ fn first_steps(samples: &mut Samples) {
     let echoed = |address: &str, refusal: Refusal| FlashMessage::from(refusal).with("address", address);
     for (name, flash, can_sign_up) in [
         ("ask", FlashMessage::default(), true),
+        ("ask-remembered", FlashMessage::default(), true),
         ("ask-unsaved", FlashMessage::default(), true),
         ("unknown-passkey", Refusal::BadAssertion(KeyResponseError::UnknownKey).into(), false),
         ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyResponseError::UserNotVerified)), true),
@@ -49,7 +50,8 @@ fn first_steps(samples: &mut Samples) {
         ("ran-out", echoed("", Refusal::NoSignIn), true),
         ("busy", echoed("", Refusal::AddressTaken), true),
     ] {
-        add(samples, name, || address_step(&flash, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
+        let remembered = (name == "ask-remembered").then(|| ADDRESS.to_owned());
+        add(samples, name, || address_step(&flash, remembered, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
     }
     let resent =
         SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };

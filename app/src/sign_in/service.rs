@@ -156,7 +156,8 @@ impl SignIn {
             tx.log(&signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
         update.await?;
-        Ok(SignInOutcome::SignedIn(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await))
+        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), ..signed_in }))
     }
 
     /// Creates an account for an address whose email code was verified.
@@ -183,7 +184,7 @@ impl SignIn {
         self.holders.notifier.send(tx.notifications, now).await;
         self.holders.index.accept_invitation(&address, now).await;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
-        Ok(SignedIn { is_new: true, ..signed_in })
+        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 
     /// Returns the pending sign-in of this session, if there is one.
@@ -226,7 +227,8 @@ impl SignIn {
         };
         self.verify_factor(VerificationRequest { visit: &signed_in_visit, new_session: Some(&new_session) }, answer)
             .await?;
-        Ok(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await)
+        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        Ok(SignedIn { address: Some(pending.address.clone()), ..signed_in })
     }
 
     /// Cancels the pending sign-in and returns the updated session for the caller to save.
@@ -295,6 +297,14 @@ impl SignIn {
     /// Returns whether the request comes from one of the account's trusted browsers.
     fn trusts_browser(&self, holder: &Holder, visit: &Visit, now: Timestamp) -> bool {
         self.holders.trusted_browsers(holder, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
+    }
+
+    /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by
+    /// "End other sessions" and by an operator.
+    pub(super) async fn knows_browser(&self, visit: &Visit, address: &EmailAddress) -> Result<bool, InternalError> {
+        let found = self.holders.index.find_by_address(address, self.backend.now()).await?;
+        let account = found.and_then(|found| found.holder.account);
+        Ok(account.is_some_and(|account| visit.browser.devices.iter().any(|device| account.is_known_device(*device))))
     }
 
     /// Returns the trusted-browser duration in days, or `None` if the feature is disabled.

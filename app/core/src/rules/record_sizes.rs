@@ -28,6 +28,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("digest", 64 * KIB, "notifications that are sent as one email, and the job that sends it"),
     ("this-was-not-me", KIB, "the contents of a link in an email"),
     ("recovery-link", KIB, "the contents of a recovery link"),
+    ("address-cookie", KIB, "the address with which a browser last signed in"),
     ("gate-pass", KIB, "the contents of the cookie by which the gate recognises a session"),
     ("return-address", 5 * KIB, "where a tab continues after signing in, sealed into a URL"),
     ("gate-return", 5 * KIB, "the return URL, sealed into a URL"),

@@ -3,8 +3,8 @@
 use crate::http::accounts::{
     ADA, GRACE, Owner, factors, forms, is_signed_in, pass_email_step, pending_sign_in, request_sign_in_code, signed_in,
 };
-use testkit::app::TestApp;
-use testkit::browser::TestResponse;
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 /// A well-formed device id that was never issued.
@@ -153,4 +153,36 @@ on_each_store! {
         assert!(other.follow(rejected).await.has_form(forms::SEND), "a forged device cookie is not exempt");
         pass_email_step(&app, &mut owner.browser, ADA).await.page(200, "Confirm your second factor");
     }
+}
+
+async fn prefilled_address(browser: &mut Browser) -> String {
+    let page = browser.open("/sign-in").await;
+    page.page(200, "Sign in");
+    page.attribute("#address", "value").unwrap_or_default()
+}
+
+#[tokio::test]
+async fn known_browser_remembers_address_until_told_to_forget_it() {
+    let app = TestApp::https(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    assert!(!browser.cookies["__Host-postern-address"].contains("ada"));
+    app.advance(13 * 3600);
+    assert_eq!(prefilled_address(&mut browser).await, ADA);
+    pass_email_step(&app, &mut browser, GRACE).await.page(200, "Your account");
+    browser.post_form(forms::SIGN_OUT, &[]).await;
+    assert_eq!(prefilled_address(&mut browser).await, GRACE);
+    let page = browser.open("/sign-in").await;
+    browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
+    assert_eq!(prefilled_address(&mut browser).await, "");
+}
+
+#[tokio::test]
+async fn address_is_not_shown_to_browser_that_account_has_forgotten() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let mut other = owner.sign_in_again(&app, ADA).await;
+    other.post_form(forms::SIGN_OUT, &[]).await;
+    assert_eq!(prefilled_address(&mut other).await, ADA);
+    owner.browser.post_form(forms::END_OTHERS, &[]).await;
+    assert_eq!(prefilled_address(&mut other).await, "");
 }
