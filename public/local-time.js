@@ -1,5 +1,5 @@
 // @ts-check
-/** Shows times of day in the viewer's time zone. The page has them in UTC, for browsers without scripts. */
+/** Shows dates and times of day in the viewer's time zone. The page has them in UTC, for browsers without scripts. */
 
 /**
  * Returns the time of day, with the date if it is not today, and with the year if it is not this year.
@@ -20,6 +20,16 @@ export function formatTime(date, now, zone, locale) {
   return new Intl.DateTimeFormat(locale, options).format(date);
 }
 
+/**
+ * Returns a date without a time.
+ * @param {Date} date
+ * @param {string} [zone] an IANA name; by default the viewer's time zone
+ * @param {string} [locale] by default the viewer's
+ */
+export function formatDate(date, zone, locale) {
+  return new Intl.DateTimeFormat(locale, { dateStyle: "long", timeZone: zone }).format(date);
+}
+
 /** @param {Date} date @param {string} [zone] */
 function year(date, zone) {
   return new Intl.DateTimeFormat("en-CA", { year: "numeric", timeZone: zone }).format(date);
@@ -35,8 +45,12 @@ function start() {
   for (const time of document.querySelectorAll("time[data-local]")) {
     const date = new Date(time.getAttribute("datetime") ?? "");
     if (Number.isNaN(date.getTime())) continue;
-    time.setAttribute("title", time.textContent ?? "");
-    time.textContent = formatTime(date, new Date(), undefined, locale());
+    if (time.getAttribute("data-local") === "date") {
+      time.textContent = formatDate(date, undefined, locale());
+    } else {
+      time.setAttribute("title", time.textContent ?? "");
+      time.textContent = formatTime(date, new Date(), undefined, locale());
+    }
   }
 }
 

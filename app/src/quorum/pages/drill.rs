@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, SiteInfo, custodian_name};
 use super::form::{FormError, into_refusal, parse_lines, parse_number, path_id, quorum_context};
-use crate::i18n::time;
+use crate::i18n::SLOT;
 use crate::quorum::drill::{Drill, DrillCustodian};
 use crate::quorum::error::{QuorumRefusal, UseCaseError};
 use crate::quorum::service::Quorum;
@@ -148,7 +148,7 @@ fn AnswerRow(index: usize, custodian: DrillCustodian, now: Timestamp) -> impl In
     let DrillCustodian { name, has_answered, answered_at, .. } = custodian;
     let answer = match answered_at {
         Some(at) if has_answered => view! { <RelativeTime at=at now=now /> }.into_any(),
-        Some(at) => t!("quorum-last-answer", day = time::day(at)).into_any(),
+        Some(at) => embed(&t!("quorum-last-answer", day = SLOT), view! { <Day at /> }),
         None => t!("quorum-waits-for-answer").into_any(),
     };
     view! { <Fact name=custodian_name(name, index)>{answer}</Fact> }

@@ -79,7 +79,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
     let GroupView { prefix, threshold, size } = group;
     let note = NoteView::wait(match expires_at {
         Some(until) => {
-            Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::day(until)))
+            Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::full(until)))
         }
         None => {
             Message::new(t!("quorum-not-stored"), t!("quorum-not-stored", "text", size = &size, threshold = &threshold))

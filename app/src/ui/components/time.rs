@@ -23,7 +23,7 @@ pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
 /// A date without a time.
 #[component]
 pub fn Day(at: Timestamp) -> impl IntoView {
-    view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
+    view! { <time datetime=at.rfc3339() data-local="date">{time::day(at)}</time> }
 }
 
 /// A line stating the portal origin and creation date, for printouts and downloads.
