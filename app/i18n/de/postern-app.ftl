@@ -228,7 +228,7 @@ factor-short-next = als Nächstes
 ## Home page
 
 home-title = Startseite
-home-intro = { $portal } schützt Ihr Konto mit einem zweiten Faktor, zum Beispiel einer Authenticator-App oder einem Sicherheitsschlüssel. Ein gestohlenes Passwort oder Postfach reicht dann nicht, um sich anzumelden.
+home-intro = { $portal } schützt Ihr Konto mit einem Passkey, einer Authenticator-App oder einem Sicherheitsschlüssel. Der Zugriff auf Ihr Postfach reicht dann nicht, um sich anzumelden.
 home-sign-in = Anmelden
 home-account = Zu Ihrem Konto
 home-walkthrough = Ohne Konto ausprobieren

@@ -236,7 +236,7 @@ factor-short-next = next
 ## Home page
 
 home-title = Home
-home-intro = { $portal } protects your account with a second factor, such as an authenticator app or a security key, so that a stolen password or mailbox is not enough to sign in.
+home-intro = { $portal } protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in.
 home-sign-in = Sign in
 home-account = Go to your account
 home-walkthrough = Try it without an account

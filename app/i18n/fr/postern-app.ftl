@@ -232,7 +232,7 @@ factor-short-next = à suivre
 ## Home page
 
 home-title = Accueil
-home-intro = { $portal } protège votre compte avec un second facteur, comme une application d’authentification ou une clé de sécurité : un mot de passe volé ou une messagerie piratée ne suffit plus pour se connecter.
+home-intro = { $portal } protège votre compte avec une clé d’accès, une application d’authentification ou une clé de sécurité : accéder à votre messagerie ne suffit plus pour se connecter.
 home-sign-in = Se connecter
 home-account = Accéder à votre compte
 home-walkthrough = Essayer sans compte

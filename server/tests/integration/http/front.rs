@@ -19,7 +19,7 @@ async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
     let mut browser = app.browser();
     let page = browser.get("/").await;
     page.page(200, "Castle");
-    assert!(page.text().contains("Castle protects your account with a second factor, such as an authenticator app or a security key, so that a stolen password or mailbox is not enough to sign in."), "{}", page.text());
+    assert!(page.text().contains("Castle protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in."), "{}", page.text());
     let expected = [("Sign in", "/sign-in"), ("Try it without an account", "/try")];
     assert_eq!(links(&page, "main"), expected.map(|(label, path)| (label.to_owned(), path.to_owned())));
     browser.get("/try").await.page(200, "Four ways to prove it’s you");
