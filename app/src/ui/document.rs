@@ -58,11 +58,13 @@ impl Document<'_> {
         .map(|(label, page)| Link { label, path: page.path() })
     }
 
-    fn account_link(&self) -> Link {
-        match self.is_signed_in {
-            Some(false) => Link { label: t!("layout-sign-in"), path: Page::SignIn.path() },
-            _ => Link { label: t!("layout-account"), path: Page::Account.path() },
-        }
+    /// Returns `None` on pages without a session, which cannot tell whether "Account" or "Sign in" applies.
+    fn account_link(&self) -> Option<Link> {
+        Some(if self.is_signed_in? {
+            Link { label: t!("layout-account"), path: Page::Account.path() }
+        } else {
+            Link { label: t!("layout-sign-in"), path: Page::SignIn.path() }
+        })
     }
 
     /// Returns raw HTML, which is safe because it contains only translations and constant paths.

@@ -260,3 +260,12 @@ async fn get_on_form_action_redirects_to_its_page() {
         assert_eq!(app.browser().get(form).await.location().as_deref(), Some(page));
     }
 }
+
+#[tokio::test]
+async fn pages_without_session_do_not_show_account_link() {
+    let app = TestApp::open(Backend::Embedded).await;
+    for path in ["/quorum", "/quorum/ask", "/no-such-page"] {
+        let links = app.browser().get(path).await.attributes("header a", "href");
+        assert!(links.contains(&"/vault".to_owned()) && !links.contains(&"/account".to_owned()), "{path}: {links:?}");
+    }
+}
