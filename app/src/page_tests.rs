@@ -297,6 +297,19 @@ fn trust_checkbox_precedes_the_controls_that_submit_its_form() {
     }
 }
 
+#[test]
+fn fields_labelled_optional_are_not_marked_required() {
+    let mut found = 0;
+    for (name, html) in all_pages() {
+        for rest in html.split("(optional)</label>").skip(1) {
+            found += 1;
+            let field = rest.split('<').find(|tag| tag.starts_with("input") || tag.starts_with("textarea"));
+            assert!(!field.expect("a field").contains(" required"), "{name}");
+        }
+    }
+    assert!(found > 0);
+}
+
 fn attributes<'a>(html: &'a str, start: &str) -> Vec<&'a str> {
     html.split(start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }

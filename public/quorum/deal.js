@@ -11,7 +11,7 @@ import { showError } from "./errors.js";
 
 /** @typedef {import("../vault/page/messages.js").Slots} Slots */
 
-/** The maximum length of a name, in characters. */
+/** The maximum length of a name or purpose, in characters. */
 const MAX_NAME = 60;
 
 const area = query(HTMLElement, '[data-stage="deal"]');
@@ -71,8 +71,10 @@ async function split() {
   if (!size || !threshold || threshold < 2 || threshold > size || size > 255) throw new InputError("numbers");
   if (size > Number(area.dataset.most)) throw new InputError("too-many");
   if (names.length > size || names.some((name) => [...name].length > MAX_NAME)) throw new InputError("names");
+  const purpose = field("purpose");
+  if ([...purpose].length > MAX_NAME) throw new InputError("purpose");
   const { prefix, shares } = await deal(secret, { threshold, size });
-  await show({ prefix, threshold, size }, names, shares);
+  await show({ prefix, threshold, size, purpose }, names, shares);
 }
 
 /**
@@ -91,6 +93,7 @@ async function show(group, names, shares) {
   const { heading = "", unnamed = "", scripts = "" } = query(HTMLTemplateElement, "template[data-shares]").dataset;
   const page = copyOf("template[data-shares]");
   const card = query(HTMLElement, "article", page);
+  if (!group.purpose) query(HTMLElement, "[data-purpose]", card).remove();
   const cards = shares.map(async (share, i) => {
     const [index, copy] = [i + 1, /** @type {HTMLElement} */ (card.cloneNode(true))];
     fill(copy, { ...group, index, share, name: names[i] || interpolate(unnamed, { index }) });

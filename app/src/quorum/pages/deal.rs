@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::components::{QrUpload, SiteInfo, script_path};
 use super::form::{Field, FormError, parse_lines, parse_names, parse_number, quorum_context};
 use super::shares::{self, ShareCards, SharesView};
-use crate::quorum::deal::Deal;
+use crate::quorum::deal::{Deal, MAX_NAME_CHARS, parse_label};
 use crate::quorum::error::QuorumRefusal;
 use crate::quorum::service::Quorum;
 use crate::quorum::shared_secret::{SecretError, SharedSecret};
@@ -23,6 +23,8 @@ pub fn routes() -> Routes {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct DealForm {
     pub key: Input,
+    /// The account that the key belongs to. It is printed on the shares and not stored.
+    pub purpose: Input,
     pub size: Input,
     pub threshold: Input,
     pub names: Input,
@@ -54,9 +56,12 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let Some(names) = parse_names(&form.names, size) else {
         return Ok(reply(form, Some(FormError::invalid_names()), None));
     };
+    let Some(purpose) = parse_label(form.purpose.text(), MAX_NAME_CHARS) else {
+        return Ok(reply(form, Some(FormError::invalid_purpose()), None));
+    };
     let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
     Ok(match quorum.deal(network, deal).await {
-        Ok(share_set) => SharesView::new(share_set, threshold, names, None).reply(),
+        Ok(share_set) => SharesView::new(share_set, threshold, names, None).with_purpose(purpose).reply(),
         Err(error) => reply(form, Some(FormError::from_use_case(error)?), None),
     })
 }
@@ -111,6 +116,17 @@ pub fn DealPage(
                         </TextArea>
                         <div data-checked="">{preview}</div>
                         <Submit label=t!("quorum-check") name=field!(DealForm.check) kind=Kind::Outlined />
+                        <TextField
+                            label=t!("quorum-purpose")
+                            name=field!(DealForm.purpose)
+                            value=form.purpose.text()
+                            autocomplete="off"
+                            maxlength=60
+                            presence=Presence::Optional
+                            hint=t!("quorum-purpose-hint")
+                            refused=invalid == Some(Field::Purpose)
+                            errors="purpose"
+                        />
                         <NumberFields
                             size=form.size
                             threshold=form.threshold
@@ -239,6 +255,7 @@ fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoVi
             <ShareCards view=SharesView::template() site by_browser=true />
         </template>
         {notes.map(|(when, note)| view! { <NoteTemplate when note /> }).collect_view()}
+        <NoteTemplate when="purpose" note=FormError::invalid_purpose().note />
         <NoteTemplate when="names" note=FormError::invalid_names().note />
         <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
     }

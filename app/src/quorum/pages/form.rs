@@ -54,6 +54,7 @@ pub fn into_refusal(error: UseCaseError) -> UiResult<QuorumRefusal> {
 pub enum Field {
     Secret,
     Numbers,
+    Purpose,
     Names,
     Recipients,
     Reason,
@@ -119,6 +120,10 @@ impl FormError {
             | R::Incomplete { .. } => (message!("quorum-not-possible"), None),
         };
         Self::invalid(message, field)
+    }
+
+    pub fn invalid_purpose() -> Self {
+        Self::invalid(message!("quorum-invalid-purpose"), Some(Field::Purpose))
     }
 
     pub fn invalid_names() -> Self {

@@ -180,6 +180,7 @@ fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl
             value=reason.text()
             autocomplete="off"
             maxlength=200
+            presence=Presence::Optional
             hint=t!("quorum-reason-field-hint")
             refused=invalid == Some(Field::Reason)
         />

@@ -68,6 +68,7 @@ fn deals(samples: &mut Samples) {
         let shares = vec![text.to_owned().into(); 3];
         let share_set = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
         let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
+        let view = if expires_at.is_none() { view.with_purpose("Domain registrar".into()) } else { view };
         samples.add(name, Page::Quorum, || view! { <SharesPage view site=site() /> });
     }
 }

@@ -26,6 +26,8 @@ struct GroupView {
     prefix: String,
     threshold: String,
     size: String,
+    /// The account that the key belongs to, or empty.
+    purpose: String,
 }
 
 struct ShareView {
@@ -39,7 +41,12 @@ impl SharesView {
     pub fn new(set: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
         names.resize(set.shares.len(), String::new());
         let lines: Vec<_> = set.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
-        let group = GroupView { prefix: set.prefix, threshold: threshold.to_string(), size: names.len().to_string() };
+        let group = GroupView {
+            prefix: set.prefix,
+            threshold: threshold.to_string(),
+            size: names.len().to_string(),
+            purpose: String::new(),
+        };
         let shares = (1_usize..).zip(names).zip(set.shares).map(|((index, name), text)| ShareView {
             index: index.to_string(),
             name: custodian_name(name, index),
@@ -48,9 +55,18 @@ impl SharesView {
         Self { group, shares: shares.collect(), custodians: lines.join("\n"), expires_at }
     }
 
+    pub fn with_purpose(self, purpose: String) -> Self {
+        Self { group: GroupView { purpose, ..self.group }, ..self }
+    }
+
     /// Returns one card with placeholders, which `public/quorum/deal.js` fills in.
     pub fn template() -> Self {
-        let group = GroupView { prefix: "{prefix}".into(), threshold: "{threshold}".into(), size: "{size}".into() };
+        let group = GroupView {
+            prefix: "{prefix}".into(),
+            threshold: "{threshold}".into(),
+            size: "{size}".into(),
+            purpose: "{purpose}".into(),
+        };
         let share = ShareView { index: "{index}".into(), name: "{name}".into(), text: Secret::new("{share}".into()) };
         Self { group, shares: vec![share], custodians: "{custodians}".into(), expires_at: None }
     }
@@ -76,7 +92,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
     let SharesView { group, shares, custodians, expires_at } = view;
     let card = |share| view! { <ShareCard share group=group.clone() site=site.clone() /> };
     let cards = shares.into_iter().map(card).collect_view();
-    let GroupView { prefix, threshold, size } = group;
+    let GroupView { prefix, threshold, size, .. } = group;
     let note = NoteView::wait(match expires_at {
         Some(until) => {
             Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::full(until)))
@@ -109,7 +125,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
 /// Renders one share. Elements marked `data-line` are included in the downloaded text file.
 #[component]
 fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoView {
-    let (ShareView { index, name, text }, GroupView { prefix, threshold, size }) = (share, group);
+    let (ShareView { index, name, text }, GroupView { prefix, threshold, size, purpose }) = (share, group);
     let encrypted = is_armored(text.expose());
     let (id, sheet) = (format!("share-{index}"), format!("sheet-{index}"));
     let file = share_file_name(&prefix, &index, encrypted);
@@ -123,6 +139,9 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
     let download_id = if encrypted { id.clone() } else { sheet.clone() };
     let (label, name_id) = (format!("{id}-label"), format!("{id}-name"));
     let caption = t!("quorum-share-of", index = &index, size = &size, prefix = &prefix);
+    let purpose = (!purpose.is_empty()).then(
+        || view! { <p data-purpose="" data-line=line><strong>{t!("quorum-share-for", purpose = purpose)}</strong></p> },
+    );
     let labelled_by = name_id.clone();
     view! {
         <article class="card share" id=sheet aria-labelledby=labelled_by>
@@ -131,6 +150,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
                 <div>
                     <h2 id=name_id data-line=line>{name}</h2>
                     <p class="quiet" data-line=line>{caption}</p>
+                    {purpose}
                 </div>
             </div>
             <Facts>
@@ -154,7 +174,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
                     </div>
                 </div>
             </div>
-            <p class="sheet-for" data-line=line>{instructions}</p>
+            <p class="sheet-for" data-line=line>{t!("quorum-share-explained")}" "{instructions}</p>
         </article>
     }
 }

@@ -175,6 +175,14 @@ fn auto_submit_checkbox(digits: u8) -> impl IntoView {
     }
 }
 
+/// Whether a field must be filled in.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Presence {
+    #[default]
+    Required,
+    Optional,
+}
+
 /// A single-line text input.
 #[component]
 pub fn TextField(
@@ -191,6 +199,7 @@ pub fn TextField(
     #[prop(optional, into)] hint: Option<String>,
     #[prop(optional)] refused: bool,
     #[prop(optional)] autofocus: bool,
+    #[prop(optional)] presence: Presence,
     /// Uses a monospaced font, for text that is compared character by character.
     #[prop(optional)]
     mono: bool,
@@ -220,7 +229,7 @@ pub fn TextField(
                     autocapitalize="off"
                     spellcheck="false"
                     maxlength=maxlength.to_string()
-                    required=true
+                    required=presence == Presence::Required
                     autofocus=autofocus
                     aria-invalid=refused.then_some("true")
                     aria-describedby=described_by

@@ -15,7 +15,7 @@ const BUDGET: [(&str, usize); 6] = [
     ("/", 17_000),
     ("/totp", 20_000),
     ("/sign-in", 22_000),
-    ("/quorum", 32_000),
+    ("/quorum", 33_000),
     ("/vault", 57_000),
     ("/api/docs", 65_000),
 ];

@@ -105,7 +105,7 @@ on_each_store! {
         let checked = ada.post_form("/quorum", &fields).await;
         checked.page(200, "Share a key among several people");
         assert_eq!(digits(&checked), [oathtool(&["--totp"], app.unix_time())]);
-        assert_eq!(page.form("/quorum").len(), 6, "{page:?}");
+        assert_eq!(page.form("/quorum").len(), 7, "{page:?}");
         for (field, value) in checked.form("/quorum").into_iter().filter(|(field, _)| field != "submission") {
             let before = inputs.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value);
             assert_eq!(value.trim().replace('\n', "\r\n").replace("\r\r", "\r"), before, "{field}");
