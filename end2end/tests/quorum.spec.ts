@@ -250,3 +250,16 @@ test("approved custodian change creates encrypted shares for the new custodians"
   await expect(quorum.cards.getByRole("heading")).toHaveText(["Dora", "Emma"]);
   await expect(quorum.cards).toContainText(["BEGIN AGE ENCRYPTED FILE", "BEGIN AGE ENCRYPTED FILE"]);
 });
+
+for (const javaScriptEnabled of [true, false]) {
+  test.describe(() => {
+    test.use({ javaScriptEnabled });
+
+    test(`shares of the sample key say what they are for, scripts ${javaScriptEnabled ? "on" : "off"}`, async ({ visitor: { quorum } }) => {
+      await quorum.open();
+      await quorum.followLink("Try it with a sample key");
+      expect(await quorum.deal()).toHaveLength(3);
+      await expect(quorum.cards.filter({ hasText: "For: Sample key" })).toHaveCount(3);
+    });
+  });
+}

@@ -9,10 +9,17 @@ import { clearMessages, notify } from "./messages.js";
 
 /** @typedef {import("../otpauth.js").Otp} Otp */
 
+/** The public test key of RFC 6238 Appendix B. */
+const SAMPLE = "otpauth://totp/Example:ada@example.org?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Example";
+
 /** @param {(act: () => unknown) => Promise<void>} run */
 export function start(run) {
   fields.watch("add");
   onPress("scan-key", () => run(scan));
+  onPress("sample-key", () => {
+    fill(parse(SAMPLE));
+    input("add-key").focus();
+  });
   // Reacts to `change` instead of `input`, so that the text is complete.
   input("add-key").addEventListener("change", () => onKeyChange(run));
   input("add-picture").addEventListener("change", () => {

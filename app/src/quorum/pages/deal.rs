@@ -14,10 +14,15 @@ use crate::quorum::service::Quorum;
 use crate::quorum::shared_secret::{SecretError, SharedSecret};
 use crate::ui::prelude::*;
 
+/// The query parameter that fills the form with [`DealForm::sample`].
+const SAMPLE_PARAM: &str = "sample";
+
 pub fn routes() -> Routes {
-    Routes::new()
-        .public_page(Page::Quorum, || async { Ok(reply(DealForm::initial(), None, None)) })
-        .public_form::<SplitSecret>()
+    Routes::new().public_page(Page::Quorum, || async { Ok(load_page()) }).public_form::<SplitSecret>()
+}
+
+fn load_page() -> Reply {
+    reply(if query(SAMPLE_PARAM).is_some() { DealForm::sample() } else { DealForm::initial() }, None, None)
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -37,6 +42,12 @@ pub struct DealForm {
 impl DealForm {
     pub fn initial() -> Self {
         Self { size: "5".into(), threshold: "3".into(), ..Self::default() }
+    }
+
+    /// Returns the form filled in with the public test key of RFC 6238 Appendix B.
+    fn sample() -> Self {
+        let (key, purpose) = ("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into(), t!("quorum-sample-purpose").as_str().into());
+        Self { key, purpose, size: "3".into(), threshold: "2".into(), ..Self::default() }
     }
 }
 
@@ -86,6 +97,7 @@ pub fn DealPage(
 ) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
     let open = invalid == Some(Field::Recipients) || !form.ages.text().is_empty();
+    let offers_sample = form.key.text().is_empty();
     let (now, qr_reader) = (site.now.unix_secs(), site.qr_reader.clone());
     let preview = preview.map(|(code, secs)| {
         view! {
@@ -98,6 +110,7 @@ pub fn DealPage(
         <SingleColumn class="quorum">
             <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
             {error.map(|error| view! { <Note note=error.note /> })}
+            {offers_sample.then(|| view! { <p><a href=format!("{}?{SAMPLE_PARAM}", Page::Quorum)>{t!("quorum-sample")}</a></p> })}
             <section data-stage="deal" data-now=now data-most=max_size>
                 <div class="says" data-says=""></div>
                 <Card>

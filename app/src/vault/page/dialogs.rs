@@ -28,7 +28,10 @@ pub fn AddDialog() -> impl IntoView {
                     mono=true
                     maxlength=4096
                 />
-                <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
+                <p class="actions">
+                    <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
+                    <VaultButton press="sample-key" label=t!("vault-sample") kind=Kind::Quiet />
+                </p>
                 <FileField id="add-picture" label=t!("vault-picture") hint=t!("vault-picture-hint") accept="image/*" />
                 <NameFields id_prefix="add" />
                 <SettingFields id_prefix="add" />
