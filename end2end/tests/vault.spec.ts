@@ -406,3 +406,19 @@ test("entry in the open2fa format keeps its code when it is converted", { tag: "
   await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
   await vault.expectCode("Shop", new TotpApp(KEY));
 });
+
+test("sample key gives a code, whose seconds left replace the ring when motion is reduced", async ({ visitor: { vault, page } }) => {
+  await vault.open();
+  await vault.create();
+  const form = await vault.openAddDialog();
+  await vault.clickButton("Use a sample key", form);
+  await page.keyboard.press("Enter");
+  await expect(async () => expect(await vault.code("Example")).toBe(new TotpApp(OTHER).now())).toPass();
+  const [ring, seconds] = [vault.rows.locator(".ring"), vault.rows.getByText(/^\d+\ss$/)];
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await expect(ring).toBeVisible();
+  await expect(seconds).toBeHidden();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(seconds).toBeVisible();
+  await expect(ring).toBeHidden();
+});

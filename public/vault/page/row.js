@@ -42,7 +42,7 @@ export class Row {
     const copy = /** @type {DocumentFragment} */ (template.content.cloneNode(true));
     this.element = query(HTMLLIElement, "li", copy);
     const find = (/** @type {string} */ name) => query(HTMLElement, `[data-${name}]`, copy);
-    this.#els = { name: find("name"), account: find("account"), badge: find("badge"), code: find("code"), digits: find("digits"), next: find("next-code"), press: find("next-press"), edit: find("edit"), ring: query(SVGElement, "[data-ring]", copy), left: query(SVGElement, "[data-left]", copy) };
+    this.#els = { name: find("name"), account: find("account"), badge: find("badge"), code: find("code"), digits: find("digits"), next: find("next-code"), press: find("next-press"), edit: find("edit"), seconds: find("seconds-left"), ring: query(SVGElement, "[data-ring]", copy), left: query(SVGElement, "[data-left]", copy) };
     this.#els.code.addEventListener("click", () => actions.copy(this));
     this.#els.press.addEventListener("click", () => actions.press(this));
     this.#els.edit.addEventListener("click", () => actions.edit(this.entry));
@@ -68,13 +68,13 @@ export class Row {
     const changed = entry.blob !== this.entry.blob && otp?.type !== "hotp";
     this.entry = entry;
     if (changed) this.#reset();
-    const { name, account, badge, code, press, edit, ring } = this.#els;
+    const { name, account, badge, code, press, edit, ring, seconds } = this.#els;
     name.textContent = this.name;
     account.textContent = flaw ? errorText(flaw) : otp?.issuer ? otp.account : "";
     badge.hidden = format !== "old";
     this.element.classList.toggle("broken", Boolean(flaw));
     press.hidden = otp?.type !== "hotp";
-    ring.toggleAttribute("hidden", !otp || otp.type === "hotp");
+    for (const timer of [ring, seconds]) timer.toggleAttribute("hidden", !otp || otp.type === "hotp");
     code.hidden = this.code === null;
     press.setAttribute("aria-label", interpolate(this.#labels.press ?? "", { name: this.name }));
     edit.setAttribute("aria-label", interpolate(this.#labels.edit ?? "", { name: this.name }));
@@ -109,6 +109,7 @@ export class Row {
     }
     const elapsed = Math.round(100 * (1 - now.left / entry.otp.period));
     this.#els.left.setAttribute("stroke-dashoffset", String(elapsed));
+    this.#els.seconds.textContent = interpolate(this.#labels.seconds ?? "", { n: Math.ceil(now.left) });
     const preview = now.left <= PREVIEW_SECS ? this.#next : "";
     if (this.#els.next.textContent !== preview) this.#els.next.textContent = preview;
   }

@@ -21,6 +21,7 @@ pub fn RowTemplate() -> impl IntoView {
             data-row=""
             data-copy-code=t!("vault-copy-code", code = "{code}", name = "{name}")
             data-next=t!("vault-next", code = "{code}")
+            data-seconds=t!("duration-seconds-short", count = "{n}")
             data-press=t!("vault-press-label", name = "{name}")
             data-edit=t!("vault-edit-label", name = "{name}")
             data-no-name=t!("vault-no-name")
@@ -53,6 +54,7 @@ pub fn RowTemplate() -> impl IntoView {
                         data-left=""
                     />
                 </svg>
+                <span class="quiet seconds-left" data-seconds-left=""></span>
                 <button type="button" class="button outlined small" data-next-press="" hidden=true>{t!("vault-press")}</button>
                 <button type="button" class="button quiet small" data-edit="">{t!("vault-edit")}</button>
             </li>
