@@ -30,8 +30,8 @@ export class VaultPage extends BasePage {
     this.message = page.locator("[data-says] .note:visible");
     this.rows = page.locator("li.vault-row:visible");
     this.dialog = page.getByRole("dialog");
-    this.idField = page.getByRole("textbox", { name: t("Vault ID") });
-    this.newId = page.getByRole("group", { name: t("Vault ID") });
+    this.idField = page.getByRole("textbox", { name: t("Vault secret") });
+    this.newId = page.getByRole("group", { name: t("Vault secret") });
   }
 
   row(name: string): Locator {

@@ -16,11 +16,11 @@ const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-s
 test.use({ launchOptions: { ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] } });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("setup key scanned by camera fills the entry form and is rejected as a vault ID", async ({ visitor }) => {
+test("setup key scanned by camera fills the entry form and is rejected as a vault secret", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.clickButton("Scan a QR code");
-  await vault.expectStatus("That’s not a vault ID.");
+  await vault.expectStatus("That’s not a vault secret.");
   await expect(vault.idField).toHaveValue(LINK);
   await vault.create();
   const form = await vault.openAddDialog();

@@ -16,7 +16,7 @@ const ACCOUNT = "hypatia+alexandria@example.org";
 const TOKEN = "Elf Brücken";
 const NEW_ISSUER = "Dreizehn Türme";
 
-test("entries and the vault ID appear in no request, store file or log in any encoding", { tag: "@redis" }, async ({ visitor, portal, redis }) => {
+test("entries and the vault secret appear in no request, store file or log in any encoding", { tag: "@redis" }, async ({ visitor, portal, redis }) => {
   const { vault, page } = visitor;
   const sent: string[] = [];
   const reading: Promise<void>[] = [];
@@ -218,7 +218,7 @@ test("closing a vault during a deletion does not reveal the entry afterwards", {
   // The page ignores other actions until the first one has ended.
   await expect(async () => {
     await vault.openWith("mine");
-    await expect(vault.message).toContainText("That’s not a vault ID.", { timeout: 500 });
+    await expect(vault.message).toContainText("That’s not a vault secret.", { timeout: 500 });
   }).toPass();
   expect(await shown.evaluate(({ name }) => name)).toBe(false);
 });

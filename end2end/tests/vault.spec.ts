@@ -10,7 +10,7 @@ import { expect, test } from "../fixtures/test.ts";
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("new vault shows its ID once and opens with it in another browser", async ({ visitor, newVisitor }) => {
+test("new vault shows its secret once and opens with it in another browser", async ({ visitor, newVisitor }) => {
   const { vault, overview, page } = visitor;
   await overview.open();
   await overview.followLink("Vault", page.getByRole("navigation").first());
@@ -172,7 +172,7 @@ test("change whose response is lost is reconciled, and a deletion can still be u
   await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
 });
 
-test("leaving the page with an unsaved vault ID asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
+test("leaving the page with an unsaved vault secret asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.clickButton("Create a vault");
@@ -253,7 +253,7 @@ test("import skips invalid otpauth URIs, and valid URIs round-trip through expor
   expect(await otherBrowser.vault.exportLinks()).toEqual(lines);
 });
 
-test("mistyped vault ID is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("mistyped vault secret is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
   const id = await vault.create();
@@ -263,7 +263,7 @@ test("mistyped vault ID is rejected, and its field is marked and focused", { tag
   await other.vault.open();
   const typed = `${id.slice(0, -1)}${id.endsWith("0") ? "1" : "0"}`;
   // A UUID as the open2fa program creates it, without a checksum.
-  const cases = { "not an id": "That’s not a vault ID.", [typed]: "This vault ID has a typing mistake.", [randomUUID()]: "Nothing is stored under this ID." };
+  const cases = { "not an id": "That’s not a vault secret.", [typed]: "This vault secret has a typing mistake.", [randomUUID()]: "Nothing is stored under this secret." };
   for (const [text, message] of Object.entries(cases)) {
     await other.vault.openWith(text);
     await other.vault.expectStatus(message);
@@ -303,11 +303,11 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   const { vault } = visitor;
   await vault.open();
   await vault.openWith("not an id");
-  await vault.expectStatus("That’s not a vault ID.");
+  await vault.expectStatus("That’s not a vault secret.");
   await expect(vault.idField).toHaveValue("not an id");
   await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
-  await vault.expectStatus("Nothing is stored under this ID.");
-  await vault.clickButton("Create a vault with this ID");
+  await vault.expectStatus("Nothing is stored under this secret.");
+  await vault.clickButton("Create a vault with this secret");
   await vault.expectOpen();
   const form = await vault.openAddDialog();
   await vault.add({ key: "not base 32!", issuer: "Here" });

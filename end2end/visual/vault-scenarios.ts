@@ -10,13 +10,13 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.open();
     await checkpoint("vault-closed");
     await vault.openWith("mine");
-    await vault.expectStatus("That’s not a vault ID.");
+    await vault.expectStatus("That’s not a vault secret.");
     await checkpoint("vault-no-id");
     await vault.openWith("00000000-0000-0000-0000-000000000000");
     await vault.expectStatus("Nothing is stored");
     await checkpoint("vault-nothing-stored");
     await vault.clickButton("Create a vault");
-    await page.getByRole("group", { name: t("Vault ID") }).waitFor();
+    await page.getByRole("group", { name: t("Vault secret") }).waitFor();
     await checkpoint("vault-made");
     await vault.clickButton("I’ve saved it");
     await vault.expectOpen();

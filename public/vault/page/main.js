@@ -91,7 +91,7 @@ async function open(id, isKnown) {
   else notify("nothing-stored", {}, { name: "start", then: () => run(() => enter(loaded, api)) });
 }
 
-/** Reads a vault ID from the QR code on its sheet. */
+/** Reads a vault secret from the QR code on its sheet. */
 async function scanId() {
   const { scan } = await import("./camera.js");
   const id = await scan();
@@ -219,7 +219,7 @@ async function convertAll(open) {
 /** @param {Vault} open */
 async function useOffline(open) {
   await offline.turnOn(open);
-  // Without an account there are no keys, and the vault ID opens the copy.
+  // Without an account there are no keys, and the vault secret opens the copy.
   await securityKey.load().catch(() => []);
   notify("offline-on");
 }

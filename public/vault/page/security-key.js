@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Unlocks the vault with a security key. Its WebAuthn PRF output encrypts the vault ID, which the account stores. The
+ * Unlocks the vault with a security key. Its WebAuthn PRF output encrypts the vault secret, which the account stores. The
  * assertion contains that output and is never sent.
  */
 import * as base64url from "../base64url.js";

@@ -267,7 +267,7 @@ struct StoreVaultId {
 
 /// Let a key open a vault
 ///
-/// Stores a vault ID, encrypted in the browser with the security key's PRF output. Removing the key deletes it.
+/// Stores a vault secret, encrypted in the browser with the security key's PRF output. Removing the key deletes it.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/vault-ids",

@@ -303,7 +303,7 @@ impl SecurityKeys {
         Ok(security_key::usable_credentials(self.holders.load_visit_state(visit).await?.holder())?)
     }
 
-    /// Stores a vault ID encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
+    /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
     /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account.
     pub(super) async fn store_vault_id(
         &self,

@@ -99,7 +99,7 @@ fn ClosedVault() -> impl IntoView {
     }
 }
 
-/// Displays a new vault ID. Elements marked `data-line` are included when it is downloaded or printed.
+/// Displays a new vault secret. Elements marked `data-line` are included when it is downloaded or printed.
 #[component]
 fn NewVaultId(title: String, origin: String, now: Timestamp) -> impl IntoView {
     view! {

@@ -51,12 +51,12 @@ pub struct State {
     /// Whether the credential is discoverable (a passkey), if the browser reported this.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub discoverable: Option<bool>,
-    /// The vault ID, encrypted in the browser with this credential's PRF output (WebAuthn §10.1.4).
+    /// The vault secret, encrypted in the browser with this credential's PRF output (WebAuthn §10.1.4).
     #[serde(default, with = "serde_bytes", skip_serializing_if = "Option::is_none")]
     pub wrapped_vault_id: Option<WrappedVaultId>,
 }
 
-/// An encrypted vault ID: 12-byte nonce, 36-byte UUID ciphertext and 16-byte authentication tag.
+/// An encrypted vault secret: 12-byte nonce, 36-byte UUID ciphertext and 16-byte authentication tag.
 pub type WrappedVaultId = [u8; 64];
 
 impl State {
