@@ -310,6 +310,17 @@ fn fields_labelled_optional_are_not_marked_required() {
     assert!(found > 0);
 }
 
+#[test]
+fn accounts_are_offered_a_passkey_before_other_factors() {
+    let pages = all_pages();
+    for name in ["account-required", "account-mail-only"] {
+        let (_, html) = pages.iter().find(|(other, _)| other == name).expect(name);
+        let position = |text| html.find(text).expect(text);
+        assert!(position("Passkey (recommended)") < position("Authenticator app"), "{name}");
+        assert!(html.contains("href=\"/security-keys\" class=\"button filled\""), "{name}");
+    }
+}
+
 fn attributes<'a>(html: &'a str, start: &str) -> Vec<&'a str> {
     html.split(start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }

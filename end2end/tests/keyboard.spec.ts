@@ -71,7 +71,7 @@ test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
   await enter(overview, link("Sign in"));
   await signInByKeyboard(visitor);
   await account.expectMessage("Your account has been created.");
-  await enter(account, link(texts.setUpTotp));
+  await enter(account, link(/^Authenticator app/));
   await enter(totp, button(texts.showQr));
   const app = new TotpApp(await totp.key());
   await tabTo(totp, totp.code);

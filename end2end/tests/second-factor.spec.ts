@@ -13,7 +13,7 @@ for (const javaScriptEnabled of [true, false]) {
 
     test("after an app is added, sign-in requires its code and rejects wrong ones", async ({ visitor, newVisitor, mail }) => {
       await visitor.signInByEmail();
-      await visitor.account.followLink(texts.setUpTotp);
+      await visitor.account.followLink(/^Authenticator app/);
       const app = await visitor.enrolTotp();
       await visitor.account.expectMessage("Authenticator app has been added.", "You will be asked for it when you next sign in.");
       await visitor.account.expectLevel(2, "email and a code, or a trusted browser");

@@ -1,5 +1,6 @@
 //! The UI interface that each factor kind implements. Shared pages discover the kinds through [`FactorCatalog`].
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use leptos::prelude::{AnyView, expect_context};
@@ -11,11 +12,16 @@ use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
 use crate::holders::{Choice, FactorMethod, Holders};
-use postern_core::model::{FactorKind, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
 
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
+
+    /// Returns the texts with which this kind is offered to an account that is choosing a factor to add.
+    fn enrolment_label(&self) -> FactorLabel {
+        self.label()
+    }
 
     /// Returns this factor kind's enrolment and verification page, if any.
     fn page(&self) -> Option<Page> {
@@ -108,6 +114,13 @@ impl FactorCatalog {
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {
         self.0.iter().map(AsRef::as_ref)
+    }
+
+    /// Returns the second factors in the order in which they are recommended to accounts: the strongest first.
+    pub fn by_recommendation(&self) -> impl Iterator<Item = &dyn FactorModule> {
+        let mut factors: Vec<_> = self.iter().filter(|factor| factor.grade() > Grade::Mail).collect();
+        factors.sort_by_key(|factor| Reverse(factor.grade()));
+        factors.into_iter()
     }
 
     pub fn get(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {

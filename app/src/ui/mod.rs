@@ -36,7 +36,7 @@ pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{Input, TOKEN_FIELD, action};
 pub use notice::{Follow, Notice, SignedInAs, other_host};
-pub(crate) use rail::{cards, next_step, session_view, with_rail};
+pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
 pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
 pub use reply::{Reply, UiError, UiResult, extract};
 pub(crate) use return_address::{ApplicationRequest, Destination, ReturnAddress, return_host, with_return_address};

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::components::{self, CardView, FactorCardState, NextStep, RailLayout, SessionView};
 use super::context::RequestContext;
-use super::factor::catalog;
+use super::factor::{FactorCatalog, FactorModule, catalog};
 use super::flash::Outcome;
 use super::path::Page;
 use crate::holders::VisitState;
@@ -23,15 +23,35 @@ pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -
             let kind = factor.kind();
             let is_untried = state.account().is_none() && state.factor_by_kind(&kind).is_none();
             let begin_action = factor.begin_action().filter(|_| is_untried);
-            let state = match last_verified_at(state, &kind) {
-                Some(at) => FactorCardState::Passed(at),
-                None if !mem::replace(&mut has_next, true) => FactorCardState::Next,
-                None => FactorCardState::Closed,
-            };
+            let state = card_state(last_verified_at(state, &kind), &mut has_next);
             let just_passed = page == current_page && outcome.is_some_and(Outcome::is_verification);
             CardView { label: factor.label(), path: page.path(), begin_action, state, just_passed }
         })
         .collect()
+}
+
+/// Builds the cards from which an account chooses a second factor, the recommended one first. `verified_at` returns
+/// when the account last used a kind.
+pub fn enrolment_cards(
+    catalog: &FactorCatalog,
+    verified_at: impl Fn(&FactorKind) -> Option<Timestamp>,
+) -> Vec<CardView> {
+    let mut has_next = false;
+    let card = |factor: &dyn FactorModule| {
+        let path = factor.page()?.path();
+        let state = card_state(verified_at(&factor.kind()), &mut has_next);
+        Some(CardView { label: factor.enrolment_label(), path, begin_action: None, state, just_passed: false })
+    };
+    catalog.by_recommendation().filter_map(card).collect()
+}
+
+/// The first factor that is not verified is the next step. `has_next` records that it was found.
+fn card_state(verified_at: Option<Timestamp>, has_next: &mut bool) -> FactorCardState {
+    match verified_at {
+        Some(at) => FactorCardState::Passed(at),
+        None if !mem::replace(has_next, true) => FactorCardState::Next,
+        None => FactorCardState::Closed,
+    }
 }
 
 /// Returns the walkthrough step after `current_page`.
@@ -39,7 +59,8 @@ pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Pag
     components::next_step(&cards(state, current_page, None), current_page.path(), context.app.walkthrough().path())
 }
 
-fn last_verified_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
+/// Returns when a factor of this kind was last used.
+pub fn last_verified_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
     state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
 }
 

@@ -1,6 +1,5 @@
 //! `/account`: factors, recovery codes, sessions, app passwords, activity and data.
 
-use std::cmp::Reverse;
 use std::sync::Arc;
 
 use super::activity::describe_event;
@@ -11,7 +10,7 @@ use crate::i18n::{SLOT, browser_name, event_source, time};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::NEW_RECOVERY_CODES;
 use crate::ui::prelude::*;
-use crate::ui::{cards, return_host, session_view};
+use crate::ui::{enrolment_cards, last_verified_at, return_host, session_view};
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
     AppPassword, BrowserName, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin,
@@ -91,8 +90,8 @@ async fn load_page() -> UiResult {
     let account = state.account().ok_or(Refusal::NoSession)?;
     let flash = context.flash(PAGE).await?;
     if state.must_enrol {
-        // Skip the first card: the email factor is already verified.
-        let (cards, session) = (cards(&state, PAGE, None).split_off(1), session_view(&state)?);
+        let cards = enrolment_cards(&catalog(), |kind| last_verified_at(&state, kind));
+        let session = session_view(&state)?;
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
@@ -295,19 +294,19 @@ fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
         let button = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label=t!("account-get-codes") /> };
         (message!("account-offer-codes"), button.into_any())
     } else {
-        // Suggest the first factor kind in the catalogue, which is the easiest to set up.
         let link = addable_kinds(catalog, &[]).first().map(|(kind, page)| {
-            view! { <p><ButtonLink label=kind.label().set_up href=page.path() /></p> }
+            view! { <ButtonLink label=kind.enrolment_label().set_up href=page.path() /> }
         });
-        (message!("account-offer-factor"), link.into_any())
+        let others = view! { <a class=Kind::Quiet.class() href="#factors">{t!("account-offer-others")}</a> };
+        (message!("account-offer-factor"), view! { <p class="actions">{link}{others}</p> }.into_any())
     };
     view! { <Card class="offer"><h2>{message.title}</h2><p>{message.text}</p>{button}</Card> }.into_any()
 }
 
-/// Returns the factor kinds that the user can still add, with their enrolment pages.
+/// Returns the factor kinds that the user can still add, with their enrolment pages, the recommended one first.
 fn addable_kinds<'c>(catalog: &'c FactorCatalog, factors: &[FactorItem]) -> Vec<(&'c dyn FactorModule, Page)> {
     let count = |kind| factors.iter().filter(|factor| factor.record.kind == kind).count();
-    let addable = catalog.iter().filter(|module| module.can_add(count(module.kind())));
+    let addable = catalog.by_recommendation().filter(|module| module.can_add(count(module.kind())));
     addable.filter_map(|module| Some((module, module.page()?))).collect()
 }
 
@@ -318,10 +317,9 @@ fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCatalog
     } else {
         (t!("account-factors-text"), t!("account-add"))
     };
-    let mut addable = addable_kinds(&catalog, &factors);
-    addable.sort_by_key(|(module, _)| Reverse(module.grade()));
+    let addable = addable_kinds(&catalog, &factors);
     let links = addable.iter().map(|(module, page)| {
-        let label = module.label();
+        let label = module.enrolment_label();
         view! {
             <li>
                 <a class="way" href=with_return_address(page.path())>

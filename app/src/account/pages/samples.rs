@@ -13,8 +13,9 @@ use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
 use crate::factors::email::EmailCode;
-use crate::factors::samples::{account_session, factor_cards};
+use crate::factors::samples::account_session;
 use crate::factors::webauthn::PasskeyDetails;
+use crate::ui::enrolment_cards;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
@@ -178,8 +179,7 @@ fn overview(samples: &mut Samples) {
         let page = || view! { <AccountPage account catalog=built_in(1) now=at() /> };
         samples.add(format!("account-{name}"), Page::Account, page);
     }
-    let cards =
-        factor_cards(FactorCardState::Passed(at()), FactorCardState::Next, FactorCardState::Closed).split_off(1);
+    let cards = enrolment_cards(&built_in(1), |_| None);
     let page = || view! { <EnrolmentRequiredPage cards session=account_session(1) is_recovery=false /> };
     samples.add("account-required", Page::Account, page);
 }

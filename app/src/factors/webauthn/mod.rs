@@ -43,6 +43,16 @@ impl FactorModule for SecurityKey {
         }
     }
 
+    fn enrolment_label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("passkey-label-name"),
+            summary: t!("passkey-label-summary"),
+            set_up: t!("passkey-create"),
+            continue_to: t!("passkey-label-continue"),
+            ..self.label()
+        }
+    }
+
     fn page(&self) -> Option<Page> {
         Some(page::PAGE)
     }

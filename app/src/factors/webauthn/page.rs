@@ -32,10 +32,11 @@ async fn load_page() -> UiResult {
     let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.outcome());
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
+    let is_account = context.visit.is_signed_in();
     let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
-    let can_skip = keys.is_empty() && !context.visit.is_signed_in();
+    let can_skip = keys.is_empty() && !is_account;
     let content = view! {
-        <SecurityKeysPage keys max_keys flash note next origin overview />
+        <SecurityKeysPage keys max_keys flash note next origin overview is_account />
         {can_skip.then(|| view! { <SkipStep overview /> })}
         <Passkeys details />
     };
@@ -121,9 +122,11 @@ fn SecurityKeysPage(
     next: Option<NextStep>,
     origin: String,
     overview: Page,
+    #[prop(optional)] is_account: bool,
 ) -> impl IntoView {
     let (count, is_verified) = (keys.len(), keys.iter().any(|key| key.record.last_used_at.is_some()));
     let (title, lede) = match (count, is_verified) {
+        (0, _) if is_account => (t!("passkey-add-heading"), t!("passkey-add-intro")),
         (0, _) => (t!("webauthn-label-set-up"), t!("webauthn-empty-intro")),
         (_, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
         (_, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
