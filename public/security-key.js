@@ -211,9 +211,13 @@ function start() {
       const key = messageKey(error);
       if (key === null) return location.reload();
       setBusy(false);
-      const cancelled = isCreate && key === "cancelled";
-      notify(cancelled ? "cancelled-new" : key);
-      if (cancelled) form.querySelector("[data-without-passkey]")?.removeAttribute("hidden");
+      if (isCreate && key === "cancelled") {
+        const withoutPin = form.querySelector("[data-without-passkey]");
+        notify(withoutPin ? "cancelled-new" : "cancelled-passkey");
+        withoutPin?.removeAttribute("hidden");
+      } else {
+        notify(key);
+      }
       form.querySelector("button")?.focus();
       void startAutofill();
     }

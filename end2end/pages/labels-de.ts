@@ -80,6 +80,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "New email address": "Neue E-Mail-Adresse",
   "New name": "Neuer Name",
   "Next code for The house of the analytical engine": "Nächster Code für The house of the analytical engine",
+  "Not now": "Jetzt nicht",
   "Nothing is stored": "nichts gespeichert",
   "Nothing was imported.": "Es wurde nichts importiert.",
   "Old API key": "Alter API-Schlüssel",

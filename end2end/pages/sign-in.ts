@@ -5,12 +5,25 @@ import { Challenge } from "./challenge.ts";
 import { texts } from "./texts.ts";
 import { t } from "./i18n.ts";
 
+/** The second step of a sign-in. Declines the passkey that is offered after an account's first sign-in by code. */
+class SecondStep extends Challenge {
+  override async type(code: string) {
+    await this.typeOnly(code);
+    if (new URL(this.page.url()).pathname === "/account/passkey") await this.followLink("Not now");
+  }
+
+  /** Enters a code and stays on the page that follows. */
+  async typeOnly(code: string) {
+    await super.type(code);
+  }
+}
+
 export class SignIn extends BasePage {
-  readonly second: Challenge;
+  readonly second: SecondStep;
 
   constructor(page: Page, monitor: Monitor) {
     super(page, monitor, "/sign-in");
-    this.second = new Challenge(page, monitor, "/sign-in");
+    this.second = new SecondStep(page, monitor, "/sign-in");
   }
 
   get address() {

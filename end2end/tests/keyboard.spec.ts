@@ -87,6 +87,7 @@ test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
   await tabTo(signIn, signIn.second.code);
   await page.keyboard.type(app.next());
   await signIn.navigate(() => page.keyboard.press("Enter"));
+  await enter(signIn, link("Not now"));
   await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 

@@ -3,6 +3,7 @@ import { windowed } from "../fixtures/browser.ts";
 import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
+import { ADA } from "../pages/visitor.ts";
 
 test.use({ launchOptions: windowed });
 
@@ -48,6 +49,22 @@ test.describe("account with a passkey", () => {
     await key.setUserPresent(true);
     await signIn.press("Sign in with a passkey");
     await account.expectHeading("Your account");
+  });
+
+  test("passkey that is offered after a sign-in by code signs in alone", async ({ visitor }) => {
+    const { account, signIn, page } = visitor;
+    await visitor.signInByEmail();
+    const app = await visitor.enrolTotp();
+    await account.signOut();
+    await expect(signIn.address).toHaveValue(ADA);
+    await visitor.signInByEmail();
+    await signIn.second.typeOnly(app.next());
+    await signIn.expectHeading("Sign in faster with a passkey");
+    await SecurityKey.plugIn(page, KINDS["this device"]);
+    await signIn.press("Create a passkey");
+    await expect(account.factors).toHaveCount(2);
+    await account.signOut();
+    await account.expectLevel(3, "email and a security key, or a passkey");
   });
 
   test("removes the passkey from the password manager when the factor is removed", { tag: "@slow" }, async ({ visitor }) => {

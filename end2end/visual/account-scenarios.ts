@@ -104,6 +104,22 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("account-recovered");
   },
 
+  async "passkey offer"(visitor, checkpoint) {
+    const { account, signIn, page } = visitor;
+    await visitor.signInByEmail();
+    const app = await visitor.enrolTotp();
+    await account.signOut();
+    await checkpoint("sign-in-remembered");
+    await visitor.signInByEmail();
+    await checkpoint("sign-in-trust");
+    await signIn.second.typeOnly(app.next());
+    await checkpoint("passkey-offer");
+    await page.evaluate(() => (navigator.credentials.create = () => Promise.reject(new DOMException("", "NotAllowedError"))));
+    await page.locator("form.ceremony button").click();
+    await page.locator(".note.refused").waitFor();
+    await checkpoint("passkey-offer-cancelled");
+  },
+
   async "account action"(visitor, checkpoint, portal) {
     const { account, removeFactor, endSessions, changeAddress, deleteAccount, signIn } = visitor;
     await visitor.signInByEmail();

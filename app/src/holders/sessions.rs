@@ -36,6 +36,8 @@ pub struct NewAccountSession {
     pub by_passkey: bool,
     /// Whether to trust this browser, so that later sign-ins skip the second factor.
     pub trusts_browser: bool,
+    /// Whether a passkey is offered after this sign-in.
+    pub offers_passkey: bool,
     /// The former email address to restore on sign-in.
     pub restored_address: Option<FormerAddress>,
 }
@@ -43,7 +45,15 @@ pub struct NewAccountSession {
 impl NewAccountSession {
     /// Returns a session for a sign-in by email code, with or without a second factor.
     pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
-        Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restored_address: None }
+        Self {
+            entry,
+            epoch,
+            device,
+            by_passkey: false,
+            trusts_browser: false,
+            offers_passkey: false,
+            restored_address: None,
+        }
     }
 
     /// Returns `false` if the pending sign-in was revoked or a factor it verified has since been removed.
@@ -66,6 +76,8 @@ pub struct SignedIn {
     pub address: Option<EmailAddress>,
     /// Whether the sign-in created the account.
     pub is_new: bool,
+    /// Whether to offer a passkey before the user continues.
+    pub offers_passkey: bool,
 }
 
 impl Holders {
@@ -243,6 +255,7 @@ impl Holders {
         holder.sessions.drain(..surplus);
         let Some(account) = &mut holder.account else { return Ok(()) };
         account.last_sign_in = now;
+        account.was_offered_passkey |= new_session.offers_passkey;
         account.trusted_browsers.renew(&signed_in_visit.browser.devices, new_session.device, now);
         if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
@@ -278,7 +291,13 @@ impl Holders {
         }
         let others = signed_in_visit.browser.devices.iter().filter(|other| !other.has_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
-        SignedIn { session: signed_in_visit.session.clone(), devices, address: None, is_new: false }
+        SignedIn {
+            session: signed_in_visit.session.clone(),
+            devices,
+            address: None,
+            is_new: false,
+            offers_passkey: false,
+        }
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.

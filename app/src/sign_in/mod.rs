@@ -4,13 +4,14 @@
 //! |---|---|
 //! | `service` | the use cases |
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
-//! | `page`, `step_up`, `recovery_link` | one page each, with its forms |
+//! | `page`, `passkey_offer`, `step_up`, `recovery_link` | one page each, with its forms |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
 
 mod api;
 mod challenge;
 mod page;
+mod passkey_offer;
 mod recovery_link;
 #[cfg(test)]
 mod samples;
@@ -27,7 +28,8 @@ pub(crate) use samples::samples;
 pub use service::{PendingSignInState, SignIn, SignInOutcome};
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
-    Routes::from_iter([page::routes(factors).provide(keys.clone()), step_up::routes(factors), recovery_link::routes()])
+    let with_keys = page::routes(factors).merge(passkey_offer::routes()).provide(keys.clone());
+    Routes::from_iter([with_keys, step_up::routes(factors), recovery_link::routes()])
         .provide(sign_in)
         .merge(session::routes())
         .merge(api::routes(keys))

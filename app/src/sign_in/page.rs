@@ -150,13 +150,17 @@ async fn verify_passkey(answer: Input) -> UiResult {
 
 /// Completes sign-in and redirects to the return address, or to the account page if there is an `outcome` to show.
 async fn complete_sign_in(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+    let offers_passkey = signed_in.offers_passkey;
     context.session.sign_in(signed_in).await?;
+    if offers_passkey {
+        return Ok(Reply::redirect(Page::PasskeyOffer));
+    }
     let next = next_page();
     Ok(outcome.map_or_else(|| Reply::redirect(next), |outcome| Reply::done(outcome, Page::Account)))
 }
 
 /// Returns the page on which this tab continues once the user is signed in.
-fn next_page() -> Page {
+pub fn next_page() -> Page {
     ReturnAddress::current().map_or(Page::Account, |address| address.page())
 }
 

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::challenge::{Challenge, Flow};
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
+use super::passkey_offer::PasskeyOfferPage;
 use super::session::SignOutPage;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
@@ -26,6 +27,13 @@ pub fn samples(samples: &mut Samples) {
     first_steps(samples);
     second_steps(samples);
     step_ups(samples);
+    for (name, flash) in [
+        ("passkey-offer", FlashMessage::default()),
+        ("passkey-offer-late", Refusal::BadRegistration(KeyResponseError::NoCeremony).into()),
+    ] {
+        let page = || view! { <PasskeyOfferPage flash next=Page::Account origin=ORIGIN.to_owned() now=at() /> };
+        samples.add(name, Page::PasskeyOffer, page);
+    }
     samples.add("sign-out", Page::SignOut, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
     samples.add("sign-out-done", Page::SignOut, || view! { <SignOutPage address=None /> });
 }

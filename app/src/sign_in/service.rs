@@ -15,6 +15,7 @@ use crate::session::Notes;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
+use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
     Account, Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, PendingSignIn, Proof,
     Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
@@ -220,15 +221,18 @@ impl SignIn {
         let restores = restored_address(pending, &holder, now);
         let email = restores.as_ref().map(|former| &former.record).or(holder.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_visit, email, pending.proved_at)?;
+        // After a recovery code, the account page has more urgent things to say.
+        let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&holder);
         let new_session = NewAccountSession {
             trusts_browser,
+            offers_passkey,
             restored_address: restores,
             ..NewAccountSession::new(entry, pending.epoch, device)
         };
         self.verify_factor(VerificationRequest { visit: &signed_in_visit, new_session: Some(&new_session) }, answer)
             .await?;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
-        Ok(SignedIn { address: Some(pending.address.clone()), ..signed_in })
+        Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
     /// Cancels the pending sign-in and returns the updated session for the caller to save.
@@ -371,6 +375,14 @@ fn session_entry(
         proofs: vec![Proof::new(email.id, GRADE, proved_at)],
         origin,
     })
+}
+
+/// Returns whether to offer a passkey after a sign-in by code. Accounts that need an approved key are left out, because
+/// a code would add only an unapproved one, and so are accounts with suspended factors to review.
+fn should_offer_passkey(holder: &Holder) -> bool {
+    holder.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
+        && assurance::required_grade(holder) == Grade::Code
+        && confirmed_factors(holder, &security_key::KIND).next().is_none()
 }
 
 fn confirmed_factors<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {

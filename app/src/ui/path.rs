@@ -32,6 +32,8 @@ pub enum Page {
     Account,
     /// Converts an anonymous session into an account.
     SaveVisit,
+    /// Offers a passkey after a sign-in by code.
+    PasskeyOffer,
     RemoveFactor,
     EndSessions,
     ChangeAddress,
@@ -71,6 +73,7 @@ impl Page {
             Self::StepUp => "/step-up",
             Self::Account => "/account",
             Self::SaveVisit => "/account/keep",
+            Self::PasskeyOffer => "/account/passkey",
             Self::RemoveFactor => "/account/remove",
             Self::EndSessions => "/account/sessions",
             Self::ChangeAddress => "/account/address",

@@ -22,8 +22,14 @@ const VAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'
                       frame-ancestors 'none'; base-uri 'none'";
 
 /// Paths served with [`FETCH_CSP`].
-const FETCH_PATHS: [&str; 5] =
-    [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, API_REFERENCE];
+const FETCH_PATHS: [&str; 6] = [
+    Page::SecurityKeys.path(),
+    Page::PasskeyOffer.path(),
+    Page::SignIn.path(),
+    Page::StepUp.path(),
+    VAULT_WORKER,
+    API_REFERENCE,
+];
 
 /// Path prefix for quorum session pages, which need [`FETCH_CSP`] for live updates.
 const QUORUM_PREFIX: &str = "/quorum/";

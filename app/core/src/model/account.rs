@@ -32,6 +32,8 @@ pub struct Account {
     pub(crate) required_grade: Grade,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
+    /// Whether a passkey has been offered after a sign-in, which happens only once.
+    pub was_offered_passkey: bool,
     /// Factors suspended through a "This wasn't me" link. Stored separately, so that they cannot be used.
     pub suspended: Vec<FactorRecord>,
     /// The latest operator-issued recovery link. Cleared when redeemed.
@@ -90,6 +92,7 @@ impl Account {
             language,
             required_grade: Grade::Mail,
             has_had_second_factor: false,
+            was_offered_passkey: false,
             suspended: Vec::new(),
             recovery_link: None,
             sign_in_epoch: 0,

@@ -4,7 +4,7 @@ use super::service::PasskeyDetails;
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
-use postern_core::model::FactorId;
+use postern_core::model::{FactorId, Refusal, Timestamp};
 
 /// Returns the form that asks for a key at sign-in and step-up.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
@@ -35,6 +35,27 @@ pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static s
     let form = view! {
         <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
             <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
+        </CeremonyForm>
+    };
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
+}
+
+/// Returns a form that registers a passkey under a generated name. `refusal` is the previous attempt's error.
+pub fn create_passkey_form(
+    refusal: Option<&Refusal>,
+    action: &'static str,
+    origin: &str,
+    now: Timestamp,
+) -> ChallengeForm {
+    let note = refusal.map(|refusal| describe(refusal, now, &KeyWording { key_name: None, in_challenge: false }));
+    let banner = view! {
+        <NoScript>{t!("passkey-no-scripts")}</NoScript>
+        <ScriptNotes note origin registers=true />
+        <NoteTemplate when="cancelled-passkey" note=NoteView::refused(message!("passkey-cancelled")) />
+    };
+    let form = view! {
+        <CeremonyForm action options="/api/v1/security-keys/registration" ceremony="create">
+            <Submit label=t!("passkey-create") />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }

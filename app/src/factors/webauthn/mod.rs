@@ -16,7 +16,7 @@ use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 
-pub use components::{PASSKEYS_SCRIPT, Passkeys, passkey_form};
+pub use components::{PASSKEYS_SCRIPT, Passkeys, create_passkey_form, passkey_form};
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};

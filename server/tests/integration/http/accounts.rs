@@ -10,6 +10,8 @@ use crate::http::helpers::enrol_totp;
 pub const ADA: &str = "ada.byron@example.org";
 pub const GRACE: &str = "grace.hopper@example.org";
 
+pub const PASSKEY_OFFER: &str = "/account/passkey";
+
 pub mod forms {
     pub const SEND: &str = "/forms/sign-in/send";
     pub const CHECK: &str = "/forms/sign-in/check";
@@ -104,6 +106,22 @@ pub async fn pass_email_step_on(
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 
+/// Submits a TOTP code as the second step of a sign-in, and declines the passkey if one is offered.
+pub async fn pass_totp_step(browser: &mut Browser, page: &TestResponse, code: &str) -> TestResponse {
+    let next = browser.submit(page, forms::TOTP, &[("code", code)]).await;
+    if next.path == PASSKEY_OFFER { decline_passkey(browser, &next).await } else { next }
+}
+
+/// Returns whether a response redirects to a page that follows a completed sign-in.
+pub fn completes_sign_in(response: &TestResponse) -> bool {
+    matches!(response.location().as_deref(), Some("/account" | PASSKEY_OFFER))
+}
+
+pub async fn decline_passkey(browser: &mut Browser, offer: &TestResponse) -> TestResponse {
+    offer.page(200, "Sign in faster with a passkey");
+    browser.open(&offer.attribute("main .actions a", "href").expect("a link")).await
+}
+
 /// Returns a new browser signed in with only an email code, creating the account if necessary.
 pub async fn signed_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
@@ -135,7 +153,7 @@ impl Owner {
         let mut browser = pending_sign_in(app, address).await;
         let page = browser.open("/sign-in").await;
         let code = self.next_code(app);
-        browser.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
+        pass_totp_step(&mut browser, &page, &code).await.page(200, "Your account");
         browser
     }
 

@@ -1,7 +1,8 @@
 //! The device cookie: it is set at sign-in, suppresses the new-browser email and grants no access.
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, factors, forms, is_signed_in, pass_email_step, pending_sign_in, request_sign_in_code, signed_in,
+    ADA, GRACE, Owner, factors, forms, is_signed_in, pass_email_step, pass_totp_step, pending_sign_in,
+    request_sign_in_code, signed_in,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -81,7 +82,7 @@ on_each_store! {
         pass_email_step(&app, &mut other, ADA).await.page(200, "Confirm your second factor");
         let code = owner.next_code(&app);
         let page = other.open("/sign-in").await;
-        other.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
+        pass_totp_step(&mut other, &page, &code).await.page(200, "Your account");
         assert_ne!(other.device(), Some(device.as_str()), "it is renewed at each sign-in");
         // Emails are sent in order, so receiving the next notification proves that the last sign-in sent none.
         app.advance(721);
@@ -108,7 +109,7 @@ on_each_store! {
             pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
             let code = owner.next_code(&app);
             let page = browser.open("/sign-in").await;
-            browser.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
+            pass_totp_step(&mut browser, &page, &code).await.page(200, "Your account");
             sign_in_count += 1;
             crate::http::accounts::wait_for_emails(&app, ADA, NEW_BROWSER_SUBJECT, initial_count + sign_in_count).await;
         }

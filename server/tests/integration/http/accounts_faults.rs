@@ -11,7 +11,8 @@ use testkit::redis::RedisServer;
 use testkit::wait::until;
 
 use crate::http::accounts::{
-    ADA, Owner, forms, is_signed_in, pending_sign_in, request_sign_in_code, session_count, wait_for_code,
+    ADA, Owner, PASSKEY_OFFER, completes_sign_in, forms, is_signed_in, pass_totp_step, pending_sign_in,
+    request_sign_in_code, session_count, wait_for_code,
 };
 use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, verify_totp};
@@ -52,7 +53,7 @@ async fn pending_browser(portal: &TestPortal) -> Browser {
 #[track_caller]
 fn sign_in_succeeded(response: &TestResponse, triggered: bool, context: &str) -> bool {
     if response.status == 303 {
-        assert_eq!(response.location().as_deref(), Some("/account"), "{context}");
+        assert!(completes_sign_in(response), "{context}: {response:?}");
         return true;
     }
     response.page(503, "The service is temporarily unavailable");
@@ -87,7 +88,7 @@ async fn store_failure_during_totp_sign_in_creates_at_most_one_session() {
             // If no session was created, the code was not consumed.
             let repeated = browser.post_form(forms::TOTP, &[("code", &code)]).await;
             if new_sessions == 0 {
-                assert_eq!(repeated.location().as_deref(), Some("/account"), "{context}");
+                assert_eq!(repeated.location().as_deref(), Some(PASSKEY_OFFER), "{context}");
                 assert_eq!(session_count(&mut first).await, 2, "{context}");
             } else {
                 // The code was consumed. The failed request may also have rotated the session id, hence the 401.
@@ -160,7 +161,7 @@ async fn redis_outage_during_sign_in_consumes_no_code() {
     until("the store is back", async || at_totp_step.get("/sign-in").await.status == 200).await;
     assert_eq!(session_count(&mut owner.browser).await, 1, "no session was created");
     let page = at_totp_step.open("/sign-in").await;
-    at_totp_step.submit(&page, forms::TOTP, &[("code", &totp)]).await.page(200, "Your account");
+    pass_totp_step(&mut at_totp_step, &page, &totp).await.page(200, "Your account");
     let page = at_email_step.open("/sign-in").await;
     at_email_step.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
     assert_eq!(session_count(&mut owner.browser).await, 2);

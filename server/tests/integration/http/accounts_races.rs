@@ -6,8 +6,8 @@ use testkit::on_each_store;
 use tokio::task::JoinSet;
 
 use crate::http::accounts::{
-    ADA, Owner, forms, is_signed_in, issued_session_id, new_recovery_codes, pass_email_step, pending_sign_in,
-    request_sign_in_code, session_count,
+    ADA, Owner, completes_sign_in, forms, is_signed_in, issued_session_id, new_recovery_codes, pass_email_step,
+    pending_sign_in, request_sign_in_code, session_count,
 };
 
 const CONCURRENCY: usize = 50;
@@ -31,7 +31,7 @@ async fn single_winner(results: Vec<(Browser, TestResponse)>) -> Browser {
     for (browser, response) in results {
         // 429 means that the per-account limit on concurrent recovery code checks was reached.
         assert!([303, 401, 429].contains(&response.status), "{response:?}");
-        let redirected = response.location().as_deref() == Some("/account");
+        let redirected = completes_sign_in(&response);
         let has_session = match issued_session_id(&response) {
             Some(id) => is_signed_in(&browser, &id).await,
             None => false,

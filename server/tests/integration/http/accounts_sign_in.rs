@@ -5,8 +5,8 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, codes_sent_to, factors, forms, is_signed_in, issued_session_id, pass_email_step,
-    pending_sign_in, request_sign_in_code, session_count, wait_for_emails,
+    ADA, GRACE, Owner, PASSKEY_OFFER, codes_sent_to, factors, forms, is_signed_in, issued_session_id, pass_email_step,
+    pass_totp_step, pending_sign_in, request_sign_in_code, session_count, wait_for_emails,
 };
 use crate::http::helpers::{begin_totp, enrol_totp, level, verify_totp, visitor};
 
@@ -41,7 +41,7 @@ on_each_store! {
         assert_ne!(browser.session_id(), ids[3], "the email step rotates the session id");
         ids.push(browser.session_id().to_owned());
         let page = browser.open("/sign-in").await;
-        let account_page = browser.submit(&page, forms::TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
+        let account_page = pass_totp_step(&mut browser, &page, &phone.code_at(app.unix_time())).await;
         account_page.page(200, "Your account");
         assert!(account_page.text().contains("Level 2 of 3"), "{}", account_page.text());
         ids.push(browser.session_id().to_owned());
@@ -99,7 +99,7 @@ on_each_store! {
     async fn concurrent_requests_during_sign_in_leave_one_valid_session_id(backend: Backend) {
         let app = TestApp::open(backend).await;
         let owner = Owner::sign_up(&app, ADA).await;
-        for _ in 0..3 {
+        for next in [PASSKEY_OFFER, "/account", "/account"] {
             app.advance(721);
             let browser = pending_sign_in(&app, ADA).await;
             let before = browser.session_id().to_owned();
@@ -112,7 +112,7 @@ on_each_store! {
                 account.get("/account"),
                 api.api_get("/session"),
             );
-            assert_eq!((form.status, form.location().as_deref()), (303, Some("/account")));
+            assert_eq!((form.status, form.location().as_deref()), (303, Some(next)));
             let id = issued_session_id(&form).expect("a new id");
             assert!([200, 303, 401].contains(&page.status) && [200, 303, 401].contains(&account.status), "{page:?} {account:?}");
             assert!([200, 401].contains(&api.status), "{api:?}");

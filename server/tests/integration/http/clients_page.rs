@@ -5,7 +5,7 @@ use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, codes_sent_to, signed_in, wait_for_code};
+use crate::http::accounts::{ADA, GRACE, Owner, codes_sent_to, pass_totp_step, signed_in, wait_for_code};
 use crate::http::accounts_pages::assert_page;
 use crate::http::headers::assert_headers;
 use crate::http::helpers::visitor;
@@ -259,7 +259,7 @@ on_each_store! {
         let code = wait_for_code(&app, ADA, before).await;
         let page = outsider.submit(&page, crate::http::accounts::forms::CHECK, &[("code", &code)]).await;
         let code = owner.next_code(&app);
-        let page = outsider.submit(&page, crate::http::accounts::forms::TOTP, &[("code", &code)]).await;
+        let page = pass_totp_step(&mut outsider, &page, &code).await;
         assert_eq!((page.status, page.path.as_str()), (200, "/clients"), "returns after sign-in");
         assert!(page.text().contains(&key[..8]), "{}", page.text());
 

@@ -66,7 +66,7 @@ async fn previous_email_address_can_be_restored_in_any_session_state() {
         let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
         let page = browser.open(&emailed_link(&app, ADA, "was changed").await).await;
         let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;
-        let account = browser.submit(&page, forms::TOTP, &[("code", &owner.next_code(&app))]).await;
+        let account = crate::http::accounts::pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await;
         assert!(account.path == "/account" && account.text().contains(ADA), "{cookie:?}: {}", account.text());
     }
 }

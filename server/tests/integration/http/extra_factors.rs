@@ -16,7 +16,7 @@ use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::http::accounts::{ADA, forms, pending_sign_in, signed_in};
+use crate::http::accounts::{ADA, decline_passkey, forms, pending_sign_in, signed_in};
 
 const KIND: FactorKind = FactorKind::new("sms");
 const NUMBER: &str = "+15550100";
@@ -188,7 +188,8 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     let page = browser.submit(&page, SEND, &[]).await;
     let page = browser.submit(&page, VERIFY, &[("code", &used)]).await;
     assert!(page.flash_message().is_some() && page.has_form(VERIFY), "a used code is rejected: {}", page.body);
-    browser.submit(&page, VERIFY, &[("code", &sms.last_code())]).await.page(200, "Your account");
+    let offer = browser.submit(&page, VERIFY, &[("code", &sms.last_code())]).await;
+    decline_passkey(&mut browser, &offer).await.page(200, "Your account");
 
     app.advance(11 * 60);
     let page = browser.open("/account").await;

@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::http::accounts::{ADA, Owner, forms, pass_email_step_on, signed_in};
+use crate::http::accounts::{ADA, Owner, decline_passkey, forms, pass_email_step_on, signed_in};
 use crate::http::accounts_step_up::add_key;
 use crate::http::gate::{
     FAMILIES, ProxyFamily, assert_allowed, assert_returns_to, auth_request, navigate, open, portal_path, send,
@@ -78,6 +78,20 @@ async fn return_address_survives_errors_and_choice_of_factor() {
     let page = click(&mut browser, &page, "a[href*='with=totp']").await;
     let page = browser.submit(&page, forms::TOTP, &[("code", "1")]).await;
     assert_returns_to(&browser.submit(&page, forms::TOTP, &[("code", &owner.next_code(&app))]).await, WIKI);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn both_answers_to_passkey_offer_lead_to_application() {
+    let (app, _rules) = open(Backend::Embedded, &[]).await;
+    let owner = Owner::sign_up(&app, ADA).await;
+    let mut browser = app.browser();
+    let page = open_tab(&app, &mut browser, WIKI).await;
+    let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
+    let offer = browser.submit(&page, forms::TOTP, &[("code", &owner.next_code(&app))]).await;
+    assert_returns_to(&decline_passkey(&mut browser, &offer).await, WIKI);
+    let options = browser.api_post("/security-keys/registration", serde_json::json!({})).await.expect(200);
+    let answer = Authenticator::new(1).create(&options, &browser.origin, |_| {}).to_string();
+    assert_returns_to(&browser.submit(&offer, "/forms/account/passkey", &[("answer", &answer)]).await, WIKI);
 }
 
 #[tokio::test(flavor = "multi_thread")]

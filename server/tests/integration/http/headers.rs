@@ -39,7 +39,7 @@ fn standalone_csp(page: &TestResponse) -> String {
 #[track_caller]
 pub fn assert_headers(response: &TestResponse, context: &str) {
     // Pages that call `fetch` need `connect-src` in their CSP.
-    let uses_fetch = ["/security-keys", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
+    let uses_fetch = ["/security-keys", "/account/passkey", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
         .contains(&response.path.as_str())
         || response.path.starts_with("/quorum/");
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {

@@ -7,11 +7,14 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, Owner, forms};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, PASSKEY_OFFER, decline_passkey, forms, new_recovery_codes, pending_sign_in,
+};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::level;
 
 const AUTHENTICATION: &str = "/passkeys/authentication";
+const CREATE: &str = "/forms/account/passkey";
 const FORM: &str = "/forms/sign-in/passkey";
 
 async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value {
@@ -77,7 +80,8 @@ on_each_store! {
         fields.extend([("code".to_owned(), owner.next_code(&app)), ("trust".to_owned(), "yes".to_owned())]);
         let request = browser.request(Method::POST, forms::TOTP).form(&fields);
         let account = browser.send(browser.with_browser_headers(request, &page.path)).await;
-        let account = browser.follow(account).await;
+        let offer = browser.follow(account).await;
+        let account = decline_passkey(&mut browser, &offer).await;
         account.page(200, "Your account");
         assert!(account.text().contains("Trusted browsers"));
         browser.submit(&account, forms::SIGN_OUT, &[]).await;
@@ -101,4 +105,53 @@ async fn well_known_urls_point_to_account_page() {
     let account = format!("{}/account", browser.origin);
     assert_eq!(body, json!({ "enroll": account, "manage": account }));
     assert_eq!(browser.get("/.well-known/change-password").await.location().as_deref(), Some("/account"));
+}
+
+/// Signs in with a new browser and returns it with the page that follows the second factor.
+async fn sign_in_by_code(app: &TestApp, address: &str, form: &str, code: &str) -> (Browser, TestResponse) {
+    let mut browser = pending_sign_in(app, address).await;
+    let response = browser.post_form(form, &[("code", code)]).await;
+    let page = browser.follow(response).await;
+    (browser, page)
+}
+
+#[tokio::test]
+async fn passkey_is_offered_once_and_not_after_recovery_code() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let codes = new_recovery_codes(&mut owner.browser).await;
+    assert_eq!(sign_in_by_code(&app, ADA, forms::RECOVERY, &codes[0]).await.1.path, "/account");
+    for expected in [PASSKEY_OFFER, "/account"] {
+        assert_eq!(sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await.1.path, expected);
+    }
+}
+
+#[tokio::test]
+async fn passkey_is_not_offered_to_account_with_key_or_to_visitor() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, GRACE).await;
+    add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
+    assert_eq!(sign_in_by_code(&app, GRACE, forms::TOTP, &owner.next_code(&app)).await.1.path, "/account");
+    let mut pending = pending_sign_in(&app, GRACE).await;
+    assert_eq!(pending.open(PASSKEY_OFFER).await.path, "/sign-in");
+    assert_eq!(pending.post_form(CREATE, &[("answer", "")]).await.location().as_deref(), Some("/sign-in"));
+}
+
+#[tokio::test]
+async fn offered_passkey_needs_recent_code_and_then_signs_in_alone() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
+    let (mut browser, offer) = sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await;
+    app.advance(601);
+    let step_up = browser.submit(&offer, CREATE, &[]).await;
+    assert_eq!(step_up.path, "/step-up");
+    let offer = browser.submit(&step_up, forms::STEP_UP, &[("code", &owner.next_code(&app))]).await;
+    assert_eq!(offer.path, PASSKEY_OFFER);
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let answer = key.create(&options, &browser.origin, |_| {}).to_string();
+    browser.submit(&offer, CREATE, &[("answer", &answer)]).await.page(200, "Your account");
+    let mut other = app.browser();
+    let response = get_assertion(&mut other, &mut key).await;
+    put(&mut other, response).await.expect(200);
+    assert_eq!(level(&mut other).await, 3);
 }

@@ -221,6 +221,8 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/rename", "name", &[("factor", &id), ("name", OVERLONG_NAME)]),
                 ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
                 ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
+                ("/forms/account/passkey", "missing", &[("answer", "")]),
+                ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),
                 ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
                 ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),

@@ -9,7 +9,7 @@ use serde_json::json;
 use testkit::phone::Phone;
 use testkit::service::Service;
 
-use crate::http::accounts::{ADA, forms};
+use crate::http::accounts::{ADA, PASSKEY_OFFER, forms};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{begin_totp, verify_totp};
 use crate::http::test_portal::TestPortal;
@@ -103,7 +103,7 @@ async fn store_calls_per_route_match_budget() {
     second_browser.post_form(forms::CHECK, &[("code", &code)]).await;
     meter.skip();
     let response = second_browser.post_form(forms::TOTP, &[("code", &phone.code_at(portal.now()))]).await;
-    assert_eq!(response.location().as_deref(), Some("/account"));
+    assert_eq!(response.location().as_deref(), Some(PASSKEY_OFFER));
     meter.record("sign-in by TOTP");
 
     let (key, secret) = portal.client().await;

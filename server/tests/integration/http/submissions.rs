@@ -8,8 +8,8 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpStream;
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, forms, is_signed_in, issued_session_id, pending_sign_in, request_sign_in_code, session_count,
-    signed_in, wait_for_emails,
+    ADA, GRACE, Owner, forms, is_signed_in, issued_session_id, pass_totp_step, pending_sign_in, request_sign_in_code,
+    session_count, signed_in, wait_for_emails,
 };
 use crate::http::clients_page::{request_key, verified_visitor};
 use crate::http::helpers::begin_totp;
@@ -141,7 +141,7 @@ on_each_store! {
         browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         let second = browser.open("/sign-in").await;
         let digits = owner.next_code(&app);
-        browser.submit(&second, forms::TOTP, &[("code", &digits)]).await.page(200, "Your account");
+        pass_totp_step(&mut browser, &second, &digits).await.page(200, "Your account");
         let id = browser.session_id().to_owned();
         let repeated = browser.post(&page, forms::CHECK, &[("code", &code)]).await;
         assert_eq!((repeated.status, repeated.cookies()), (303, vec![]));
