@@ -48,7 +48,15 @@ local function gate(txn)
     for _, name in ipairs(told) do
       txn.http:req_del_header(name)
       local value = answer.headers[name] and answer.headers[name][0] or ""
-      if value ~= "" then txn.http:req_add_header(name, value) end
+      if value ~= "" then
+        txn.http:req_add_header(name, value)
+        -- HAProxy silently drops a header that does not fit.
+        if txn.f:req_fhdr_cnt(name) == 0 then
+          txn:Warning("postern-gate: no room for " .. name .. "; raise tune.maxrewrite")
+          txn:done(txn:reply({ status = 500 }))
+          return
+        end
+      end
     end
     txn:set_var("txn.postern", "allowed")
     return

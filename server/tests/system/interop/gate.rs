@@ -135,7 +135,8 @@ impl Proxy {
         let server = |host: &str| {
             format!(
                 "server {{ listen {address}; server_name {host}; include server.conf; location / {{ include location.conf;\n\
-                 proxy_set_header X-Remote-User $postern_user; proxy_pass http://{application}; }} }}\n"
+                 client_max_body_size 100m; proxy_set_header X-Remote-User $postern_user;\n\
+                 proxy_pass http://{application}; }} }}\n"
             )
         };
         let main = nginx_config(&format!("include http.conf;\n{}", HOSTS.map(server).concat()));
@@ -148,7 +149,7 @@ impl Proxy {
         Self::start(&files, address, |dir| nginx_command(program, dir)).await
     }
 
-    async fn caddy(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
+    pub async fn caddy(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let site = |host: &str| {
             // Caddy reorders directives. Forward auth must run before both `handle` and `reverse_proxy`.
@@ -167,7 +168,7 @@ impl Proxy {
         .await
     }
 
-    async fn traefik(portal: SocketAddr, application: SocketAddr) -> Self {
+    pub async fn traefik(portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let main = format!(
             "entryPoints: {{ web: {{ address: \"{address}\" }} }}\nproviders: {{ file: {{ directory: dynamic }} }}\n\
@@ -191,7 +192,7 @@ impl Proxy {
         proxy
     }
 
-    async fn haproxy(portal: SocketAddr, application: SocketAddr) -> Self {
+    pub async fn haproxy(portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let main = deploy_file("haproxy.cfg", portal).replace("/etc/haproxy/", "");
         let main = main.replace("127.0.0.1:8443", &address.to_string());
@@ -406,6 +407,10 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
 }
 
 pub async fn portal() -> (TestApp, NamedTempFile) {
+    portal_on(Backend::Embedded).await
+}
+
+pub async fn portal_on(backend: Backend) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
     let settings = [
@@ -415,7 +420,7 @@ pub async fn portal() -> (TestApp, NamedTempFile) {
         ("POSTERN_GATE_COOKIE_DOMAINS", "example.org, example.net"),
         ("POSTERN_GATE_RULES_FILE", &*file.path().to_string_lossy()),
     ];
-    let app = TestApp::with(Backend::Embedded, &settings).await;
+    let app = TestApp::with(backend, &settings).await;
     (app, file)
 }
 

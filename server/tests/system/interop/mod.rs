@@ -8,6 +8,7 @@ mod gate_app_passwords;
 mod gate_domains;
 mod gate_paths;
 mod gate_smuggling;
+mod gate_traffic;
 mod open2fa;
 mod production;
 mod serverless_mfa;
