@@ -87,9 +87,10 @@ fn backup_file_name(now: Timestamp) -> String {
     format!("{}-{}{BACKUP_SUFFIX}", timestamp_prefix(now), HEXLOWER.encode(&random))
 }
 
+/// Includes milliseconds, so that backups made within one second sort in the order in which they were begun.
 fn timestamp_prefix(now: Timestamp) -> String {
-    let seconds = Timestamp::from_secs(now.as_millis() / 1_000);
-    format!("{PREFIX}{}", seconds.rfc3339().replace(':', ""))
+    let seconds = now.rfc3339().replace([':', 'Z'], "");
+    format!("{PREFIX}{seconds}.{:03}Z", now.as_millis().rem_euclid(1_000))
 }
 
 /// Creates the directory, accessible to its owner only.
@@ -176,7 +177,9 @@ fn remove_journals_before(dir: &Path, time: Timestamp) -> io::Result<()> {
 /// Returns the newest backup in a directory, and its age. Ignores files dated in the future.
 pub fn newest_backup(dir: &Path) -> Option<(PathBuf, Duration)> {
     let backups = list_backups(dir).ok()?.into_iter();
-    backups.filter_map(|path| age(&path).map(|age| (path, age))).min_by_key(|(_, age)| *age)
+    let dated = backups.filter_map(|path| Some((std::fs::metadata(&path).ok()?.modified().ok()?, age(&path)?, path)));
+    // Modification times can be coarse. Among equal ones, this picks the last name.
+    dated.max_by_key(|(modified, ..)| *modified).map(|(_, age, path)| (path, age))
 }
 
 /// Returns the backups in a directory, oldest first.
@@ -220,9 +223,26 @@ mod tests {
         assert_eq!(files(), 0);
         let file = BackupFile::create(dir.path(), Timestamp::from_secs(0)).expect("a file");
         let path = file.finish().expect("a file");
-        assert!(path.to_str().is_some_and(|path| path.contains("/postern-1970-01-01T000000Z-")), "{}", path.display());
+        assert!(
+            path.to_str().is_some_and(|path| path.contains("/postern-1970-01-01T000000.000Z-")),
+            "{}",
+            path.display()
+        );
         assert!(BackupFile::create(&path, Timestamp::from_secs(0)).is_err(), "no backup is replaced");
         assert_eq!(files(), 1);
+    }
+
+    #[test]
+    fn backups_of_one_second_are_ordered_by_creation() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let create = |millis| {
+            let file = BackupFile::create(dir.path(), Timestamp::from_millis(millis)).expect("a file");
+            file.file.set_modified(std::time::UNIX_EPOCH).expect("a time");
+            file.finish().expect("a file")
+        };
+        let created = [0, 1, 2, 9, 10, 11, 99, 100, 500, 998, 999].map(create);
+        assert_eq!(list_backups(dir.path()).expect("a directory"), created);
+        assert_eq!(newest_backup(dir.path()).map(|(path, _)| path).as_ref(), created.last());
     }
 
     #[test]
