@@ -5,6 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use metrics::{Counter, counter};
+use postern_core::model::Network;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -55,6 +56,10 @@ struct State {
     phase: Phase,
     is_http2: bool,
     needs_linger: bool,
+    /// The network of the client that sent the latest request, which may be behind a proxy.
+    client: Option<Network>,
+    /// Whether an HTTP/1 event stream is being sent.
+    is_streaming: bool,
     /// When the write timeout of each HTTP/2 response started, by request number.
     transfers: HashMap<usize, Instant>,
     /// How long the connection may stay open after it was asked to close.
@@ -120,18 +125,35 @@ impl Activity {
         }
     }
 
-    pub(super) fn begin_response(&self) {
+    pub(super) fn begin_response(&self, client: Option<Network>) {
         let mut state = self.lock();
+        state.client = client;
         state.phase = match state.phase {
             Phase::Responding(count) => Phase::Responding(count + 1),
             _ => Phase::Responding(1),
         };
     }
 
+    /// Returns the network of the client that a proxy's connection is serving. An HTTP/2 connection may serve many.
+    pub(super) fn client(&self) -> Option<Network> {
+        let state = self.lock();
+        state.client.filter(|_| !state.is_http2 && matches!(state.phase, Phase::Responding(_) | Phase::Flushing))
+    }
+
+    /// Marks the current HTTP/1 response as an event stream, which lasts only while the peer is connected.
+    pub(super) fn begin_event_stream(&self) {
+        self.lock().is_streaming = true;
+    }
+
+    pub(super) fn is_streaming(&self) -> bool {
+        self.lock().is_streaming
+    }
+
     /// Records that a response is complete or was cancelled.
     pub(super) fn end_response(&self, response: usize) {
         let mut state = self.lock();
         state.transfers.remove(&response);
+        state.is_streaming = false;
         state.phase = match state.phase {
             Phase::Responding(count) if count > 1 => Phase::Responding(count - 1),
             _ => Phase::Flushing,
@@ -177,11 +199,11 @@ impl Activity {
         }
     }
 
-    /// Evicts the connection. There is no grace period while headers are being read, so that slow peers cannot hold
-    /// file descriptors beyond the limit.
+    /// Evicts the connection. Only an idle one gets a grace period, so that slow peers cannot hold file descriptors
+    /// beyond the limit.
     pub(super) fn evict(&self) {
-        let is_stalled = matches!(self.lock().phase, Phase::Header(_));
-        self.close(if is_stalled { Duration::ZERO } else { EVICTION_GRACE });
+        let is_idle = matches!(self.lock().phase, Phase::Idle(_));
+        self.close(if is_idle { EVICTION_GRACE } else { Duration::ZERO });
     }
 
     /// Starts a graceful close, which is forced after `grace`.
@@ -211,7 +233,7 @@ mod tests {
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
         assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));
-        activity.begin_response();
+        activity.begin_response(None);
         assert!(activity.idle_since(since + SLOW_HEADER_THRESHOLD).is_none());
     }
 }

@@ -19,6 +19,7 @@ use hyper::server::conn::{http1, http2};
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use hyper_util::server::graceful::GracefulConnection;
+use postern_core::model::Network;
 use postern_core::rules::quota::Permit;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::{Instant, sleep};
@@ -64,8 +65,9 @@ impl Server {
         let service = service_fn({
             let (server, activity, next_number) = (Arc::clone(&self), Arc::clone(&activity), AtomicUsize::new(1));
             move |request: Request<Incoming>| {
-                let permit = server.requests.begin(server.proxies.limited_network(peer.ip(), &request));
-                let in_flight = InFlight::begin(&activity, next_number.fetch_add(1, Ordering::Relaxed), permit);
+                let client = server.proxies.limited_network(peer.ip(), &request);
+                let (number, permit) = (next_number.fetch_add(1, Ordering::Relaxed), server.requests.begin(client));
+                let in_flight = InFlight::begin(&activity, number, client, permit);
                 Arc::clone(&server).respond(request.map(Body::new), protocol, peer, in_flight)
             }
         });
@@ -112,6 +114,11 @@ impl Server {
         };
         if is_last && protocol == Protocol::Http1 {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+        }
+        let is_event_stream =
+            response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "text/event-stream");
+        if is_event_stream && protocol == Protocol::Http1 {
+            in_flight.activity.begin_event_stream();
         }
         let transfer = (protocol == Protocol::Http2).then(Transfer::default);
         Ok(response.map(|body| TrackedBody { body, in_flight, transfer }))
@@ -164,8 +171,8 @@ struct InFlight {
 }
 
 impl InFlight {
-    fn begin(activity: &Arc<Activity>, number: usize, permit: Option<Permit>) -> Self {
-        activity.begin_response();
+    fn begin(activity: &Arc<Activity>, number: usize, client: Option<Network>, permit: Option<Permit>) -> Self {
+        activity.begin_response(client);
         Self { activity: Arc::clone(activity), number, permit }
     }
 }

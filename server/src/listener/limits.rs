@@ -1,9 +1,11 @@
 //! Limits open connections and requests in flight, per network and per IPv6 /48.
 //!
-//! At the connection limit, the connection that has been idle longest is evicted. If none is idle, the new one is
-//! rejected.
+//! At a connection limit, the connection that has been idle longest is evicted. If none is idle at the overall limit,
+//! the network with the most connections loses one, so that a few networks cannot lock out the others. Otherwise the
+//! new connection is rejected.
 
 use std::collections::HashMap;
+use std::net::IpAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use postern_core::model::Network;
@@ -82,7 +84,7 @@ pub(super) struct Registration {
 #[derive(Debug)]
 pub(super) enum Admission {
     Admitted(Registration),
-    /// Admitted in place of an idle connection, which was asked to close.
+    /// Admitted in place of another connection, which was asked to close.
     Replaced(Registration),
     Rejected,
 }
@@ -111,7 +113,7 @@ impl Registry {
         let permit = self.quota.acquire(network);
         let is_full = permit.is_err();
         let permit = permit.or_else(|exceeded| {
-            table.evict_idle(network, exceeded);
+            table.make_room(network, exceeded);
             self.quota.acquire(network)
         });
         let Ok(permit) = permit else { return Admission::Rejected };
@@ -128,21 +130,42 @@ fn lock(table: &Mutex<Table>) -> MutexGuard<'_, Table> {
 }
 
 impl Table {
-    /// Evicts the longest-idle connection within the scope of the exceeded limit.
-    fn evict_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
-        let site = network.and_then(|network| network.site());
+    /// Evicts a connection in favour of one from `network`, if there is a candidate.
+    fn make_room(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
+        let id = match self.longest_idle(network, exceeded) {
+            None if exceeded == QuotaExceeded::Total => self.oldest_of_largest_user(network),
+            idle => idle,
+        };
+        if let Some(entry) = id.and_then(|id| self.open.remove(&id)) {
+            entry.activity.evict();
+        }
+    }
+
+    /// Returns the longest-idle connection within the scope of the exceeded limit.
+    fn longest_idle(&self, network: Option<Network>, exceeded: QuotaExceeded) -> Option<u64> {
+        let site = network.map(|network| network.site_address());
         let is_in_scope = |entry: &Entry| match exceeded {
             QuotaExceeded::Network => entry.network == network,
-            QuotaExceeded::Site => entry.network.and_then(|network| network.site()) == site,
+            QuotaExceeded::Site => entry.network.map(|network| network.site_address()) == site,
             QuotaExceeded::Total => true,
         };
         let candidates = self.open.iter().filter(|(_, entry)| is_in_scope(entry));
         let now = Instant::now();
         let idle = candidates.filter_map(|(id, entry)| Some((entry.activity.idle_since(now)?, *id)));
-        let Some((_, id)) = idle.min() else { return };
-        if let Some(entry) = self.open.remove(&id) {
-            entry.activity.evict();
+        idle.min().map(|(_, id)| id)
+    }
+
+    /// Returns the oldest connection of the IPv4 address or IPv6 /48 that has the most, unless that would leave it with
+    /// fewer than `newcomer`. A proxy's connection counts for the client that it is serving.
+    fn oldest_of_largest_user(&self, newcomer: Option<Network>) -> Option<u64> {
+        let mut users = HashMap::<IpAddr, Vec<u64>>::new();
+        for (id, entry) in &self.open {
+            if let Some(network) = entry.network.or_else(|| entry.activity.client()) {
+                users.entry(network.site_address()).or_default().push(*id);
+            }
         }
+        let own = newcomer.and_then(|network| users.get(&network.site_address())).map_or(0, Vec::len);
+        users.into_values().max_by_key(Vec::len).filter(|ids| ids.len() > own + 1)?.into_iter().min()
     }
 }
 
@@ -182,8 +205,6 @@ impl RequestQuota {
 
 #[cfg(test)]
 mod tests {
-    use std::net::IpAddr;
-
     use super::*;
 
     fn network(last_octet: u8) -> Network {
@@ -196,7 +217,7 @@ mod tests {
     }
 
     fn make_idle(activity: &Activity) {
-        activity.begin_response();
+        activity.begin_response(None);
         activity.end_response(1);
         activity.flush();
     }
@@ -248,6 +269,26 @@ mod tests {
         assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected), "other networks are not evicted");
         drop(idle);
         assert_eq!(registry.count(), 3, "eviction already released its permit");
+    }
+
+    #[test]
+    fn busy_connections_are_shared_fairly_at_total_limit() {
+        let registry = Registry::new(ConnectionCaps { total: 6, per_network: 6 });
+        let mut open = Vec::new();
+        let mut admit_busy = |network: Network| {
+            let (admission, activity) = admit(&registry, Some(network));
+            activity.begin_response(Some(network));
+            let is_admitted = !matches!(admission, Admission::Rejected);
+            open.push(admission);
+            is_admitted
+        };
+        let in_one_site = |number: u16| Network::from(IpAddr::from([0x2001, 0xdb8, 1, number, 0, 0, 0, 1]));
+        assert!((0..6).all(|number| admit_busy(in_one_site(number))));
+        assert!(!admit_busy(in_one_site(6)), "a /48 counts as one user");
+        assert_eq!([1; 4].map(|last_octet| admit_busy(network(last_octet))), [true, true, true, false]);
+        assert!((2..6).all(|last_octet| admit_busy(network(last_octet))));
+        assert!(!admit_busy(network(6)), "nobody loses their only connection");
+        assert_eq!(registry.count(), 6);
     }
 
     #[test]

@@ -162,9 +162,14 @@ impl Network {
     /// Returns the IPv6 /48 that contains the network, which is the usual size of one organisation or one rented range
     /// (RFC 6177). Returns `None` for IPv4. A /48 contains 65,536 networks, so it is rate limited as well.
     pub fn site(&self) -> Option<String> {
-        let IpAddr::V6(v6) = self.0 else { return None };
+        self.0.is_ipv6().then(|| format!("{}/48", self.site_address()))
+    }
+
+    /// Returns the first address of the IPv6 /48 that contains the network, or the IPv4 address.
+    pub fn site_address(&self) -> IpAddr {
+        let IpAddr::V6(v6) = self.0 else { return self.0 };
         let [a, b, c, ..] = v6.segments();
-        Some(format!("{}/48", Ipv6Addr::new(a, b, c, 0, 0, 0, 0, 0)))
+        Ipv6Addr::new(a, b, c, 0, 0, 0, 0, 0).into()
     }
 
     /// The loopback address 127.0.0.1.

@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::raw;
 use testkit::prometheus::Scrape;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-use tokio::net::TcpStream;
+use tokio::net::{TcpSocket, TcpStream};
 
 use crate::http::headers::SECURITY_HEADERS;
 
@@ -30,6 +30,13 @@ impl Client {
             stream: TcpStream::connect(app.address).await.expect("the server accepts connections"),
             read: Vec::new(),
         }
+    }
+
+    /// Connects from another loopback address.
+    async fn from_host(app: &TestApp, host: u8) -> Self {
+        let socket = TcpSocket::new_v4().expect("a socket");
+        socket.bind(([127, 0, 0, host], 0).into()).expect("a loopback address");
+        Self { stream: socket.connect(app.address).await.expect("the server accepts connections"), read: Vec::new() }
     }
 
     async fn send(&mut self, bytes: &str) {
@@ -242,6 +249,33 @@ async fn single_client_behind_proxy_cannot_exhaust_connections() {
     let mut other = Client::new(&app).await;
     other.send(&healthz(&app).replace("\r\n\r\n", "\r\nX-Forwarded-For: 198.51.100.9\r\n\r\n")).await;
     assert!(other.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn slow_requests_from_a_few_networks_do_not_lock_out_others() {
+    let settings = [("POSTERN_TRUSTED_PROXIES", "127.0.0.1"), ("POSTERN_LIMITS_CONNECTIONS", "32")];
+    let limits = ConnectionLimits { body: Duration::from_hours(1), ..ConnectionLimits::default() };
+    // Two clients take all connections, first directly and then through the proxy.
+    for peers in [[2, 3], [1, 1]] {
+        let (app, mut slow_clients) = (with_limits(limits, &settings).await, Vec::new());
+        for number in 0..32 {
+            let mut client = Client::from_host(&app, peers[number % 2]).await;
+            let request = format!(
+                "POST /api/v1/otp HTTP/1.1\r\n{}X-Forwarded-For: 203.0.113.{}\r\nContent-Type: application/json\r\n\
+                 Content-Length: 20\r\nExpect: 100-continue\r\n\r\n",
+                host(&app),
+                number % 2
+            );
+            client.send(&request).await;
+            assert!(client.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 100")));
+            slow_clients.push(client);
+        }
+        let mut probe = Client::new(&app).await;
+        probe.send(&healthz(&app)).await;
+        assert!(probe.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")), "{peers:?}");
+        let (is_closed, ..) = select_all(slow_clients.iter_mut().map(|client| Box::pin(client.is_closed()))).await;
+        assert!(is_closed, "{peers:?}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -4,6 +4,8 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::wait::within;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpStream;
 
 use crate::http::quorum::{KEY, URI, age_encrypt, expected_totp, oathtool};
 
@@ -220,6 +222,24 @@ async fn event_streams_are_limited_per_network_and_close_on_shutdown() {
     for stream in open {
         within("a stream of a stopped process", stream.bytes()).await.expect("a clean close");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn event_stream_ends_when_its_client_closes_the_connection() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let (_, path) = request_code(&mut ada, &shares[0], "").await;
+    let mut stream = TcpStream::connect(app.address).await.expect("a connection");
+    let request = format!("GET {path}/events HTTP/1.1\r\nHost: {}\r\n\r\n", app.origin.trim_start_matches("http://"));
+    stream.write_all(request.as_bytes()).await.expect("a write");
+    let mut response = Vec::new();
+    while !String::from_utf8_lossy(&response).contains("event: progress") {
+        assert!(stream.read_buf(&mut response).await.expect("a read") > 0, "no event");
+    }
+    // The server sees the same as for a full close, but its keep-alive comments would never provoke a reset.
+    stream.shutdown().await.expect("a half-close");
+    within("the server closes too", stream.read_to_end(&mut response)).await.expect("a clean close");
 }
 
 #[tokio::test(flavor = "multi_thread")]
