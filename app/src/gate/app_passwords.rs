@@ -10,6 +10,7 @@ use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::metrics;
 use postern_core::model::{
     AppPassword, AppPasswordValue, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind, Timestamp,
     Visit,
@@ -172,14 +173,17 @@ impl Gate {
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
-            // This write extends the account's TTL, so its index entries must be renewed too.
-            if self.holders.repository.account_expiry(now).is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
-                self.holders.index.renew_entries(value.holder, &holder, now).await?;
-            }
-            // Ignore write conflicts: the next request will update the last-used time.
-            let (key, expires_at) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
-            let expect = Expect::Revision(revision);
-            self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await?;
+            // After a conflict or on a full disk, a later request updates the time.
+            let written = async {
+                let (key, expires_at) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
+                // This write extends the account's TTL, so its index entries must be renewed too.
+                if expires_at.is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
+                    self.holders.index.renew_entries(value.holder, &holder, now).await?;
+                }
+                let expect = Expect::Revision(revision);
+                self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await
+            };
+            metrics::best_effort("last use", written.await);
         }
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {

@@ -172,8 +172,9 @@ impl Holders {
         {
             origin.seen_at = now;
             origin.network = visit.network.to_string();
-            // Ignore write conflicts: the next request updates the last-seen time.
-            self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await?;
+            // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
+            let written = self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await;
+            metrics::best_effort("last use", written);
         }
         Ok(Some(self.visit_state(visit, holder, now)))
     }

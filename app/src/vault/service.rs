@@ -8,7 +8,8 @@ use super::error::{Result, VaultRefusal};
 use super::quota::Quota;
 use super::records::{Contents, PageChanges, VAULT, VaultKeys, VaultRecord, random};
 use crate::backend::Backend;
-use postern_core::engine::{InternalError, Update};
+use postern_core::engine::{InternalError, Update, UseCaseError};
+use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Count, SideEffects, Window};
 
@@ -90,8 +91,12 @@ impl Vaults {
             return Err(self.unknown_vault_error(network).await?.into());
         };
         if self.needs_touch(&vault, now) {
-            // Ignore write conflicts: the concurrent write has already updated `last_used_at`.
-            self.save(&keys, &update, &vault, now).await?;
+            // After a conflict, the other write has updated `last_used_at`. A full disk must not prevent reading.
+            let saved = match self.save(&keys, &update, &vault, now).await {
+                Ok(_) | Err(UseCaseError::Refused(_)) => Ok(()),
+                Err(UseCaseError::InternalError(error)) => Err(error),
+            };
+            metrics::best_effort("last use", saved);
         }
         Ok(vault.contents.into_entries())
     }

@@ -4,6 +4,7 @@ use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 
 use postern::middleware::proxy_report;
+use postern_core::model::Network;
 use reqwest::Method;
 use serde_json::json;
 use testkit::browser::{Browser, TestResponse};
@@ -214,6 +215,8 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
     begin_totp(&mut visitor).await;
     visitor.post_form(forms::CHECK, &[("code", "1")]).await;
     let client = portal.client().await;
+    // The first use records its time, which may fail without failing the request.
+    portal.portal.clients.authenticate(Network::LOCAL, &client.0, &client.1).await.expect("valid credentials");
     let before = store.inner.snapshot();
     for (method, path, body) in all_requests {
         let client = needs_client_auth(&path).then_some(&client);

@@ -30,7 +30,7 @@ pub struct TestPortal {
     pub router: Router,
     pub clock: Arc<ManualClock>,
     store: Arc<dyn Store>,
-    portal: Arc<Services>,
+    pub portal: Arc<Services>,
 }
 
 impl TestPortal {
