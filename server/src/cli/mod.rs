@@ -176,6 +176,10 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
                 Command::Serve => Logger::install(&config, io::stdout(), io::stdout().is_terminal())?,
                 _ => Logger::install(&config, progress::Stderr, io::stderr().is_terminal())?,
             };
+            if matches!(command, Command::Serve) {
+                crate::telemetry::log_panics();
+            }
+            crate::store::install_panic_hook();
             for path in config.exposed_secret_files() {
                 tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
             }

@@ -211,8 +211,11 @@ impl Restore<'_> {
             existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
             snapshot.is_move &= existing.is_some();
         }
-        let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await?;
-        drop(existing);
+        let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await;
+        if let Some(existing) = existing {
+            existing.abandon();
+        }
+        let plan = plan?;
         let lock = (self.args.replace && store::exists(self.config)).then(|| EmbeddedStore::lock(dir));
         let lock = lock.transpose()?;
 

@@ -5,6 +5,7 @@
 //! | `SIGTERM`, `SIGINT` | Drains for the `drain` period, then shuts down. A second signal ends the period early. |
 //! | `SIGHUP` | Reloads the log filter, the gate and the mail server. |
 //! | `SIGUSR1`, `SIGUSR2` | Ignored. By default they would terminate the process. |
+//! | `SIGXFSZ` | Ignored, so that a file size limit has the same effect as a full disk. |
 
 use std::io::{self, IsTerminal as _};
 use std::sync::Arc;
@@ -24,12 +25,13 @@ use crate::store::{self, InstanceLease};
 use crate::telemetry::{self, Logger};
 
 pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
-    telemetry::log_panics();
     // Handlers are installed first, so that no signal kills the process while it opens the store.
     let mut termination = Termination(signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
     let hangup = signal(SignalKind::hangup())?;
     tokio::spawn(ignore(signal(SignalKind::user_defined1())?, "SIGUSR1"));
     tokio::spawn(ignore(signal(SignalKind::user_defined2())?, "SIGUSR2"));
+    // The handler outlives the stream.
+    drop(signal(SignalKind::from_raw(nix::libc::SIGXFSZ))?);
     if let Err(error) = process::raise_descriptor_limit() {
         tracing::warn!(%error, "cannot raise the file descriptor limit");
     }

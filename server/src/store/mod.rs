@@ -10,8 +10,8 @@ mod redis;
 pub mod sessions;
 mod timed;
 
-pub(crate) use self::embedded::JoinOnDrop;
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore};
+pub(crate) use self::embedded::{JoinOnDrop, install_panic_hook};
 pub use self::error::OpenError;
 pub use self::fail_over::FailOverStore;
 pub(crate) use self::instances::{InstanceLease, check_no_instances};

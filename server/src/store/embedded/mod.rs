@@ -1,7 +1,9 @@
 //! The embedded store: a single file, without a database server.
 
+mod backend;
 mod file;
 mod operations;
+mod panics;
 mod scan;
 mod tables;
 mod writer;
@@ -21,6 +23,7 @@ use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use redb::ReadTransaction;
 
 use self::file::{DataFile, IN_USE, blocking};
+pub(crate) use self::panics::install_panic_hook;
 use self::scan::EmbeddedScan;
 pub use self::tables::Change;
 use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue, Tables, WindowTimes};
@@ -34,8 +37,7 @@ const FILE_NAME: &str = "postern.redb";
 /// Maximum number of expired rows deleted per transaction, to bound the latency of other writes.
 const SWEEP_BATCH: usize = 250;
 
-/// The minimum number of free bytes on the disk. The file grows in large steps, and if the disk fills up during a
-/// write, all further writes fail.
+/// The number of free bytes that the disk needs for the store to be healthy. The file grows in large steps.
 const MIN_FREE_BYTES: u64 = 16 << 20;
 
 /// A store in the file `postern.redb`, which only one process can open at a time.
@@ -96,9 +98,14 @@ impl EmbeddedStore {
         Ok(Self { writer, file, was_written: AtomicBool::new(false) })
     }
 
+    /// Closes a store that may be damaged, without writing to it. Leaks memory, so it is only for commands.
+    pub(crate) fn abandon(self) {
+        self.file.abandon();
+    }
+
     /// Returns the latest journaled commit number, or `None` if it cannot be read.
     pub(crate) fn last_commit(&self) -> Option<u64> {
-        self.file.read(|transaction| tables::read_number(&transaction, LAST_COMMIT)).ok().flatten()
+        self.file.read(|transaction| tables::read_number(transaction, LAST_COMMIT)).ok().flatten()
     }
 
     /// Registers `log` to receive all future changes. Only the first call has an effect.
@@ -146,7 +153,7 @@ impl EmbeddedStore {
 
     async fn read<T: Send + 'static>(
         &self,
-        read: impl FnOnce(ReadTransaction) -> tables::Result<T> + Send + 'static,
+        read: impl FnOnce(&ReadTransaction) -> tables::Result<T> + Send + 'static,
     ) -> Result<T> {
         let file = self.file.clone();
         blocking(move || file.read(read)).await
@@ -302,22 +309,25 @@ impl Store for EmbeddedStore {
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
-        Ok(Box::new(self.read(move |transaction| EmbeddedScan::new(transaction, scope, now)).await?))
+        let file = self.file.clone();
+        Ok(Box::new(blocking(move || EmbeddedScan::new(file.snapshot()?, scope, now)).await?))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
         self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, now))).await
     }
 
-    /// Checks the store's health. After a failed write, performs a test write to see whether the error persists.
+    /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
+    /// call this regularly in order to recover from a full disk.
     async fn ping(&self) -> Result<()> {
-        if let Some(reason) = self.fatal_error().or_else(|| free_space(&self.file.path).and_then(low_space_message)) {
+        if let Some(reason) = self.fatal_error() {
             return Err(store_error(reason));
         }
-        if self.file.last_write_failed() {
-            return self.update(|tables| tables.set_number("probe", 1)).await;
+        let file = self.file.clone();
+        if blocking(move || file.recover()).await? {
+            self.update(|tables| tables.set_number("probe", 1)).await?;
         }
-        self.read(|_| Ok(())).await
+        free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(store_error(reason)))
     }
 }
 

@@ -1,15 +1,13 @@
 //! Paginated scan over a database snapshot.
 
 use std::ops::Bound;
-use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, Scan, Scope, StoreError, StoredValue};
 use postern_core::rules::throttle::ThrottleState;
-use redb::ReadTransaction;
 
-use super::file::blocking;
+use super::file::{Snapshot, blocking};
 use super::tables::{self, ENTRIES, Error, LAST_COMMIT, LogRange, ROWS, Result, Row, RowValue as _};
 use crate::store::error::report_skipped_value;
 
@@ -20,7 +18,7 @@ const PAGE_BYTES: usize = 1 << 20;
 /// A snapshot scan. Its read transaction prevents space from being reclaimed until it is dropped.
 #[derive(Clone)]
 pub(super) struct EmbeddedScan {
-    transaction: Arc<ReadTransaction>,
+    snapshot: Snapshot,
     position: Option<u64>,
     scope: Scope,
     now: Timestamp,
@@ -28,16 +26,16 @@ pub(super) struct EmbeddedScan {
 }
 
 impl EmbeddedScan {
-    pub fn new(transaction: ReadTransaction, scope: Scope, now: Timestamp) -> Result<Self> {
-        let position = tables::read_number(&transaction, LAST_COMMIT)?;
-        Ok(Self { transaction: Arc::new(transaction), position, scope, now, cursor: Bound::Unbounded })
+    pub fn new(snapshot: Snapshot, scope: Scope, now: Timestamp) -> Result<Self> {
+        let position = tables::read_number(&snapshot.transaction, LAST_COMMIT)?;
+        Ok(Self { snapshot, position, scope, now, cursor: Bound::Unbounded })
     }
 
     /// Returns the next page and the key of its last row.
     fn read_page(&self) -> Result<Option<(Vec<StoredValue>, Vec<u8>)>> {
         let (mut values, mut last, mut bytes) = (Vec::new(), None, 0);
         let range = (self.cursor.as_ref().map(Vec::as_slice), Bound::Unbounded);
-        for entry in self.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
+        for entry in self.snapshot.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
             let (row_key, row) = entry?;
             last = Some(row_key.value().to_vec());
             let Some((tag, key)) = tables::parse_row_key(row_key.value()) else { continue };
@@ -72,7 +70,7 @@ impl EmbeddedScan {
             }
             LogRange::TAG => {
                 let Some(row) = Row::<LogRange>::decode(row)?.live(self.now) else { return Ok(None) };
-                let entries = tables::read_entries(&self.transaction.open_table(ENTRIES)?, key, usize::MAX)?;
+                let entries = tables::read_entries(&self.snapshot.transaction.open_table(ENTRIES)?, key, usize::MAX)?;
                 (!entries.is_empty()).then_some(Content::Log(entries, row.expires_at))
             }
             u64::TAG => Some(Content::Sum(Row::decode(row)?.value)),

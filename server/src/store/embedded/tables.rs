@@ -1,5 +1,6 @@
 //! The tables of the embedded store, and the encoding of their rows.
 
+use std::io::ErrorKind;
 use std::ops::{Range, RangeInclusive};
 
 use postern_core::model::Timestamp;
@@ -35,13 +36,32 @@ pub(super) enum Error {
     /// A single row cannot be decoded; the database remains usable.
     #[error("corrupt {0} in the embedded store")]
     CorruptRow(&'static str),
+    /// The structure of the file is inconsistent.
+    #[error("the database file is damaged; stop Postern and restore a backup with `postern restore --replace BACKUP`")]
+    Damaged,
+    /// The disk has refused a write, for this reason. Reads still work.
+    #[error("the embedded store is read-only until its disk accepts writes again: {0}")]
+    ReadOnly(String),
     #[error(transparent)]
     Database(redb::Error),
 }
 
 impl<E: Into<redb::Error>> From<E> for Error {
     fn from(error: E) -> Self {
-        Self::Database(error.into())
+        use redb::Error as Redb;
+        match error.into() {
+            Redb::Io(cause) if matches!(cause.kind(), ErrorKind::InvalidData | ErrorKind::UnexpectedEof) => {
+                Self::Damaged
+            }
+            // The layout version fixes the file format and the tables, so any difference is damage.
+            Redb::Corrupted(_)
+            | Redb::UpgradeRequired(_)
+            | Redb::TableDoesNotExist(_)
+            | Redb::TableIsMultimap(_)
+            | Redb::TableTypeMismatch { .. }
+            | Redb::TypeDefinitionChanged { .. } => Self::Damaged,
+            error => Self::Database(error),
+        }
     }
 }
 

@@ -39,9 +39,14 @@ impl Writer {
         let change_log = Arc::<OnceLock<_>>::default();
         let log = Arc::clone(&change_log);
         let thread = JoinOnDrop::spawn("store", move || {
-            let mut batch = Vec::new();
+            let (mut batch, mut is_read_only) = (Vec::new(), false);
             while requests.blocking_recv_many(&mut batch, MAX_BATCH) > 0 {
-                commit(&file, &log, std::mem::take(&mut batch));
+                let (operations, result) = (batch.len(), commit(&file, &log, std::mem::take(&mut batch)));
+                let was_read_only = std::mem::replace(&mut is_read_only, matches!(result, Err(Error::ReadOnly(_))));
+                // The log may be on the same full disk.
+                if let Some(error) = result.err().filter(|_| !(was_read_only && is_read_only)) {
+                    tracing::error!(%error, operations, "the embedded store could not write");
+                }
             }
         })?;
         Ok(Self { queue, _thread: thread, change_log })
@@ -78,7 +83,7 @@ impl Writer {
 }
 
 /// Commits a batch atomically. If any operation fails, the entire batch is rolled back.
-fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Request>) {
+fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Request>) -> tables::Result<()> {
     let (operations, callers): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let committed = file.write(|tables| {
         operations.into_iter().try_for_each(|operation| operation(tables))?;
@@ -90,13 +95,11 @@ fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Reques
             log.record(number, changes);
         }
     });
-    if let Err(error) = &outcome {
-        tracing::error!(%error, operations = callers.len(), "the embedded store could not write");
-    }
     for caller in callers {
         // The caller may have stopped waiting.
         let _ = caller.send(outcome.as_ref().copied().map_err(store_error));
     }
+    outcome
 }
 
 /// A thread that is joined when its handle is dropped.

@@ -15,14 +15,14 @@ const REMOVE: &str = "/forms/account/remove-app-password";
 const WIKI: &str = "https://wiki.example.org/dav/";
 
 #[track_caller]
-fn read_password(page: &TestResponse) -> String {
+pub fn read_password(page: &TestResponse) -> String {
     page.page(200, "App password for Calendar");
     let password = page.texts("#app-password").concat();
     assert!(password.starts_with("postern_") && password.len() == 72, "{password}");
     password
 }
 
-async fn create(browser: &mut Browser, host: &str) -> TestResponse {
+pub async fn create(browser: &mut Browser, host: &str) -> TestResponse {
     let page = browser.open("/account/app-password").await;
     let token = page.attribute(&format!("form[action='{CREATE}'] input[name=submission]"), "value").expect("a token");
     let fields = [("submission", &*token), ("name", "Calendar"), ("host", host), ("lasts", "30")];

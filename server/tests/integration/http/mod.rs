@@ -35,6 +35,7 @@ mod extra_factors;
 mod faults;
 mod faulty_store;
 mod front;
+mod full_disk;
 mod gate;
 mod gate_app_passwords;
 mod gate_domains;

@@ -10,7 +10,7 @@ use serde_json::json;
 use testkit::operator::{ADA, MASTER, Postern};
 
 /// Saves a backup of a running portal, and returns its path.
-fn back_up(postern: &Postern) -> PathBuf {
+pub fn back_up(postern: &Postern) -> PathBuf {
     let dir = postern.process.data_dir().join("backups");
     std::fs::create_dir_all(&dir).expect("a directory");
     let (status, output) = postern.run(&["backup", dir.to_str().expect("a path")], &[], &[]);
@@ -20,7 +20,7 @@ fn back_up(postern: &Postern) -> PathBuf {
     file.clone()
 }
 
-fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i32, String) {
+pub fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i32, String) {
     postern.run(&[&["restore", file.to_str().expect("a path")], flags].concat(), &[], &[])
 }
 

@@ -4,6 +4,7 @@ mod backup;
 mod check;
 mod clients;
 mod custodians;
+mod disk;
 mod doctor;
 mod progress;
 

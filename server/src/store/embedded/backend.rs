@@ -1,0 +1,145 @@
+//! A redb storage backend that keeps the database readable after the disk has refused a write.
+//!
+//! Once redb has seen an I/O error, it fails all reads too, including those of a backup in progress. So it never sees
+//! the error: the failed write and all later ones go to memory. The file stays as it would be after a crash, from which
+//! redb recovers. **A commit is therefore durable only if [`Backend::check`] succeeds afterwards.**
+
+use std::io::{self, ErrorKind};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+
+use redb::StorageBackend;
+
+use super::tables::{Error, Result};
+
+/// Maximum number of bytes kept in memory, beyond which redb does get an error. Compaction can write that much.
+const MAX_OVERLAY_BYTES: usize = 64 << 20;
+
+/// The backend of one database handle. Clones share their state. It neither locks nor closes the file.
+#[derive(Clone, Debug)]
+pub(super) struct Backend {
+    file: Arc<dyn StorageBackend>,
+    failure: Arc<OnceLock<Failure>>,
+}
+
+#[derive(Debug)]
+struct Failure {
+    cause: String,
+    overlay: Mutex<Overlay>,
+}
+
+/// The changes that have not reached the file.
+#[derive(Debug, Default)]
+struct Overlay {
+    len: Option<u64>,
+    /// Offsets and data, oldest first.
+    writes: Vec<(u64, Vec<u8>)>,
+    bytes: usize,
+}
+
+impl Backend {
+    pub fn new(file: Arc<dyn StorageBackend>) -> Self {
+        Self { file, failure: Arc::default() }
+    }
+
+    /// Fails if the disk has ever refused a write of this backend.
+    pub fn check(&self) -> Result<()> {
+        self.failure.get().map_or(Ok(()), |failure| Err(Error::ReadOnly(failure.cause.clone())))
+    }
+
+    fn overlay(&self) -> Option<MutexGuard<'_, Overlay>> {
+        self.failure.get().map(|failure| failure.overlay.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Changes the file, unless a change has failed before. Returns the overlay if the file was not changed.
+    fn change_file(&self, change: impl FnOnce() -> io::Result<()>) -> Option<MutexGuard<'_, Overlay>> {
+        if self.failure.get().is_none() {
+            let cause = change().err()?.to_string();
+            self.failure.get_or_init(|| Failure { cause, overlay: Mutex::default() });
+        }
+        self.overlay()
+    }
+}
+
+impl StorageBackend for Backend {
+    fn len(&self) -> io::Result<u64> {
+        self.overlay().and_then(|overlay| overlay.len).map_or_else(|| self.file.len(), Ok)
+    }
+
+    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+        if self.failure.get().is_none() {
+            return self.file.read(offset, out);
+        }
+        if offset.saturating_add(out.len() as u64) > self.len()? {
+            return Err(ErrorKind::UnexpectedEof.into());
+        }
+        let (in_file, beyond_file) = out.split_at_mut(distance(offset, self.file.len()?).min(out.len()));
+        self.file.read(offset, in_file)?;
+        beyond_file.fill(0);
+        for (start, data) in self.overlay().iter().flat_map(|overlay| &overlay.writes) {
+            let (target, source) = (out.get_mut(distance(offset, *start)..), data.get(distance(*start, offset)..));
+            if let (Some(target), Some(source)) = (target, source) {
+                let common = target.len().min(source.len());
+                target[..common].copy_from_slice(&source[..common]);
+            }
+        }
+        Ok(())
+    }
+
+    fn set_len(&self, len: u64) -> io::Result<()> {
+        if let Some(mut overlay) = self.change_file(|| self.file.set_len(len)) {
+            overlay.len = Some(len);
+        }
+        Ok(())
+    }
+
+    fn sync_data(&self) -> io::Result<()> {
+        drop(self.change_file(|| self.file.sync_data()));
+        Ok(())
+    }
+
+    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+        let Some(mut overlay) = self.change_file(|| self.file.write(offset, data)) else { return Ok(()) };
+        overlay.bytes += data.len();
+        if overlay.bytes > MAX_OVERLAY_BYTES {
+            return Err(ErrorKind::StorageFull.into());
+        }
+        overlay.writes.push((offset, data.to_vec()));
+        Ok(())
+    }
+}
+
+/// Returns the number of bytes from one offset to another, or 0 if `to` comes first.
+fn distance(from: u64, to: u64) -> usize {
+    usize::try_from(to.saturating_sub(from)).unwrap_or(usize::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use redb::backends::FileBackend;
+
+    use super::*;
+
+    #[test]
+    fn refused_writes_are_read_back_and_leave_the_file_unchanged() {
+        let path = tempfile::NamedTempFile::new().expect("a file").into_temp_path();
+        std::fs::write(&path, "abcdef").expect("a file");
+        let read_only = FileBackend::new(std::fs::File::open(&path).expect("a file")).expect("a backend");
+        let backend = Backend::new(Arc::new(read_only));
+        backend.check().expect("nothing has failed");
+        backend.set_len(10).expect("no error");
+        backend.write(4, b"1234").expect("no error");
+        backend.write(3, b"XY").expect("no error");
+        let read = |offset, len| {
+            let mut out = vec![b'?'; len];
+            backend.read(offset, &mut out).map(|()| out).ok()
+        };
+        assert_eq!(read(0, 10), Some(b"abcXY234\0\0".to_vec()));
+        assert_eq!(
+            [read(0, 2), read(4, 2), read(7, 2), read(9, 2)],
+            [Some(b"ab".to_vec()), Some(b"Y2".to_vec()), Some(b"4\0".to_vec()), None]
+        );
+        backend.check().expect_err("the writes are not durable");
+        assert_eq!(std::fs::read(&path).expect("a file"), b"abcdef");
+        backend.write(0, &vec![0; MAX_OVERLAY_BYTES]).expect_err("memory is bounded");
+    }
+}
