@@ -292,12 +292,8 @@ pub async fn sign_in(app: &TestApp, proxy: &Proxy) -> (Browser, String) {
     (browser, gate_cookie)
 }
 
-/// Checks legitimate and malicious requests, with and without a session.
-async fn check_proxy(app: &TestApp, proxy: &Proxy) {
-    let api = proxy.send("GET /", &[], "").await;
-    assert!(api.status == 401 && api.raw_text.contains("urn:postern:sign-in-needed"), "{api:?}");
-    let (mut browser, gate_cookie) = sign_in(app, proxy).await;
-
+/// Checks that a refused request leads back to a long URL.
+async fn check_return_address(proxy: &Proxy, browser: &mut Browser) {
     // A form gets a page that leads back to where it was. A script gets a problem document, even if it accepts HTML.
     let page = format!("http://wiki.example.org:{}/edit?q={}", proxy.address.port(), "x".repeat(3_990));
     let form = proxy
@@ -312,6 +308,15 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
     let (location, _) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML], "").await.redirect_and_cookie();
     let returned = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
     assert_eq!(returned.attribute("main a", "href"), Some(page));
+}
+
+/// Checks legitimate and malicious requests, with and without a session.
+async fn check_proxy(app: &TestApp, proxy: &Proxy) {
+    let api = proxy.send("GET /", &[], "").await;
+    assert!(api.status == 401 && api.raw_text.contains("urn:postern:sign-in-needed"), "{api:?}");
+    let (mut browser, gate_cookie) = sign_in(app, proxy).await;
+
+    check_return_address(proxy, &mut browser).await;
     assert_eq!(proxy.send("GET /public/search?q=m\u{fc}ller", &[], "").await.status, 200);
 
     // Without a session, only public paths reach the application.
