@@ -84,6 +84,8 @@ async fn echo(stream: TcpStream) -> Option<()> {
 /// A reverse proxy in front of the application.
 pub struct Proxy {
     pub address: SocketAddr,
+    /// The status for a request target with raw UTF-8, which HAProxy itself rejects as malformed.
+    raw_utf8_status: u16,
     _running: ChildGuard,
     _dir: TempDir,
 }
@@ -127,7 +129,7 @@ impl Proxy {
         command.env("HOME", dir.path()).env("XDG_CONFIG_HOME", dir.path()).env("XDG_DATA_HOME", dir.path());
         let running = ChildGuard::start(&mut command);
         testkit::wait::until("the program listens", async || TcpStream::connect(address).await.is_ok()).await;
-        Self { address, _running: running, _dir: dir }
+        Self { address, raw_utf8_status: 200, _running: running, _dir: dir }
     }
 
     pub async fn nginx(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
@@ -199,12 +201,12 @@ impl Proxy {
         let main = main.replace("127.0.0.1:8080", &application.to_string());
         let main = main.replace("-i wiki.example.org", &format!("-i {}", HOSTS.join(" ")));
         let files = [("haproxy.cfg", main), ("haproxy.lua", deploy_file("haproxy.lua", portal))];
-        Self::start(&files, address, |dir| {
+        let proxy = Self::start(&files, address, |dir| {
             let mut command = Command::new("/usr/sbin/haproxy");
             command.args(["-db", "-q", "-f", "haproxy.cfg"]).current_dir(dir);
             command
-        })
-        .await
+        });
+        Self { raw_utf8_status: 400, ..proxy.await }
     }
 
     /// Sends a raw request through the proxy, by default to `wiki.example.org`.
@@ -317,7 +319,7 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
     let (mut browser, gate_cookie) = sign_in(app, proxy).await;
 
     check_return_address(proxy, &mut browser).await;
-    assert_eq!(proxy.send("GET /public/search?q=m\u{fc}ller", &[], "").await.status, 200);
+    assert_eq!(proxy.send("GET /public/search?q=m\u{fc}ller", &[], "").await.status, proxy.raw_utf8_status);
 
     // Without a session, only public paths reach the application.
     let public = proxy.send("GET /public/x", &SPOOFED_IDENTITY, "").await;
