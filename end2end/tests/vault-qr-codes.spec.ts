@@ -50,6 +50,50 @@ test("QR code in a file, a screenshot or the clipboard fills the entry form", as
   await vault.expectStatus("No QR code was found.");
 });
 
+test("QR code in an SVG file is read, including the portal's own", async ({ visitor }) => {
+  const { vault, totp, page } = visitor;
+  await visitor.confirmAddress();
+  const fromApi = await (await page.request.post("/api/v1/hotp", { headers: { "sec-fetch-site": "same-origin" }, data: {} })).json();
+  await totp.open();
+  await totp.choose();
+  const enrolled = (await totp.key()).replaceAll(" ", "");
+  const fromPage = await page.locator("svg.qr").first().evaluate((element) => element.outerHTML);
+  const uri = `otpauth://totp/Shop:ada?secret=${KEY}`;
+  const bare = qrencodeSvg(uri, "--margin=0", "--svg-path", "--background=FFFFFF00").replace(/(<svg) width="[^"]*" height="[^"]*"/, "$1");
+  await vault.open();
+  await vault.create();
+  const form = await vault.openAddDialog();
+  for (const [text, key] of [[fromApi.qr_svg, fromApi.secret], [qrencodeSvg(uri), KEY], [fromPage, enrolled], [bare, KEY]]) {
+    await form.getByLabel("Read a QR code from a picture").setInputFiles(svgFile(text));
+    await expect(form.getByLabel("Setup key")).toHaveValue(key);
+  }
+  await vault.closeDialog();
+  await vault.choose("Import and export");
+  await page.getByLabel("Export of another app").setInputFiles(join(import.meta.dirname, "../fixtures/qr-segno.svg"));
+  await vault.expectStatus("Read.");
+  await vault.clickButton("Import");
+  await expect(vault.row("Shop")).toContainText("ada");
+  await vault.expectCode("Shop", new TotpApp(OTHER));
+});
+
+test("SVG file runs no script and loads nothing, and a malformed one has no QR code", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.create();
+  const form = await vault.openAddDialog();
+  const picture = form.getByLabel("Read a QR code from a picture");
+  const requested: string[] = [];
+  page.on("request", (request) => requested.push(request.url()));
+  const url = new URL("/leak", page.url());
+  // If the script ran, it would remove the code.
+  const active = `<image href="${url}" width="1" height="1"/><style>@import "${url}";</style><script>document.documentElement.replaceChildren()</script>`;
+  await picture.setInputFiles(svgFile(qrencodeSvg(`otpauth://totp/ada?secret=${KEY}`).replace("</svg>", `${active}</svg>`)));
+  await expect(form.getByLabel("Setup key")).toHaveValue(KEY);
+  expect(requested).not.toContain(url.href);
+  await picture.setInputFiles(svgFile("<svg><path"));
+  await vault.expectStatus("No QR code was found.");
+});
+
 test("entry's QR code can be shown and read without newer browser APIs", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
@@ -116,6 +160,14 @@ function qrencode(text: string): Buffer {
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+function qrencodeSvg(text: string, ...options: string[]): string {
+  return execFileSync("qrencode", ["--type=SVG", "--output=-", ...options, text], { encoding: "utf8" });
+}
+
+function svgFile(text: string) {
+  return { name: "code.svg", mimeType: "image/svg+xml", buffer: Buffer.from(text) };
 }
 
 /** Pastes a picture as a browser does with a copied screenshot. */

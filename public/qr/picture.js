@@ -8,17 +8,56 @@
  */
 const MAX_SIDE = 2400;
 
+/** The maximum size of an SVG file in bytes. A QR code with one element for each module has some 100 KiB. */
+const MAX_SVG_BYTES = 2 << 20;
+
+/** The longer side of a rendered SVG and the margin around it, which replaces a missing quiet zone, in pixels. */
+const [SVG_SIDE, SVG_MARGIN] = [1000, 100];
+
 /** Reads the pixels in a browser. @param {ImageBitmap} bitmap @returns {Pixels} */
 export function pixelsOf(bitmap) {
   const scale = Math.min(1, MAX_SIDE / Math.max(bitmap.width, bitmap.height));
   const width = Math.max(1, Math.round(bitmap.width * scale));
   const height = Math.max(1, Math.round(bitmap.height * scale));
-  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  return render(bitmap, width, height, 0);
+}
+
+/**
+ * Renders an untrusted SVG as an image, in which browsers run no scripts and load no other resources (SVG 2, section
+ * 2.2.6). Returns `null` if it is too large or malformed, or if the browser does not reveal its pixels.
+ * @param {Blob} file
+ * @returns {Promise<Pixels | null>}
+ */
+export async function pixelsOfSvg(file) {
+  if (file.size > MAX_SVG_BYTES) return null;
+  // An element that was copied from an HTML page has no namespace.
+  const svg = (await file.text()).replace(/<svg(?:\s[^<>]*)?/u, (tag) =>
+    /\sxmlns\s*=/u.test(tag) ? tag : tag.replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg"'),
+  );
+  const image = new Image();
+  // As a document, a blob URL has the page's origin, so it is revoked at once and never shown.
+  image.src = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
+  try {
+    await image.decode();
+    // An SVG need not have a size.
+    const ratio = image.naturalWidth / image.naturalHeight || 1;
+    return render(image, Math.ceil(SVG_SIDE * Math.min(1, ratio)), Math.ceil(SVG_SIDE / Math.max(1, ratio)), SVG_MARGIN);
+  } catch (error) {
+    if (error instanceof DOMException) return null;
+    throw error;
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
+}
+
+/** @param {CanvasImageSource} image @param {number} width @param {number} height @param {number} margin transparent */
+function render(image, width, height, margin) {
+  const canvas = Object.assign(document.createElement("canvas"), { width: width + 2 * margin, height: height + 2 * margin });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   if (!context) throw new Error("no canvas");
   context.imageSmoothingQuality = "high";
-  context.drawImage(bitmap, 0, 0, width, height);
-  return context.getImageData(0, 0, width, height);
+  context.drawImage(image, margin, margin, width, height);
+  return context.getImageData(0, 0, canvas.width, canvas.height);
 }
 
 /** Composites the image onto a white background. @param {Pixels} picture @returns {Pixels} */

@@ -1,6 +1,6 @@
 // @ts-check
 /** Reads and draws QR codes by the `qr` library in `vendor/`, which is loaded only when it is needed. */
-import { upscale, onWhite, pixelsOf } from "./picture.js";
+import { upscale, onWhite, pixelsOf, pixelsOfSvg } from "./picture.js";
 
 /** @typedef {import("./picture.js").Pixels} Pixels */
 
@@ -47,6 +47,16 @@ export async function readFile(blob) {
   } finally {
     bitmap.close();
   }
+}
+
+/**
+ * Reads an SVG file like `readFile`. The page's CSP must allow `img-src blob:`.
+ * @param {Blob} blob
+ * @returns {Promise<string | null>}
+ */
+export async function readSvg(blob) {
+  const pixels = await pixelsOfSvg(blob);
+  return pixels && read(pixels);
 }
 
 /**

@@ -8,14 +8,18 @@
  * @property {any} json `undefined` if invalid
  */
 
+/** The number of bytes by which the type of a file is detected. */
+export const START_BYTES = 1024;
+
 /**
- * Magic bytes of binary file types, as Latin-1.
- * @type {[kind: "pdf" | "heic" | "picture", mark: RegExp][]}
+ * How file types start. An SVG that declares entities does not count as one, because they can expand without limit.
+ * @type {[kind: "pdf" | "heic" | "picture" | "svg", mark: RegExp][]}
  */
 const KINDS = [
   ["pdf", /^%PDF-/u],
   ["heic", /^.{4}ftyp(?:hei[cmsx]|hev[cmsx]|mif1|msf1)/su],
   ["picture", /^(?:\x89PNG|\xff\xd8\xff|GIF8|BM|RIFF.{4}WEBP|.{4}ftypavif)/su],
+  ["svg", /^(?:\s|<\?[^>]*>|<!--(?:[^-]|-[^-])*-->|<!DOCTYPE[^>[]*>)*<svg[\s>]/u],
 ];
 
 /** @param {Uint8Array<ArrayBuffer>} bytes @returns {Content} */
@@ -42,8 +46,13 @@ export function jsonOf(text) {
   }
 }
 
+/** Returns the start of a file as Latin-1, without a byte order mark. @param {Uint8Array} bytes */
+export function startOf(bytes) {
+  return String.fromCharCode(...bytes.subarray(0, START_BYTES)).replace(/^\xef\xbb\xbf/u, "");
+}
+
 /** Returns `null` for an unknown file type. @param {Uint8Array} bytes */
 export function kindOf(bytes) {
-  const start = String.fromCharCode(...bytes.subarray(0, 16));
+  const start = startOf(bytes);
   return KINDS.find(([, mark]) => mark.test(start))?.[0] ?? null;
 }

@@ -1,12 +1,12 @@
 // @ts-check
 /** Reads the QR code in a picture. */
-import { kindOf } from "../imports/file.js";
+import { START_BYTES, kindOf } from "../imports/file.js";
 import { isUri } from "../otpauth.js";
 import { notify } from "./messages.js";
 
 /** Detects the file type by content. Returns `null` if it may be text. @param {Blob} file */
 export async function kindOfFile(file) {
-  return kindOf(new Uint8Array(await file.slice(0, 16).arrayBuffer()));
+  return kindOf(new Uint8Array(await file.slice(0, START_BYTES).arrayBuffer()));
 }
 
 /**
@@ -15,10 +15,9 @@ export async function kindOfFile(file) {
  * @returns {Promise<string | null>} `null` after showing an error
  */
 export async function linkIn(file) {
-  const { readFile } = await import("../../qr/qr.js");
-  const text = await readFile(file);
+  const [kind, { readFile, readSvg }] = await Promise.all([kindOfFile(file), import("../../qr/qr.js")]);
+  const text = await (kind === "svg" ? readSvg(file) : readFile(file));
   if (text !== null) return linkOf(text);
-  const kind = await kindOfFile(file);
   notify(kind === "heic" || kind === "pdf" ? kind : "no-code");
   return null;
 }

@@ -16,8 +16,9 @@ const DEFAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'sel
 const FETCH_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
-/// Content Security Policy for the vault, an installable web app with offline support.
-const VAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+/// Content Security Policy for the vault, an installable web app with offline support. It renders QR codes in SVG
+/// files as `blob:` images.
+const VAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; \
                       connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
 

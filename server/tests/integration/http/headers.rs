@@ -43,13 +43,13 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
         .contains(&response.path.as_str())
         || response.path.starts_with("/quorum/");
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
-        "connect-src 'self'; manifest-src 'self'; worker-src 'self'; "
+        " blob:; connect-src 'self'; manifest-src 'self'; worker-src 'self'"
     } else if uses_fetch {
-        "connect-src 'self'; "
+        "; connect-src 'self'"
     } else {
         ""
     };
-    let mut policy = BASE_CSP.replace("form-action", &format!("{extra_directives}form-action"));
+    let mut policy = BASE_CSP.replace("; form-action", &format!("{extra_directives}; form-action"));
     // Standalone pages allow their inline style by CSP hash, which cannot be recomputed from a HEAD response.
     let is_standalone = response.status == 421 || (response.path == "/gate" && response.status == 410);
     if is_standalone && response.header("content-type") == Some("text/html; charset=utf-8") {
