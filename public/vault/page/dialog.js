@@ -2,7 +2,6 @@
 /** The dialog in which one entry is edited, converted, deleted, or shown as a QR code for another app. */
 import { Conflict } from "../flaw.js";
 import { format } from "../otpauth.js";
-import { drawInto } from "./drawing.js";
 import * as fields from "./fields.js";
 import { dialog, input, onPress, onSubmit, query } from "./dom.js";
 import { nameOf } from "./row.js";
@@ -89,6 +88,7 @@ export class EntryDialog {
   }
 
   async #draw() {
+    const { drawInto } = await import("./drawing.js");
     if (!this.#entry?.otp) return;
     const root = query(HTMLElement, "[data-entry-qr]", this.#dialog);
     await drawInto(query(SVGSVGElement, "svg", root), format(this.#entry.otp));

@@ -10,7 +10,6 @@ import { Vault } from "../vault.js";
 import * as add from "./add.js";
 import * as transfer from "./transfer.js";
 import { EntryDialog } from "./dialog.js";
-import { drawInto } from "./drawing.js";
 import { List } from "./list.js";
 import * as menu from "./menu.js";
 import * as offline from "./offline.js";
@@ -127,6 +126,7 @@ function close() {
 
 async function create() {
   const uuid = newUuid();
+  const { drawInto } = await import("./drawing.js");
   await drawInto(query(SVGSVGElement, "[data-id-qr]"), uuid);
   query(HTMLElement, "#vault-id").textContent = uuid;
   tab.askBeforeLeaving(true);
