@@ -168,7 +168,7 @@ fn every_form_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 19] = [
+const REPEATABLE_FORMS: [&str; 18] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-session",
