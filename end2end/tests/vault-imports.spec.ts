@@ -39,6 +39,23 @@ test("encrypted Aegis export imports with its password and skips unsupported ent
   await expect(vault.dialog.getByLabel("Digits")).toBeHidden();
 });
 
+test("import names an entry from the trash, and other lengths and periods survive editing", async ({ visitor }) => {
+  const { vault } = visitor;
+  const link = `otpauth://totp/Slow:ada?secret=${KEY}&issuer=Slow&algorithm=SHA1&digits=10&period=86400`;
+  await vault.open();
+  await vault.create();
+  await vault.importLinks(`${link}\notpauth://totp/Old:ada?secret=${KEY}&codeDisplay=%7B%22trashed%22%3Atrue%7D`);
+  await expect(vault.dialog.getByRole("listitem")).toHaveText(/^Old: ada This entry was deleted or archived in the app/);
+  await vault.clickButton("Import");
+  await vault.expectStatus("New entries: 1.");
+  expect(await vault.code("Slow")).toMatch(/^\d{10}$/);
+  await vault.edit("Slow");
+  await vault.dialog.getByLabel("Account").fill("bob");
+  await vault.clickButton("Save", vault.dialog);
+  await expect(vault.row("Slow")).toContainText("bob");
+  expect(await vault.exportLinks()).toEqual([link.replace(":ada", ":bob")]);
+});
+
 test("Google Authenticator export imports once all its QR codes are read", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
@@ -107,6 +124,10 @@ test("each kind of unreadable file gets its own error", { tag: "@slow" }, async 
     "This file is a PDF.": [textFile("codes.pdf", "%PDF-1.7\n")],
     "We don’t recognise this content.": [textFile("letter.txt", "Dear Ada")],
     "Only your Bitwarden account can open this file.": [textFile("bitwarden.json", '{"encrypted":true,"items":[]}')],
+    "Export your entries from KeePassXC as CSV": [textFile("passwords.kdbx", "\x03\xd9\xa2\x9a\x67\xfb\x4b\xb5")],
+    "HTML files can’t be imported.": [textFile("codes.html", "<!DOCTYPE html>")],
+    "This file is encrypted with OpenPGP.": [textFile("otp_accounts.json.gpg", "-----BEGIN PGP MESSAGE-----")],
+    "This file is a ZIP archive.": [textFile("export.zip", "PK\x03\x04")],
     "Choose one file at a time.": [textFile("a.json", "{}"), textFile("b.json", "{}")],
     "The file is too large.": [textFile("large.txt", " ".repeat((16 << 20) + 1))],
   };

@@ -34,11 +34,16 @@ test("TOTP codes match RFC 6238, appendix B", async () => {
   }
 });
 
+test("codes of 9 and 10 digits match the truncated values in RFC 4226, appendix D", async () => {
+  const code = (/** @type {number} */ digits, /** @type {number} */ counter) => hotp(check({ secret: SEEDS.SHA1, digits }), counter);
+  assert.deepEqual(await Promise.all([code(10, 0), code(9, 0), code(10, 7), code(9, 7)]), ["1284755224", "284755224", "0082162583", "082162583"]);
+});
+
 test("codes equal oathtool's for every algorithm, number of digits and period", async () => {
   const secret = "MFRGGZDFMZTWQ2LKNNWG23TPOA";
   for (const algorithm of ["SHA1", "SHA256", "SHA512"]) {
     for (const digits of [6, 7, 8]) {
-      for (const period of [15, 20, 30, 45, 60]) {
+      for (const period of [1, 15, 30, 45, 90, 86_400]) {
         const otp = check({ secret, algorithm, digits, period });
         for (const seconds of [0, 1111111109, 1763800000, 4102444799]) {
           const args = [`--totp=${algorithm}`, "--base32", `--digits=${digits}`, `--time-step-size=${period}s`, `--now=@${seconds}`];

@@ -28,7 +28,7 @@ const TWOFAS = [
   { name: "Shop", secret: KEY, otp: { account: "ada", issuer: "Shop", digits: 8, period: 60, algorithm: "SHA256", tokenType: "TOTP", source: "Link" } },
   { name: "Bank", secret: KEY.toLowerCase(), otp: { account: "ada", digits: 6, period: 30, algorithm: "SHA1", counter: 7, tokenType: "HOTP", source: "Manual" } },
   { name: "Steam", secret: KEY, otp: { account: "ada", issuer: "Steam", tokenType: "STEAM", source: "Link" } },
-  { name: "Slow", secret: KEY, otp: { account: "ada", period: 90, tokenType: "TOTP", source: "Manual" } },
+  { name: "Odd", secret: KEY, otp: { account: "ada", period: 0, tokenType: "TOTP", source: "Manual" } },
 ];
 const ANDOTP = [
   { secret: `${KEY}====`, issuer: "Shop", label: "ada", digits: 8, type: "TOTP", algorithm: "SHA256", thumbnail: "Default", period: 60, tags: [] },
@@ -91,7 +91,7 @@ const KEEPASSXC = [
   `"Root/Web","Shop","ada","a ""quoted"", word","","Two\nlines","otpauth://totp/Shop:ada?secret=${KEY}&period=60&digits=8&issuer=Shop&algorithm=SHA256","0","2025-01-01T00:00:00Z","2025-01-01T00:00:00Z"`,
   `"Root","Steam","","","","","otpauth://totp/Steam:none?secret=${KEY}&period=30&digits=6&issuer=Steam&encoder=steam","0","",""`,
   '"Root","No codes","ada","word","","","","0","",""',
-  `"Root","Odd","ada","","","","otpauth://totp/Odd:ada?secret=${KEY}&period=5&digits=6&issuer=Odd","0","",""`,
+  `"Root","Odd","ada","","","","otpauth://totp/Odd:ada?secret=${KEY}&period=0&digits=6&issuer=Odd","0","",""`,
 ];
 // Written by libsodium (crypto_pwhash and crypto_secretstream) with the smallest limits, for "correct horse".
 const ENTE = {
@@ -112,7 +112,7 @@ const refused = (/** @type {string} */ name, /** @type {number} */ place, /** @t
 /** Name of the app, the file, the entries and the refusals. */
 const plain = {
   "Aegis": [{ version: 1, header: { slots: null, params: null }, db: AEGIS }, [SHOP, BANK, STEAM], refused("Yandex: ada", 4, "type")],
-  "2FAS": [{ services: TWOFAS, groups: [], schemaVersion: 4, appOrigin: "android" }, [SHOP, BANK, STEAM], refused("Slow: ada", 4, "period")],
+  "2FAS": [{ services: TWOFAS, groups: [], schemaVersion: 4, appOrigin: "android" }, [SHOP, BANK, STEAM], refused("Odd: ada", 4, "period")],
   "andOTP": [ANDOTP, [SHOP, BANK, STEAM], refused("Empty: ada", 4, "secret")],
   "FreeOTP+": [{ tokenOrder: ["Shop:ada"], tokens: FREEOTP }, [SHOP, BANK, STEAM], refused("Odd: ada", 4, "algorithm")],
   "Proton Authenticator": [PROTON, [SHOP, STEAM], refused("", 3, "scheme")],
@@ -254,5 +254,8 @@ test("images and documents are detected by their magic bytes", () => {
   assert.equal(detect("%PDF-1.7\n"), "pdf");
   for (const brand of ["heic", "heix", "mif1"]) assert.equal(detect(`\0\0\0\x18ftyp${brand}\0\0\0\0`), "heic");
   for (const start of ["\x89PNG\r\n\x1a\n", "\xff\xd8\xff\xe0", "GIF89a", "RIFF\0\0\0\0WEBPVP8 "]) assert.equal(detect(start), "picture");
+  const prologs = ["", "\xef\xbb\xbf\n", '<?xml version="1.0"?>\n<!-- a > b -->\n<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "svg11.dtd">\n'];
+  for (const prolog of prologs) assert.equal(detect(`${prolog}<svg viewBox="0 0 1 1"/>`), "svg");
+  for (const other of ['<!DOCTYPE svg [<!ENTITY a "b">]><svg>', "<html><svg>", "<?xml?><map>"]) assert.equal(detect(other), null);
   for (const text of ["", "{", "otpauth://totp/a", "AUTHENTICATORPRO"]) assert.equal(detect(text), null);
 });

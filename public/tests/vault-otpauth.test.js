@@ -15,13 +15,15 @@ test("URI is distinguished from a key despite pasted leading characters", () => 
   for (const key of ["", KEY, "otpauth", "https://example.org"]) assert.ok(!isUri(key), key);
 });
 
-test("invalid URI or unsupported period gets a specific error", () => {
+test("invalid URI or unsupported setting gets a specific error", () => {
   const bad = [
     ["", "scheme"],
     ["https://example.org/", "scheme"],
     [KEY, "scheme"],
-    [`otpauth://totp/ada?secret=${KEY}&period=14`, "period"],
-    [`otpauth://totp/ada?secret=${KEY}&period=61`, "period"],
+    [`otpauth://totp/ada?secret=${KEY}&period=0`, "period"],
+    [`otpauth://totp/ada?secret=${KEY}&period=86401`, "period"],
+    [`otpauth://totp/ada?secret=${KEY}&digits=5`, "digits"],
+    [`otpauth://totp/ada?secret=${KEY}&digits=11`, "digits"],
   ];
   for (const [uri, code] of bad) assert.equal(errorCode(() => parse(uri)), code, uri);
 });
@@ -30,7 +32,7 @@ test("written URI parses to the same entry", () => {
   const names = ["", "ada", "ada lovelace", "a+b@example.org", "100% & more = ?#/\\", "Zoë 🔑 名前", "it's (really) *me*!", "%41", "a,b;c", '"quoted"'];
   for (const issuer of [...names, "Foo: Bar", "a:b:c"]) {
     for (const account of [...names, ...(issuer ? ["ada:work", ":", "a%3Ab"] : [])]) {
-      for (const rest of [{ period: 15 }, { type: "steam" }, { algorithm: "SHA512", digits: 7, period: 60 }, { type: "hotp", counter: Number.MAX_SAFE_INTEGER }]) {
+      for (const rest of [{ period: 1 }, { digits: 10, period: 86_400 }, { type: "steam" }, { algorithm: "SHA512", digits: 7, period: 60 }, { type: "hotp", counter: Number.MAX_SAFE_INTEGER }]) {
         const otp = check({ issuer, account, secret: KEY, ...rest });
         const uri = format(otp);
         assert.match(uri, /^[\w\-.~:/?&=%@]+$/u);
@@ -96,7 +98,7 @@ test("each entry of an export is validated separately", () => {
   );
   const { otps, refusals } = read({ text: `# lines\n${uri}` });
   const { period: _, ...common } = { ...DEFAULTS, secret: "JBSWY3DPEE" };
-  const counted = { ...common, type: "hotp", issuer: "Bank", account: "token", algorithm: "SHA512", digits: 8, counter: 41 };
+  const counted = { ...common, type: "hotp", issuer: "Bank", account: "token", algorithm: "SHA512", digits: 8, counter: 42 };
   assert.deepEqual(otps, [counted, { ...DEFAULTS, secret: "JBSWY3DPEE" }]);
   const refused = ["algorithm", "secret", "digits", "type"].map((code) => ({ name: code === "secret" ? "no secret" : "", place: 2, code }));
   assert.deepEqual(refusals, refused);

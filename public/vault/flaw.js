@@ -6,12 +6,14 @@ export class InputError extends Error {
   /**
    * @param {string} code
    * @param {string | null} [field] the field in which it was typed
+   * @param {Record<string, string>} [slots] the values for the placeholders of its text
    */
-  constructor(code, field = null) {
+  constructor(code, field = null, slots = {}) {
     super(code);
     this.name = "Flaw";
     this.code = code;
     this.field = field;
+    this.slots = slots;
   }
 }
 

@@ -44,7 +44,8 @@ function fieldsOf(entry) {
     secret: base32.encode(bytes(found.get(1))),
     algorithm: ALGORITHMS[Number(found.get(4) ?? 0)] ?? "unknown",
     digits: DIGITS[Number(found.get(5) ?? 0)] ?? "unknown",
-    counter: found.get(7) ?? 0,
+    // The app stores the last counter that was used.
+    counter: Number(found.get(7) ?? 0) + 1,
   };
 }
 

@@ -5,11 +5,10 @@ import { InputError } from "./flaw.js";
 
 /**
  * @typedef {"SHA1" | "SHA256" | "SHA512"} Algorithm
- * @typedef {5 | 6 | 7 | 8} Digits 5: only Steam
- * @typedef {{ issuer: string, account: string, secret: string, algorithm: Algorithm, digits: Digits }} Common
+ * @typedef {{ issuer: string, account: string, secret: string, algorithm: Algorithm, digits: number }} Common
  * `secret`: base32, upper case, unpadded
- * @typedef {Common & { type: "totp" | "steam", period: number }} Totp `period`: 15 to 60 seconds; `steam`: the codes
- * have letters
+ * @typedef {Common & { type: "totp" | "steam", period: number }} Totp `period`: in seconds; `steam`: the codes have
+ * letters
  * @typedef {Common & { type: "hotp", counter: number }} Hotp `counter`: that of the next code, 0 to 2^53 - 1
  * @typedef {Totp | Hotp} Otp
  * @typedef {Partial<Record<"type" | "issuer" | "account" | "secret" | "algorithm" | "digits" | "period" | "counter", unknown>>} Fields
@@ -21,6 +20,12 @@ const MAX_NAME = 200;
 
 /** The maximum length of a secret in base32 characters: 2,048 bits, four times what SHA512 needs. */
 const MAX_SECRET = 410;
+
+/** Five digits are refused, because some apps write Steam's codes as a TOTP of that length. */
+const [MIN_DIGITS, MAX_DIGITS] = [6, 10];
+
+/** The maximum period in seconds. */
+const MAX_PERIOD = 86_400;
 
 /** The settings of all Steam codes. Apps that write others ignore them as well. */
 const STEAM = /** @type {const} */ ({ algorithm: "SHA1", digits: 5, period: 30 });
@@ -43,10 +48,10 @@ export function check(fields) {
     ...names,
     secret: secret(fields.secret),
     algorithm: algorithm(fields.algorithm),
-    digits: /** @type {Digits} */ (integer("digits", orNull(fields.digits) ?? 6, 6, 8)),
+    digits: integer("digits", orNull(fields.digits) ?? 6, MIN_DIGITS, MAX_DIGITS),
   };
   return type === "totp"
-    ? { type, ...common, period: integer("period", orNull(fields.period) ?? 30, 15, 60) }
+    ? { type, ...common, period: integer("period", orNull(fields.period) ?? 30, 1, MAX_PERIOD) }
     : { type, ...common, counter: integer("counter", fields.counter, 0, Number.MAX_SAFE_INTEGER) };
 }
 
@@ -85,9 +90,9 @@ function upper(text) {
   return text.replace(/[a-z]/gu, (letter) => letter.toUpperCase());
 }
 
-/** @param {unknown} value */
+/** Ente Auth writes `Algorithm.sha1`. @param {unknown} value */
 function algorithm(value) {
-  const label = upper(String(orNull(value) ?? "SHA1")).replace(/^HMAC-?/u, "").replace("-", "");
+  const label = upper(String(orNull(value) ?? "SHA1")).replace(/^(?:HMAC-?|ALGORITHM\.)/u, "").replace("-", "");
   const known = ALGORITHMS[label];
   if (!known) throw new InputError("algorithm", "algorithm");
   return known;

@@ -12,10 +12,13 @@ export { check };
 /** @typedef {import("./otp.js").Otp} Otp */
 
 /** Groups: type, label, query. */
-const URI = /^otpauth:\/\/([^/?#]*)(?:\/([^?#]*))?(?:\?([^#]*))?(?:#.*)?$/isu;
+const URI = /^otpauth:\/\/([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/isu;
+
+/** Some apps do not encode `#` in names, so it starts a fragment only if no parameter follows. */
+const FRAGMENT = /#[^#?&]*$/u;
 
 /** Steam's own scheme, as Bitwarden writes it. Group: the key. */
-const STEAM = /^steam:\/\/([^/?#]*)/iu;
+const STEAM = /^steam:\/\/([^?]*?)\/?(?:\?|$)/iu;
 
 /**
  * Throws an InputError that names the first invalid part: `scheme`, `migration` (an export of Google Authenticator, which can
@@ -34,12 +37,13 @@ export function parse(uri) {
  * @returns {Fields}
  */
 export function fieldsOf(uri) {
-  const text = clean(uri);
+  const text = clean(uri).replace(FRAGMENT, "");
   if (isMigration(text)) throw new InputError("migration");
   const steam = STEAM.exec(text);
   if (steam) return { type: "steam", issuer: "Steam", secret: decode(steam[1] ?? "") };
   const found = URI.exec(text);
-  if (!found) throw new InputError("scheme");
+  // The settings of a second link would be applied to the key of the first.
+  if (!found || /.otpauth:\/\//isu.test(text)) throw new InputError("scheme");
   const [, type = "", label = "", query = ""] = found;
   const params = parameters(query);
   const named = split(label);
@@ -49,8 +53,8 @@ export function fieldsOf(uri) {
 }
 
 /**
- * Returns the type of an entry. Apps mark Steam's codes by the type `steam`, by the encoder, or only by the issuer;
- * Steam itself does the last.
+ * Returns the type of an entry. Apps mark Steam's codes by the type `steam`, by the encoder, by a parameter `steam`,
+ * or only by the issuer.
  * @param {string} type
  * @param {string} issuer
  * @param {Map<string, string>} params
@@ -58,7 +62,7 @@ export function fieldsOf(uri) {
 function typeOf(type, issuer, params) {
   const encoder = params.get("encoder")?.toLowerCase();
   if (encoder) return encoder === "steam" ? "steam" : "unknown";
-  const isSteam = issuer.toLowerCase() === "steam" && ["", "5"].includes(params.get("digits") ?? "");
+  const isSteam = params.has("steam") || (issuer.toLowerCase() === "steam" && ["", "5"].includes(params.get("digits") ?? ""));
   return isSteam && type.toLowerCase() === "totp" ? "steam" : type || "none";
 }
 
@@ -79,7 +83,7 @@ export function isUri(text) {
 
 /**
  * Returns the first value of each parameter. Reads `+` as a space, as in forms, and `&amp;` as `&`, as in a page's
- * source.
+ * source. Returns none if a `?` in the label hides the name of the first.
  * @param {string} query
  * @returns {Map<string, string>}
  */
@@ -87,6 +91,7 @@ function parameters(query) {
   const found = new Map();
   for (const [name, value] of new URLSearchParams(`?${query.replace(/&amp;/giu, "&")}`)) {
     const key = name.trim().toLowerCase();
+    if (found.size === 0 && key.includes("?")) break;
     if (!found.has(key)) found.set(key, value.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, ""));
   }
   return found;

@@ -5,7 +5,8 @@
  */
 import { InputError } from "../flaw.js";
 import { hmac } from "../hmac.js";
-import { headOf, rowsOf } from "./csv.js";
+import { isUri } from "../otpauth.js";
+import { headOf, records, rowsOf } from "./csv.js";
 import { fromBase64, concat } from "./encodings.js";
 import { collect, fieldsOfKey, list } from "./outcome.js";
 import { argon2id, decryptedJson, openCbc, pbkdf2 } from "./password.js";
@@ -13,6 +14,9 @@ import { argon2id, decryptedJson, openCbc, pbkdf2 } from "./password.js";
 /** @typedef {import("./password.js").Unlock} Unlock */
 
 export const name = "Bitwarden";
+
+/** Bitwarden Authenticator for Android does not quote names, so each comma in one moves the link to a later column. */
+const AUTHENTICATOR_HEAD = "folder,favorite,type,name,login_uri,login_totp";
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ json, text }) {
@@ -26,10 +30,19 @@ export function recognises({ json, text }) {
  * @param {Unlock} [unlock]
  */
 export async function read({ json, text }, unlock) {
-  if (json === undefined) return readKeys(rowsOf(text).map((row) => [row.login_totp, row.name, row.login_username]));
+  if (json === undefined) return readKeys(itemsOfCsv(text));
   if (json.encrypted && !json.passwordProtected) throw new InputError("account-bound");
   const { items } = json.encrypted ? decryptedJson(await decrypt(json, unlock)) : json;
   return readKeys(list(items).map(({ name: service, login }) => [login?.totp, service, login?.username]));
+}
+
+/** @param {string} text */
+function itemsOfCsv(text) {
+  if (headOf(text).join() !== AUTHENTICATOR_HEAD) return rowsOf(text).map((row) => [row.login_totp, row.name, row.login_username]);
+  return records(text).slice(1).map(([, , , ...values]) => {
+    const key = Math.max(2, values.findIndex(isUri));
+    return [values[key], values.slice(0, key - 1).join()];
+  });
 }
 
 /** @param {unknown[][]} items key, service and account */

@@ -16,8 +16,8 @@ export function rowsOf(text) {
   return rows.map((row) => Object.fromEntries(row.slice(0, head.length).map((value, i) => [head[i] ?? "", value])));
 }
 
-/** @param {string} text */
-function records(text) {
+/** Returns the values of each line, including the header. @param {string} text */
+export function records(text) {
   /** @type {string[][]} */
   const found = [];
   /** @type {string[]} */

@@ -5,7 +5,9 @@
  */
 import { InputError } from "../flaw.js";
 import { fromBase64 } from "./encodings.js";
+import { jsonOf } from "./file.js";
 import * as links from "./links.js";
+import { unlessTrashed } from "./outcome.js";
 import { argon2id } from "./password.js";
 
 export const name = "Ente Auth";
@@ -18,7 +20,16 @@ export function recognises({ json, text }) {
 
 /** @param {import("./file.js").Content} file @param {import("./password.js").Unlock} [unlock] */
 export async function read({ json, text }, unlock) {
-  return links.read({ text: json === undefined ? text : await decrypt(json, unlock) });
+  return links.readWith(json === undefined ? text : await decrypt(json, unlock), adapt);
+}
+
+/**
+ * The app exports its trash too, and makes Steam's codes for that issuer whatever the link's other settings are.
+ * @param {import("../otp.js").Fields & { codedisplay?: string }} fields
+ */
+function adapt({ codedisplay = "", ...fields }) {
+  const type = String(fields.issuer).toLowerCase() === "steam" ? "steam" : fields.type;
+  return unlessTrashed(jsonOf(codedisplay)?.trashed === true, { ...fields, type });
 }
 
 /** @param {any} json @param {import("./password.js").Unlock | undefined} unlock */

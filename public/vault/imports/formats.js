@@ -9,14 +9,18 @@ import * as age from "./age.js";
 import * as andotp from "./andotp.js";
 import * as bitwarden from "./bitwarden.js";
 import * as ente from "./ente.js";
+import * as freeotp from "./freeotp.js";
 import * as freeotpPlus from "./freeotp-plus.js";
 import * as google from "./google.js";
 import * as keepassxc from "./keepassxc.js";
+import * as lastpass from "./lastpass.js";
 import * as links from "./links.js";
+import * as passwordManagers from "./password-managers.js";
 import * as proton from "./proton.js";
 import * as stratum from "./stratum.js";
 import * as twofas from "./twofas.js";
 import * as twofauth from "./twofauth.js";
+import { refuseUnsupported } from "./unsupported.js";
 
 /**
  * @typedef {import("./file.js").Content} Content
@@ -38,20 +42,24 @@ const FORMATS = [
   aegis,
   twofas,
   bitwarden,
+  freeotp,
   freeotpPlus,
+  lastpass,
   proton,
   ente,
   twofauth,
   stratum,
   keepassxc,
+  ...passwordManagers.formats,
   google,
   age,
   links,
   andotp,
 ];
 
-/** Throws InputError `unknown`. @param {Content} file @returns {Format} */
+/** Throws InputError `unknown`, or one of `refuseUnsupported`. @param {Content} file @returns {Format} */
 export function formatOf(file) {
+  refuseUnsupported(file);
   const format = FORMATS.find(({ recognises }) => recognises(file));
   if (!format) throw new InputError("unknown");
   return format;

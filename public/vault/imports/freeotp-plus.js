@@ -21,17 +21,18 @@ export async function read({ json }, unlock) {
 }
 
 /**
- * The app stores the last counter that was used, and the signed bytes of the secret. Some names differ in an encrypted
- * export.
+ * Reads a token of this app or of FreeOTP, from which it was forked. It has the last counter that was used, and the
+ * signed bytes of the secret. Some names differ in an encrypted export.
  * @param {any} token
+ * @returns {import("../otp.js").Fields}
  */
-function fieldsOf({ secret, ...token }) {
+export function fieldsOf({ secret, ...token }) {
   const issuer = token.issuerExt || token.issuerInt || token.issuer;
   return {
     // The app makes Steam's codes for this issuer.
     type: issuer === "Steam" ? "steam" : token.type || token.tokenType,
-    issuer,
-    account: token.label,
+    issuer: token.issuerAlt || issuer,
+    account: token.labelAlt || token.label,
     secret: Array.isArray(secret) ? base32.encode(Uint8Array.from(secret)) : secret,
     algorithm: token.algo || token.algorithm,
     digits: token.digits,

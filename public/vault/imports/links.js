@@ -25,8 +25,18 @@ export function recognises({ text }) {
   return LINK.test(text);
 }
 
-/** @param {{ text: string }} file @returns {import("./outcome.js").Outcome} */
+/** @param {{ text: string }} file */
 export function read({ text }) {
+  return readWith(text, (fields) => fields);
+}
+
+/**
+ * @param {string} text
+ * @param {(fields: Fields) => import("./outcome.js").Candidate} adapt applies an app's own rules; gets all parameters
+ * of a link, with names in lower case
+ * @returns {import("./outcome.js").Outcome}
+ */
+export function readWith(text, adapt) {
   /** @type {Item[]} */
   const items = [];
   /** @type {Part[]} */
@@ -42,7 +52,7 @@ export function read({ text }) {
       items.push(...found.entries.map((fields) => ({ place, fields })));
     }
   }
-  return { ...collect(items, unwrap, ({ place }) => place), parts: incomplete(parts) };
+  return { ...collect(items, (item) => adapt(unwrap(item)), ({ place }) => place), parts: incomplete(parts) };
 }
 
 /** @param {Item} item */

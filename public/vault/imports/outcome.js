@@ -6,6 +6,7 @@ import { fieldsOf, isUri } from "../otpauth.js";
 
 /**
  * @typedef {import("../otp.js").Fields} Fields
+ * @typedef {Fields & { error?: InputError }} Candidate `error`: why the entry is left out even if its fields are valid
  * @typedef {import("../otp.js").Otp} Otp
  * @typedef {{ name: string, place: number, code: string }} Refusal `name`: may be empty; `place`: the number of the
  * entry or line, from 1; `code`: an InputError's
@@ -23,7 +24,7 @@ const MAX_NAME = 80;
  * Validates each entry on its own. Throws InputError `too-many`.
  * @template T
  * @param {T[]} items
- * @param {(item: T) => Fields} toFields may throw an InputError
+ * @param {(item: T) => Candidate} toFields may throw an InputError
  * @param {(item: T, index: number) => number} [placeOf]
  * @returns {Outcome}
  */
@@ -35,7 +36,9 @@ export function collect(items, toFields, placeOf = (_, index) => index + 1) {
     /** @type {Fields} */
     let fields = {};
     try {
-      fields = withoutObjects(toFields(item));
+      const candidate = toFields(item);
+      fields = withoutObjects(candidate);
+      if (candidate.error instanceof InputError) throw candidate.error;
       outcome.otps.push(check(fields));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -56,6 +59,17 @@ export function collect(items, toFields, placeOf = (_, index) => index + 1) {
 export function fieldsOfKey(key, issuer, account) {
   const fields = isUri(String(key)) ? fieldsOf(String(key)) : { secret: key };
   return { ...fields, issuer: issuer || fields.issuer, account: account || fields.account };
+}
+
+/**
+ * Leaves out an entry that its owner deleted or archived. Its key was often replaced by that of another entry with the
+ * same name.
+ * @param {boolean} isTrashed
+ * @param {Fields} fields
+ * @returns {Candidate}
+ */
+export function unlessTrashed(isTrashed, fields) {
+  return isTrashed ? { ...fields, error: new InputError("trashed") } : fields;
 }
 
 /**

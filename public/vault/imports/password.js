@@ -31,7 +31,7 @@ const YIELD_MS = 50;
 /**
  * @param {Unlock | undefined} unlock
  * @param {Bytes} salt
- * @param {"SHA-1" | "SHA-256"} hash
+ * @param {"SHA-1" | "SHA-256" | "SHA-512"} hash
  * @param {number} iterations
  * @returns {Promise<Bytes>} 32 bytes
  */

@@ -37,12 +37,13 @@ export async function read({ json }, unlock) {
 }
 
 /**
- * Unlike other apps, this one writes Steam's keys in base64.
+ * The app reads and writes a Steam key as base32 if it is base32 in upper case, and otherwise as base64.
  * @param {string} uri
  * @returns {import("../otp.js").Fields}
  */
 function fieldsOfSteam(uri) {
-  return { type: "steam", issuer: "Steam", secret: base32.encode(fromBase64(uri.slice("steam://".length))) };
+  const key = uri.slice("steam://".length);
+  return { type: "steam", issuer: "Steam", secret: /^[A-Z2-7]*$/u.test(key) ? key : base32.encode(fromBase64(key)) };
 }
 
 /** @param {any} json @param {Unlock | undefined} unlock */

@@ -23,6 +23,7 @@ export async function read({ json }, unlock) {
     ...otp,
     type: otp?.tokenType,
     issuer: service || otp?.issuer,
+    account: otp?.account ?? otp?.label,
     secret,
   }));
 }

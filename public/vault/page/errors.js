@@ -11,7 +11,7 @@ export const messageKey = (code) => ALIASES[code] ?? code;
 
 /** @param {unknown} error */
 export function showError(error) {
-  if (error instanceof InputError) return notify(messageKey(error.code));
+  if (error instanceof InputError) return notify(messageKey(error.code), error.slots);
   if (error instanceof Conflict) return notify("conflict");
   if (error instanceof ApiError) return notify(error.kind === "refused" ? "failed" : error.kind, { span: span(error.wait ?? 60) });
   notify("failed");

@@ -96,7 +96,7 @@ pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
 pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
     let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
     let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
-    let digits = Vec::from(["6", "7", "8"].map(|count| (count, count.to_owned())));
+    let digits = Vec::from(["6", "7", "8", "9", "10"].map(|count| (count, count.to_owned())));
     view! {
         <div data-not-old="">
             <Disclosure summary=t!("vault-settings")>
@@ -110,7 +110,7 @@ pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
                         <Select id=format!("{id_prefix}-digits") label=t!("vault-digits") options=digits />
                     </div>
                     <div data-of-type="totp">
-                        <Field id=format!("{id_prefix}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=3 />
+                        <Field id=format!("{id_prefix}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=5 />
                     </div>
                     <div data-of-type="hotp" hidden=true>
                         <Field id=format!("{id_prefix}-counter") label=t!("vault-counter") errors="setting" inputmode="numeric" maxlength=16 />

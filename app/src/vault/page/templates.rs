@@ -76,6 +76,8 @@ fn CopyIcon() -> impl IntoView {
 #[component]
 pub fn NoteTemplates() -> impl IntoView {
     let notes = script_notes()
+        .into_iter()
+        .chain(import_notes())
         .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
         .collect_view();
     let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(action, label)| {
@@ -93,7 +95,7 @@ pub fn NoteTemplates() -> impl IntoView {
 }
 
 /// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
-fn script_notes() -> [(&'static str, NoteKind, Message); 65] {
+fn script_notes() -> [(&'static str, NoteKind, Message); 45] {
     use NoteKind::{Done, Info, Refused, Wait};
     [
         ("unsupported", Refused, message!("vault-note-unsupported")),
@@ -141,30 +143,6 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 65] {
         ("too-long", Refused, message!("vault-note-too-long")),
         ("migration", Refused, message!("vault-note-migration")),
         ("old", Refused, message!("vault-note-not-for-open2fa")),
-        ("no-lines", Refused, message!("vault-note-no-lines")),
-        ("read", Done, message!("vault-note-read")),
-        ("no-code", Refused, message!("vault-note-no-code")),
-        ("other-code", Refused, message!("vault-note-other-code")),
-        ("no-camera", Refused, message!("vault-note-no-camera")),
-        ("heic", Refused, message!("vault-note-heic")),
-        ("pdf", Refused, message!("vault-note-pdf")),
-        ("too-large", Refused, message!("vault-note-too-large")),
-        ("several-files", Refused, message!("vault-note-several-files")),
-        ("unknown", Refused, message!("vault-note-unknown-file")),
-        ("damaged", Refused, message!("vault-note-damaged")),
-        ("too-many", Refused, message!("vault-note-too-many")),
-        ("locked", Info, Message::new(t!("vault-note-locked", app = "{app}"), t!("vault-note-locked", "text"))),
-        ("decrypting", Info, message!("vault-note-decrypting")),
-        ("password", Refused, message!("vault-note-wrong-password")),
-        ("costly", Refused, message!("vault-note-too-costly")),
-        ("account-bound", Refused, message!("vault-note-account-bound")),
-        (
-            "parts",
-            Wait,
-            Message::new(t!("vault-note-parts", read = "{read}", all = "{all}"), t!("vault-note-parts", "text")),
-        ),
-        ("some-refused", Wait, message!("vault-note-some-refused")),
-        ("all-refused", Refused, message!("vault-note-all-refused")),
         ("short-password", Refused, message!("vault-note-short-password")),
         ("encrypting", Info, message!("vault-note-encrypting")),
         ("encrypted", Done, message!("vault-note-encrypted")),
@@ -184,5 +162,53 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 65] {
         ("full", Refused, message!("vault-note-full")),
         ("down", Refused, message!("vault-note-unavailable")),
         ("failed", Refused, message!("vault-note-failed")),
+    ]
+}
+
+/// Returns the status messages for reading files, pictures and links, like [`script_notes`].
+fn import_notes() -> [(&'static str, NoteKind, Message); 25] {
+    use NoteKind::{Done, Info, Refused, Wait};
+    [
+        ("no-lines", Refused, message!("vault-note-no-lines")),
+        ("read", Done, message!("vault-note-read")),
+        ("no-code", Refused, message!("vault-note-no-code")),
+        ("other-code", Refused, message!("vault-note-other-code")),
+        ("no-camera", Refused, message!("vault-note-no-camera")),
+        ("heic", Refused, message!("vault-note-heic")),
+        ("pdf", Refused, message!("vault-note-pdf")),
+        ("too-large", Refused, message!("vault-note-too-large")),
+        ("several-files", Refused, message!("vault-note-several-files")),
+        ("unknown", Refused, message!("vault-note-unknown-file")),
+        (
+            "use-csv",
+            Refused,
+            Message::new(t!("vault-note-use-csv", name = "{name}"), t!("vault-note-use-csv", "text", name = "{name}")),
+        ),
+        (
+            "use-export",
+            Refused,
+            Message::new(t!("vault-note-use-export", name = "{name}"), t!("vault-note-use-export", "text")),
+        ),
+        (
+            "decrypt-first",
+            Refused,
+            Message::new(t!("vault-note-decrypt-first", name = "{name}"), t!("vault-note-decrypt-first", "text")),
+        ),
+        ("unpack", Refused, message!("vault-note-unpack")),
+        ("trashed", Info, message!("vault-note-trashed")),
+        ("damaged", Refused, message!("vault-note-damaged")),
+        ("too-many", Refused, message!("vault-note-too-many")),
+        ("locked", Info, Message::new(t!("vault-note-locked", app = "{app}"), t!("vault-note-locked", "text"))),
+        ("decrypting", Info, message!("vault-note-decrypting")),
+        ("password", Refused, message!("vault-note-wrong-password")),
+        ("costly", Refused, message!("vault-note-too-costly")),
+        ("account-bound", Refused, message!("vault-note-account-bound")),
+        (
+            "parts",
+            Wait,
+            Message::new(t!("vault-note-parts", read = "{read}", all = "{all}"), t!("vault-note-parts", "text")),
+        ),
+        ("some-refused", Wait, message!("vault-note-some-refused")),
+        ("all-refused", Refused, message!("vault-note-all-refused")),
     ]
 }

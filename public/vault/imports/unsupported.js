@@ -1,0 +1,26 @@
+// @ts-check
+/** Formats that are recognised but not read, so that the page can say how to get a file that can be imported. */
+import { InputError } from "../flaw.js";
+import { startOf } from "./file.js";
+
+/**
+ * The name for the page, the code of the advice, and a pattern for the start of the file. The first match counts. A ZIP
+ * archive has the name of its first file at byte 30.
+ * @type {[name: string, code: string, start: RegExp][]}
+ */
+const UNSUPPORTED = [
+  ["1Password", "use-csv", /^PK\x03\x04.{26}export\.(?:attributes|data)/su],
+  ["Proton Pass", "use-csv", /^PK\x03\x04.{26}Proton Pass\/|^\{[^[]*"vaults":\s*\{/su],
+  ["KeePassXC", "use-csv", /^\x03\xd9\xa2\x9a|^<\?xml[^>]*>\s*<KeePassFile>/u],
+  ["ZIP", "unpack", /^PK\x03\x04/u],
+  ["OpenPGP", "decrypt-first", /^-----BEGIN PGP MESSAGE-----/u],
+  ["age", "decrypt-first", /^age-encryption\.org\/v1\n-> (?!scrypt )/u],
+  ["HTML", "use-export", /^\s*<(?:!doctype html|html)/iu],
+  ["SQLite", "use-export", /^SQLite format 3\0/u],
+];
+
+/** Throws InputError `use-csv`, `unpack`, `decrypt-first` or `use-export`. @param {import("./file.js").Content} file */
+export function refuseUnsupported({ bytes }) {
+  const start = startOf(bytes);
+  for (const [name, code, pattern] of UNSUPPORTED) if (pattern.test(start)) throw new InputError(code, null, { name });
+}
