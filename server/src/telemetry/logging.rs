@@ -21,7 +21,7 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(1);
 const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Prefixes of crates that log commands, cookies or frames at `debug` and `trace`.
-const VERBOSE_CRATES: [&str; 6] = ["fred", "h2", "hyper", "rustls", "server_fn", "tower_sessions"];
+const VERBOSE_CRATES: [&str; 5] = ["h2", "hyper", "rustls", "server_fn", "tower_sessions"];
 
 /// A handle to the global subscriber.
 #[derive(Clone, Debug)]
@@ -118,6 +118,10 @@ fn may_be_logged(line: &Metadata<'_>) -> bool {
     if line.is_span() {
         return line.target().starts_with("postern");
     }
+    // fred logs commands, and errors in `Debug` syntax. The store reports those errors in its own words.
+    if line.target().starts_with("fred") {
+        return false;
+    }
     *line.level() <= Level::INFO || !VERBOSE_CRATES.iter().any(|name| line.target().starts_with(name))
 }
 
@@ -162,7 +166,8 @@ mod tests {
         tracing::subscriber::with_default(Registry::default().with(filter).with(lines), || {
             tracing::trace!(target: "fred::protocol", "SET the secret");
             tracing::debug!(target: "tower_sessions_core", "the cookie");
-            tracing::warn!(target: "fred::router", "connection lost");
+            tracing::warn!(target: "fred::router", "Broadcasting error");
+            tracing::warn!(target: "h2::proto", "connection lost");
             tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
         });
         String::from_utf8(buffer.0.lock().expect("not poisoned").clone()).expect("UTF-8")
@@ -172,7 +177,7 @@ mod tests {
     fn debug_lines_of_verbose_crates_are_never_logged() {
         let lines = capture_logs(LogFormat::Json, false);
         assert!(lines.contains("connection lost") && lines.contains("ready"), "{lines}");
-        assert!(!lines.contains("secret") && !lines.contains("cookie"), "{lines}");
+        assert!(!lines.contains("secret") && !lines.contains("cookie") && !lines.contains("fred"), "{lines}");
     }
 
     #[test]
