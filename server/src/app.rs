@@ -153,7 +153,7 @@ impl App {
         let (clock, emails) = (Arc::clone(&platform.clock), services.emails.clone());
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
         let health = Health {
-            store: Arc::new(StoreHealth::new(services.maintenance.clone())),
+            store: Arc::new(StoreHealth::new(services.maintenance.clone()).with_shards_of(store.clone())),
             mail: queue.health(),
             draining: CancellationToken::new(),
         };

@@ -21,6 +21,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::mail::MailHealth;
+use crate::store::OpenStore;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -37,13 +38,27 @@ pub struct Health {
 /// Coalesces readiness checks: requests that arrive during a check share the result of the next one.
 pub struct StoreHealth {
     maintenance: Maintenance,
+    store: Option<OpenStore>,
     checks_started: AtomicU64,
     last: Mutex<(u64, Result<(), NotReady>)>,
 }
 
 impl StoreHealth {
     pub fn new(maintenance: Maintenance) -> Self {
-        Self { maintenance, checks_started: AtomicU64::new(0), last: Mutex::new((0, Ok(()))) }
+        Self { maintenance, store: None, checks_started: AtomicU64::new(0), last: Mutex::new((0, Ok(()))) }
+    }
+
+    /// Makes readiness depend on every shard of `store`, not only on the one with the portal's own records.
+    pub(crate) fn with_shards_of(self, store: OpenStore) -> Self {
+        Self { store: Some(store), ..self }
+    }
+
+    async fn probe(&self) -> Result<(), NotReady> {
+        self.maintenance.check_readiness().await?;
+        if let Some(store) = &self.store {
+            store.probe_shards().await?;
+        }
+        Ok(())
     }
 
     /// Checks whether the store can serve requests now.
@@ -54,7 +69,7 @@ impl StoreHealth {
             return last.1.clone();
         }
         let number = self.checks_started.fetch_add(1, Ordering::SeqCst) + 1;
-        let result = self.maintenance.check_readiness().await;
+        let result = self.probe().await;
         if last.1 != result {
             match &result {
                 Ok(()) => tracing::info!("the store is ready again"),

@@ -54,6 +54,7 @@ pub async fn store(config: &Config) -> Result<String> {
     }
     let open_store = store::open(config).await?;
     open_store.store().ping().await?;
+    open_store.probe_shards().await?;
     let master_keys = config.existing_master_keys()?.unwrap_or_default();
     let now = SystemClock.now();
     let expected = store::read_marker(&config.data_dir)?;

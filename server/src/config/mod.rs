@@ -10,6 +10,7 @@ mod mail;
 mod master_keys;
 mod origin;
 mod parse;
+mod redis;
 mod schema;
 mod session;
 mod sources;
@@ -39,6 +40,8 @@ pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 pub use master_keys::{MasterKeyError, MasterKeys};
 pub use origin::PublicOrigin;
 pub(crate) use parse::log_filter;
+pub use redis::RedisSettings;
+pub(crate) use redis::without_tls;
 pub use schema::{Secrecy, Setting};
 pub use sources::ConfigSources;
 pub(crate) use sources::{DEFAULT_FILE, FILE_VARIABLE};
@@ -73,8 +76,8 @@ settings! {
             .validate(master_keys::validate),
         /// `redis://`, `rediss://`, `redis-sentinel://` or `redis-cluster://` URL. If unset, the embedded store is
         /// used.
-        pub redis_url: Option<Secret<String>> = optional("redis.url", parse::redis_url).confidential(Secrecy::Sensitive),
-        pub redis: RedisSettings = RedisSettings::section(),
+        pub redis_url: Option<Secret<String>> = optional("redis.url", redis::parse_url).confidential(Secrecy::Sensitive),
+        pub redis: RedisSettings = redis::section(),
         pub mail: Mail = mail::section(),
         pub tls: Option<TlsSettings> = tls::section(),
         /// IP addresses or CIDR ranges of reverse proxies whose `X-Forwarded-For` is trusted.
@@ -153,26 +156,6 @@ settings! {
         ),
         raw: RawValues = computed(|reader| reader.values.clone()),
         ignored_variables: Vec<String> = computed(|reader| reader.ignored_variables.clone()),
-    }
-}
-
-settings! {
-    #[derive(Clone, Debug)]
-    pub struct RedisSettings {
-        /// Key prefix, for running several portals on one Redis. Session keys have no prefix.
-        pub prefix: String = setting("redis.prefix", "postern:", parse::redis_prefix),
-        /// How long to wait for Redis at startup: 0s to 1h.
-        pub start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
-        /// Number of replicas that must acknowledge a write, so that a failover cannot lose it: 0 to 10. The request
-        /// fails if fewer do so within a second.
-        pub wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
-    }
-}
-
-impl Default for RedisSettings {
-    /// Returns the default settings, but without waiting for Redis.
-    fn default() -> Self {
-        Self { start_wait: Duration::ZERO, ..Self::section().default_value() }
     }
 }
 
@@ -323,6 +306,7 @@ impl Config {
         configured
             .chain(matches!(self.master_keys, MasterKeys::Generated).then(|| self.master_key_path()))
             .chain(self.certificate_files().map(|files| files.key.clone()))
+            .chain(self.redis.key_file.clone())
             // systemd protects credentials with an ACL, which shows up in the group bits.
             .filter(|path| !path.starts_with("/run/credentials"))
             .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))

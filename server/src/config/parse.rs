@@ -7,7 +7,6 @@ use std::path::PathBuf;
 use std::str::FromStr;
 use std::time::Duration;
 
-use fred::error::ErrorKind;
 use fred::rustls_native_certs::load_native_certs;
 use ipnet::IpNet;
 use postern_core::model::Secret;
@@ -83,29 +82,6 @@ pub(super) fn file(text: &str) -> ParseResult<PathBuf> {
 pub(super) fn directory(text: &str) -> ParseResult<PathBuf> {
     let path = PathBuf::from(text);
     if path.exists() && !path.is_dir() { Err(expected("a directory", text)) } else { Ok(path) }
-}
-
-pub(super) fn redis_url(text: &str) -> ParseResult<Secret<String>> {
-    let (scheme, _) = text.split_once("://").unwrap_or_default();
-    let topology = scheme.strip_prefix("rediss").or_else(|| scheme.strip_prefix("redis"));
-    match fred::types::config::Config::from_url(text) {
-        Err(error) if *error.kind() == ErrorKind::Tls => Err(NO_SYSTEM_ROOTS.to_owned()),
-        Ok(_) if scheme.starts_with("rediss") && !has_system_roots() => Err(NO_SYSTEM_ROOTS.to_owned()),
-        Ok(_) if matches!(topology, Some("" | "-sentinel" | "-cluster")) => Ok(Secret::new(text.to_owned())),
-        // The library's error may quote the password.
-        _ => Err("expected redis://host:6379, redis-cluster://host:6379 or \
-                  redis-sentinel://host:26379?sentinelServiceName=mymaster, with rediss for TLS"
-            .to_owned()),
-    }
-}
-
-/// Braces are rejected because they would change the hash slots of keys in a cluster.
-pub(super) fn redis_prefix(text: &str) -> ParseResult<String> {
-    let has_valid_chars = text.bytes().all(|byte| byte.is_ascii_graphic() && !b"{}".contains(&byte));
-    if !has_valid_chars || text.len() > 64 || !text.ends_with(':') {
-        return Err(expected("up to 64 ASCII characters without braces, ending in a colon", text));
-    }
-    Ok(text.to_owned())
 }
 
 pub(super) fn has_system_roots() -> bool {

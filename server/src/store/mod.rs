@@ -2,19 +2,16 @@
 
 mod embedded;
 mod error;
-mod fail_over;
 mod instances;
 mod marker;
 mod open_store;
 mod redis;
-pub mod sessions;
 mod timed;
 
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore};
 pub(crate) use self::embedded::{JoinOnDrop, install_panic_hook};
 pub use self::error::OpenError;
-pub use self::fail_over::FailOverStore;
 pub(crate) use self::instances::{InstanceLease, check_no_instances};
 pub(crate) use self::marker::{marker_path, read_marker, write_marker};
 pub(crate) use self::open_store::{OpenStore, chown_files, exists, is_shared, open, open_with_retry};
-pub use self::redis::RedisStore;
+pub use self::redis::{RedisSessions, RedisStore};

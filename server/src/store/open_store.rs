@@ -12,10 +12,8 @@ use postern_core::port::{Clock, Store, StoreError};
 
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
-use super::fail_over::FailOverStore;
 use super::marker::marker_path;
-use super::redis::RedisStore;
-use super::sessions::RedisSessions;
+use super::redis::{RedisSessions, RedisStore};
 use super::timed::{TimedSessions, TimedStore};
 use crate::config::{Config, RedisSettings};
 
@@ -50,9 +48,13 @@ pub async fn open(config: &Config) -> Result<OpenStore, OpenError> {
     open_with(config, RedisSettings { start_wait: Duration::ZERO, ..config.redis.clone() }).await
 }
 
-/// Opens the configured store, waiting up to `redis.start_wait` for Redis.
+/// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
 pub async fn open_with_retry(config: &Config) -> Result<OpenStore, OpenError> {
-    open_with(config, config.redis.clone()).await
+    let store = open_with(config, config.redis.clone()).await?;
+    if let Adapter::Redis(redis) = &store.adapter {
+        redis.check_setup().await?;
+    }
+    Ok(store)
 }
 
 async fn open_with(config: &Config, redis: RedisSettings) -> Result<OpenStore, OpenError> {
@@ -61,7 +63,7 @@ async fn open_with(config: &Config, redis: RedisSettings) -> Result<OpenStore, O
         return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
     };
     let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-    Ok(OpenStore { store: Arc::new(FailOverStore::new(redis.clone())), adapter: Adapter::Redis(redis) })
+    Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
 }
 
 /// Whether several processes can use the store at the same time.
@@ -108,6 +110,14 @@ impl OpenStore {
             Adapter::Redis(_) => (true, None),
         };
         StoreStatus { is_shared, version, is_up }
+    }
+
+    /// Checks that every shard of Redis can store records and sessions. Does nothing for the embedded store.
+    pub async fn probe_shards(&self) -> Result<(), StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(()),
+            Adapter::Redis(redis) => redis.probe().await,
+        }
     }
 
     /// Returns configuration advice for `postern doctor`. There is none for the embedded store.

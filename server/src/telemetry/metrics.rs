@@ -34,7 +34,6 @@ declare_metrics! {
         EMAILS = "postern_emails_total", "Email delivery attempts, by result";
         DROPPED_LOG_LINES = "postern_log_lines_dropped_total", "Log lines dropped because the output was blocked";
         STORE_ERRORS = "postern_store_errors_total", "Failed store operations";
-        LOST_WRITES = "postern_store_lost_writes_total", "Acknowledged writes lost in a failover and replayed";
         CORRUPT_VALUES = "postern_store_corrupt_values_total", "Unreadable values that were quarantined, by kind";
         JOBS_REJECTED = "postern_worker_jobs_rejected_total", "CPU-intensive jobs rejected by the worker pool";
     }

@@ -48,6 +48,11 @@ impl RedisServer {
         Self::start_with(&["--replicaof", "127.0.0.1", &port])
     }
 
+    /// Starts a server with this configuration file.
+    pub fn start_from(file: &Path) -> Self {
+        Self::start_with_config(Some(file), &[])
+    }
+
     /// Starts a sentinel with this configuration file.
     pub fn start_sentinel(file: &Path) -> Self {
         Self::start_with_config(Some(file), &["--sentinel"])
@@ -74,39 +79,40 @@ impl RedisServer {
         nodes
     }
 
-    /// Starts a six-node cluster with a 3 s node timeout. Returns `[primary, replica, primary, replica, ..]`.
+    /// Starts a cluster with a 3 s node timeout. Returns three primaries, a replica of each, and a second replica of
+    /// the first.
     pub fn start_replicated_cluster() -> Vec<Self> {
-        let mut nodes = Vec::new();
-        for (number, (first, last)) in SLOT_RANGES.into_iter().enumerate() {
-            for _ in 0..2 {
-                let (node, bus_port) = Self::start_empty_node();
-                assert_eq!(node.cli(&["cluster", "set-config-epoch", &(nodes.len() + 1).to_string()]), "OK");
-                nodes.push((node, bus_port));
-            }
-            assert_eq!(nodes[number * 2].0.cli(&["cluster", "addslotsrange", first, last]), "OK");
+        let nodes: Vec<_> = (0..7).map(|_| Self::start_empty_node()).collect();
+        for (number, (node, _)) in nodes.iter().enumerate() {
+            assert_eq!(node.cli(&["cluster", "set-config-epoch", &(number + 1).to_string()]), "OK");
+        }
+        for ((node, _), (first, last)) in nodes.iter().zip(SLOT_RANGES) {
+            assert_eq!(node.cli(&["cluster", "addslotsrange", first, last]), "OK");
         }
         for (node, bus_port) in &nodes[1..] {
             assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus_port]), "OK");
         }
         let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
         for node in &nodes {
-            node.await_info("cluster", "cluster_known_nodes:6");
+            node.await_info("cluster", "cluster_known_nodes:7");
         }
-        for pair in nodes.chunks(2) {
-            let primary = pair[0].cli(&["cluster", "myid"]);
-            block_until(|| pair[1].cli(&["cluster", "replicate", &primary]) == "OK");
+        let (primaries, replicas) = nodes.split_at(3);
+        for (replica, primary) in replicas.iter().zip(primaries.iter().cycle()) {
+            let primary = primary.cli(&["cluster", "myid"]);
+            block_until(|| replica.cli(&["cluster", "replicate", &primary]) == "OK");
         }
-        for pair in nodes.chunks(2) {
-            pair[1].await_info("replication", "master_link_status:up");
+        for replica in replicas {
+            replica.await_info("replication", "master_link_status:up");
         }
         for node in &nodes {
             node.wait_for_cluster_size(3);
-            block_until(|| node.cli(&["cluster", "nodes"]).matches("slave").count() == 3);
+            block_until(|| node.cli(&["cluster", "nodes"]).matches("slave").count() == replicas.len());
         }
         nodes
     }
 
-    fn await_info(&self, section: &str, marker: &str) {
+    /// Waits until a section of `INFO`, or `CLUSTER INFO`, contains `marker`.
+    pub fn await_info(&self, section: &str, marker: &str) {
         let info = || if section == "cluster" { self.cli(&["cluster", "info"]) } else { self.cli(&["info", section]) };
         block_until(|| info().contains(marker));
     }

@@ -1,11 +1,13 @@
-//! A Redis Sentinel deployment: a primary, its replicas and the sentinel processes.
+//! The high-availability setup of `deploy/redis`: a primary, two replicas and three sentinels.
 
 use tempfile::TempDir;
 
 use crate::redis::RedisServer;
 use crate::wait::block_until;
 
-const SERVICE: &str = "mymaster";
+const REDIS_CONF: &str = include_str!("../../../deploy/redis/redis.conf");
+const SENTINEL_CONF: &str = include_str!("../../../deploy/redis/sentinel.conf");
+const SERVICE: &str = "postern";
 
 pub struct Replication {
     /// The initial primary, followed by its replicas.
@@ -16,38 +18,32 @@ pub struct Replication {
 
 impl Replication {
     /// Starts all servers and waits until the sentinels have discovered the replicas and each other.
-    pub fn start(replicas: usize, sentinels: usize) -> Self {
-        let mut servers = vec![RedisServer::start()];
-        for _ in 0..replicas {
-            servers.push(RedisServer::start_replica_of(&servers[0]));
-        }
+    pub fn start() -> Self {
         let files = tempfile::tempdir().expect("a directory");
-        let quorum = sentinels / 2 + 1;
-        let started = (0..sentinels).map(|number| {
-            let file = files.path().join(format!("sentinel-{number}.conf"));
-            let text = format!(
-                "sentinel monitor {SERVICE} 127.0.0.1 {} {quorum}\n\
-                 sentinel down-after-milliseconds {SERVICE} 1000\n\
-                 sentinel failover-timeout {SERVICE} 6000\n",
-                servers[0].port()
-            );
+        // Each server gets a copy, because it rewrites its file.
+        let copy = |name: &str, text: &str| {
+            let file = files.path().join(name);
             std::fs::write(&file, text).expect("a file");
-            RedisServer::start_sentinel(&file)
-        });
-        let sentinels: Vec<_> = started.collect();
-        let replication = Self { servers, sentinels, _files: files };
-        for sentinel in &replication.sentinels {
-            let expected = [("num-slaves", replicas), ("num-other-sentinels", replication.sentinels.len() - 1)];
-            block_until(|| {
-                expected.iter().all(|(name, number)| primary_field(sentinel, name) == Some(number.to_string()))
-            });
+            file
+        };
+        let redis_conf = REDIS_CONF.replace("dir /var/lib/redis", "");
+        let mut servers = vec![RedisServer::start_from(&copy("primary.conf", &redis_conf))];
+        let primary = format!("127.0.0.1 {}", servers[0].port());
+        let replica_conf = redis_conf.replace("# replicaof 192.0.2.1 6379", &format!("replicaof {primary}"));
+        for name in ["replica-1.conf", "replica-2.conf"] {
+            let replica = RedisServer::start_from(&copy(name, &replica_conf));
+            replica.await_info("replication", "master_link_status:up");
+            servers.push(replica);
         }
-        block_until(|| {
-            replication.servers[1..]
-                .iter()
-                .all(|replica| replica.cli(&["info", "replication"]).contains("master_link_status:up"))
-        });
-        replication
+        let sentinel_conf = SENTINEL_CONF.replace("192.0.2.1 6379", &primary);
+        let start = |number| RedisServer::start_sentinel(&copy(&format!("sentinel-{number}.conf"), &sentinel_conf));
+        let sentinels: Vec<_> = (0..3).map(start).collect();
+        for sentinel in &sentinels {
+            for name in ["num-slaves", "num-other-sentinels"] {
+                block_until(|| primary_field(sentinel, name).as_deref() == Some("2"));
+            }
+        }
+        Self { servers, sentinels, _files: files }
     }
 
     /// Returns a URL that names only the first sentinel. The client must discover the others.
@@ -55,23 +51,32 @@ impl Replication {
         format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName={SERVICE}", self.sentinels[0].port())
     }
 
-    /// Starts a planned fail-over. Returns before it is complete.
-    pub fn fail_over(&self) {
-        block_until(|| self.sentinels[0].cli(&["sentinel", "failover", SERVICE]) == "OK");
+    /// Kills a server and the sentinel next to it.
+    pub fn kill_machine(&mut self, number: usize) {
+        self.servers[number].stop();
+        self.sentinels[number].stop();
     }
 
-    /// Waits until every sentinel reports a primary other than the first server.
-    pub fn await_another_primary(&self) {
+    /// Breaks the link of a replica to the primary. Clients and sentinels still reach both.
+    pub fn cut_off(&self, replica: usize) {
+        assert_eq!(self.servers[replica].cli(&["config", "set", "masterauth", "wrong"]), "OK");
+        self.servers[replica].cli(&["client", "kill", "type", "master"]);
+    }
+
+    /// Lets the replicas reach a primary again.
+    pub fn restore_links(&self) {
+        for replica in &self.servers[1..] {
+            assert_eq!(replica.cli(&["config", "set", "masterauth", ""]), "OK");
+        }
+    }
+
+    /// Runs a planned fail-over, and waits until every sentinel reports a primary other than the first server.
+    pub fn fail_over(&self) {
+        block_until(|| self.sentinels[0].cli(&["sentinel", "failover", SERVICE]) == "OK");
         let first = self.servers[0].port().to_string();
         block_until(|| {
             self.sentinels.iter().all(|sentinel| primary_field(sentinel, "port").is_some_and(|port| port != first))
         });
-    }
-
-    /// Returns the server that the first sentinel reports as primary.
-    pub fn primary(&self) -> &RedisServer {
-        let port = primary_field(&self.sentinels[0], "port").expect("a port");
-        self.servers.iter().find(|server| server.port().to_string() == port).expect("a known server")
     }
 }
 

@@ -4,5 +4,6 @@ mod cluster;
 mod crash;
 mod flood;
 mod interop;
+mod resharding;
 mod sentinel;
 mod vault_cluster;

@@ -1,229 +1,264 @@
-//! Redis Sentinel failover: the store reconnects to the new primary, and used codes cannot be replayed.
+//! The high-availability setup of `deploy/redis`, with two Postern processes under load: after each fault, codes are
+//! verified again, no acknowledged write is lost and no code is accepted twice.
 
-use std::collections::BTreeSet;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 
-use postern::config::RedisSettings;
-use postern::store::{FailOverStore, RedisStore};
-use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, LoadedRecord, Store, Write, WriteOutcome};
-use testkit::redis::RedisServer;
+use futures::future::join_all;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
+use testkit::process::{MASTER_KEY, Process};
 use testkit::sentinel::Replication;
+use testkit::wait::{block_until, until};
+use tokio::task::JoinSet;
 
-pub const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
-const WORKERS: usize = 4;
-const CODE_COUNT: usize = 2_000;
-/// The number of codes accepted before the disruption starts.
-const WARM_UP_CODES: usize = 100;
+const ORIGIN: &str = "http://localhost:3000";
+/// The number of users who enrol before a fault, and use a code in the middle of it.
+const WAITING_USERS: usize = 10;
+/// The pause between two users of one process, which limits the load.
+const PAUSE: Duration = Duration::from_millis(50);
 
-/// Opens the store as a server instance does.
-pub async fn connect_store(url: &str, wait_replicas: u32) -> Arc<dyn Store> {
-    let settings = RedisSettings { wait_replicas, ..RedisSettings::default() };
-    let redis = RedisStore::open(url, settings).await.expect("a connection");
-    Arc::new(FailOverStore::new(Arc::new(redis)))
+/// A visitor with an HOTP token. Methods return `None` if a request gets 503.
+#[derive(Clone)]
+struct User {
+    browser: Browser,
+    network: String,
+    /// The next code.
+    code: String,
 }
 
-pub fn record(slot: impl std::fmt::Display, expect: Expect, value: &[u8]) -> Write {
-    Write::new(Key::new(slot, "record"), expect, value.to_vec(), None)
-}
-
-/// Retries until a write succeeds.
-pub async fn await_write(store: &dyn Store, slot: &str) {
-    while store.write(record(slot, Expect::Anything, b"value"), NOW).await.is_err() {
-        tokio::task::yield_now().await;
+impl User {
+    async fn enrol(browser: &Browser) -> Option<Self> {
+        // Each user has an IP address of their own, to avoid rate limits.
+        static USERS: AtomicUsize = AtomicUsize::new(0);
+        let number = USERS.fetch_add(1, Ordering::Relaxed);
+        let network = format!("10.{}.{}.1", number / 256, number % 256);
+        let mut user = Self { browser: browser.clone(), network, code: String::new() };
+        user.send(Method::GET, "/session", Value::Null).await?.expect(200);
+        let token = user.send(Method::POST, "/hotp", json!({ "digits": 8, "initial_count": 0 })).await?.expect(201);
+        let phone = Phone::scan(token["uri"].as_str().expect("a link"));
+        user.code = phone.hotp_code(0);
+        assert_eq!(user.verify().await?.expect(200)["status"], true);
+        user.code = phone.hotp_code(1);
+        Some(user)
     }
-}
 
-/// The state of acknowledged writes after a disruption of the primary.
-#[derive(Debug, Default)]
-pub struct Outcome {
-    /// Acknowledged account creations and accepted codes.
-    pub acknowledged: usize,
-    /// The number of accounts lost despite an acknowledged write.
-    pub lost: usize,
-    /// The number of used codes that can be replayed on the same instance.
-    pub replayable: usize,
-    /// The number of used codes that can be replayed on another instance.
-    pub replayable_elsewhere: usize,
-}
-
-/// Creates accounts and consumes codes on one instance while `disrupt` runs. Then counts lost accounts, and codes that
-/// can be replayed on the same instance or on another.
-pub async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce() + Send + 'static) -> Outcome {
-    let (store, other) = (connect_store(url, wait_replicas).await, connect_store(url, 0).await);
-    for code in 0..CODE_COUNT {
-        write_with_retry(&*other, record(format!("code-{code}"), Expect::Absent, b"fresh")).await;
+    async fn use_code(mut self) -> Option<UsedCode> {
+        let before = self.clone();
+        assert_eq!(self.verify().await?.expect(200)["status"], true);
+        Some(UsedCode { before, after: self })
     }
-    let (accounts, used) = (Arc::new(Mutex::new(Vec::new())), Arc::new(Mutex::new(BTreeSet::new())));
-    let stop = Arc::new(AtomicBool::new(false));
-    let workers: Vec<_> = (0..WORKERS)
-        .map(|worker| {
-            let (store, accounts, used, stop) = (store.clone(), accounts.clone(), used.clone(), stop.clone());
-            tokio::spawn(async move {
-                for iteration in 0.. {
-                    let code = worker + WORKERS * iteration;
-                    if stop.load(Ordering::SeqCst) {
-                        return;
-                    }
-                    if code < CODE_COUNT && accept_code(&*store, code).await {
-                        used.lock().unwrap_or_else(PoisonError::into_inner).insert(code);
-                    }
-                    let account = format!("account-{code}");
-                    let result = store.write(record(&account, Expect::Absent, b"account"), NOW).await;
-                    if let Ok(WriteOutcome::Done(_)) = result {
-                        accounts.lock().unwrap_or_else(PoisonError::into_inner).push(account);
-                    }
-                    tokio::time::sleep(std::time::Duration::from_millis(2)).await;
-                }
-            })
+
+    async fn verify(&mut self) -> Option<TestResponse> {
+        self.send(Method::POST, "/hotp/verify", json!({ "otp": self.code })).await
+    }
+
+    async fn send(&mut self, method: Method, path: &str, body: Value) -> Option<TestResponse> {
+        let request = self.browser.request(method, &format!("/api/v1{path}")).header("X-Forwarded-For", &self.network);
+        let response = self.browser.send(if body.is_null() { request } else { request.json(&body) }).await;
+        (response.status != 503).then_some(response)
+    }
+
+    /// Sends the code to the other process. Returns whether it is accepted, or `None` if session or token are gone.
+    async fn replay(mut self, processes: &[Process]) -> Option<bool> {
+        let other = processes.iter().find(|process| process.address != self.browser.address).expect("two processes");
+        self.browser = self.browser.at(other.address);
+        let mut response = None;
+        until("the code is checked", async || {
+            response = self.verify().await;
+            response.is_some()
         })
-        .collect();
-    while used.lock().unwrap_or_else(PoisonError::into_inner).len() < WARM_UP_CODES {
-        tokio::task::yield_now().await;
+        .await;
+        response.filter(|response| response.status == 200).map(|response| response.json()["status"] == true)
     }
-    tokio::task::spawn_blocking(disrupt).await.expect("the disruption completes");
-    await_write(&*store, "after").await;
-    stop.store(true, Ordering::SeqCst);
-    for worker in workers {
-        worker.await.expect("no worker panics");
-    }
-    let accounts = std::mem::take(&mut *accounts.lock().unwrap_or_else(PoisonError::into_inner));
-    let used = std::mem::take(&mut *used.lock().unwrap_or_else(PoisonError::into_inner));
-    let mut outcome = Outcome { acknowledged: accounts.len() + used.len(), ..Outcome::default() };
-    assert!(outcome.acknowledged > WARM_UP_CODES, "{outcome:?}");
-    await_write(&*other, "after").await;
-    for account in accounts {
-        let found = load_with_retry(&*other, account).await;
-        outcome.lost += usize::from(found.is_none());
-    }
-    for code in used {
-        // Checks the other instance first, before the original one reapplies a lost write.
-        let found = load_with_retry(&*other, format!("code-{code}")).await;
-        outcome.replayable_elsewhere += usize::from(found.is_none_or(|stored| stored.value == b"fresh"));
-        outcome.replayable += usize::from(accept_code(&*store, code).await);
-    }
-    outcome
 }
 
-/// Retries a write until it succeeds. On a busy machine, a new cluster may briefly mark its nodes as failed.
-async fn write_with_retry(store: &dyn Store, write: Write) {
-    let mut may_have_written = false;
-    loop {
-        match store.write(write.clone(), NOW).await {
-            Ok(WriteOutcome::Done(_)) => return,
-            Ok(WriteOutcome::Conflict) if may_have_written => return,
-            Ok(other) => panic!("{other:?}"),
-            Err(_) => may_have_written = true,
+/// A user before and after their code was accepted, which may have changed their session id.
+struct UsedCode {
+    before: User,
+    after: User,
+}
+
+#[derive(Default)]
+struct Observations {
+    used: Vec<UsedCode>,
+    /// The number of codes that each process has accepted.
+    accepted: [usize; 2],
+    /// From the start of the first user who got 503 to the end of the last.
+    outage: Option<(Instant, Instant)>,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Damage {
+    /// Users whose session, token or use of a code was acknowledged and then lost.
+    lost: usize,
+    accepted_twice: usize,
+}
+
+struct Portal {
+    load: JoinSet<()>,
+    processes: [Process; 2],
+    redis: Replication,
+    waiting: Vec<User>,
+    observations: Arc<Mutex<Observations>>,
+}
+
+impl Portal {
+    /// Starts Redis, two processes, and a stream of users for each.
+    async fn start(wait_replicas: &str) -> Self {
+        let redis = Replication::start();
+        let url = redis.url();
+        let settings = [
+            ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
+            ("POSTERN_MASTER_KEY", MASTER_KEY),
+            ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
+            ("POSTERN_REDIS_URL", &url),
+            ("POSTERN_REDIS_WAIT_REPLICAS", wait_replicas),
+        ];
+        let processes = [Process::start(&settings), Process::start(&settings)];
+        let browsers = processes.each_ref().map(|process| Browser::new(process.address, ORIGIN));
+        let mut waiting = Vec::new();
+        until("users have enrolled", async || {
+            let user = User::enrol(&browsers[waiting.len() % 2]).await;
+            waiting.extend(user);
+            waiting.len() == WAITING_USERS
+        })
+        .await;
+        let (mut load, observations) = (JoinSet::new(), Arc::default());
+        for (number, browser) in browsers.into_iter().enumerate() {
+            load.spawn(send_users(browser, number, Arc::clone(&observations)));
         }
-        tokio::task::yield_now().await;
+        let portal = Self { load, processes, redis, waiting, observations };
+        portal.await_service().await;
+        portal
     }
-}
 
-/// Retries a load until it succeeds, because cluster nodes recover at different times.
-async fn load_with_retry(store: &dyn Store, slot: String) -> Option<LoadedRecord> {
-    let key = Key::new(slot, "record");
-    loop {
-        match store.load(&key, NOW).await {
-            Ok(found) => return found,
-            Err(_) => tokio::task::yield_now().await,
+    /// Lets the waiting users send a code each. Returns how many were accepted.
+    async fn use_codes(&mut self) -> usize {
+        let used: Vec<_> = join_all(self.waiting.drain(..).map(User::use_code)).await.into_iter().flatten().collect();
+        let count = used.len();
+        self.observations.lock().expect("nobody panics").used.extend(used);
+        count
+    }
+
+    /// Waits until each process has accepted the code of a user who arrived after this call.
+    async fn await_service(&self) {
+        let accepted = || self.observations.lock().expect("nobody panics").accepted;
+        let before = accepted();
+        until("both processes accept codes", async || accepted().iter().zip(before).all(|(now, then)| *now > then + 1))
+            .await;
+    }
+
+    /// Cuts off both replicas, lets users send codes, and kills the primary.
+    async fn lose_isolated_primary(&mut self) {
+        // In a real partition, the primary takes `min-replicas-max-lag` seconds to notice.
+        assert_eq!(self.redis.servers[0].cli(&["config", "set", "min-replicas-to-write", "0"]), "OK");
+        self.redis.cut_off(1);
+        self.redis.cut_off(2);
+        self.use_codes().await;
+        self.redis.kill_machine(0);
+        self.redis.restore_links();
+    }
+
+    /// Waits for the service to resume, and replays every accepted code on the process that has not seen it.
+    async fn assess(mut self) -> Damage {
+        self.await_service().await;
+        self.load.abort_all();
+        while let Some(stopped) = self.load.join_next().await {
+            assert!(stopped.is_err_and(|error| error.is_cancelled()), "a user got an unexpected response");
         }
+        let Observations { used, outage, .. } = std::mem::take(&mut *self.observations.lock().expect("nobody panics"));
+        let (codes, mut damage) = (used.len(), Damage::default());
+        for UsedCode { before, after } in used {
+            let replayed = after.replay(&self.processes).await;
+            if replayed != Some(false) {
+                damage.lost += 1;
+                damage.accepted_twice += usize::from(replayed.or(before.replay(&self.processes).await) == Some(true));
+            }
+        }
+        let seconds = outage.map_or(0.0, |(start, end)| (end - start).as_secs_f64());
+        println!("{codes} codes, errors for {seconds:.1} s, {damage:?}");
+        damage
     }
 }
 
-/// Simulates code verification: loads the code, then consumes it with a compare-and-set.
-async fn accept_code(store: &dyn Store, code: usize) -> bool {
-    let slot = format!("code-{code}");
-    let Ok(Some(stored)) = store.load(&Key::new(&slot, "record"), NOW).await else { return false };
-    let consume = record(slot, Expect::Revision(stored.revision), b"used");
-    stored.value == b"fresh" && matches!(store.write(consume, NOW).await, Ok(WriteOutcome::Done(_)))
+async fn send_users(browser: Browser, process: usize, observations: Arc<Mutex<Observations>>) {
+    loop {
+        let start = Instant::now();
+        let used = async { User::enrol(&browser).await?.use_code().await }.await;
+        {
+            let mut observations = observations.lock().expect("nobody panics");
+            if let Some(used) = used {
+                observations.used.push(used);
+                observations.accepted[process] += 1;
+            } else {
+                observations.outage.get_or_insert((start, start)).1 = Instant::now();
+            }
+        }
+        tokio::time::sleep(PAUSE).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn planned_failover_switches_primary_without_code_reuse() {
-    let replication = Arc::new(Replication::start(2, 3));
-    let (url, deployment) = (replication.url(), replication.clone());
-    let outcome = run_under_load(&url, 0, move || {
-        deployment.fail_over();
-        deployment.await_another_primary();
-    })
-    .await;
-    println!("planned: {outcome:?}");
-    assert_eq!(outcome.replayable, 0, "{outcome:?}");
-    let store = connect_store(&url, 0).await;
-    await_write(&*store, "where").await;
-    assert_eq!(replication.primary().cli(&["exists", "postern:{where}:r:record"]), "1");
+async fn killed_primary_causes_no_damage() {
+    let mut portal = Portal::start("1").await;
+    portal.redis.kill_machine(0);
+    assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn writes_acknowledged_by_all_replicas_survive_fail_over() {
-    let replication = Arc::new(Replication::start(2, 3));
-    let (url, deployment) = (replication.url(), replication.clone());
-    let outcome = run_under_load(&url, 2, move || {
-        deployment.servers[0].pause();
-        deployment.await_another_primary();
-        deployment.servers[0].resume();
-    })
-    .await;
-    println!("paused, with acknowledgements: {outcome:?}");
-    assert_eq!((outcome.lost, outcome.replayable, outcome.replayable_elsewhere), (0, 0, 0), "{outcome:?}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn paused_primary_has_no_connections_after_fail_over() {
-    let replication = Arc::new(Replication::start(2, 3));
-    let (url, deployment) = (replication.url(), replication.clone());
-    let outcome = run_under_load(&url, 0, move || {
-        deployment.servers[0].pause();
-        deployment.await_another_primary();
-        deployment.servers[0].resume();
-    })
-    .await;
-    println!("paused: {outcome:?}");
-    assert_eq!(outcome.replayable, 0, "{outcome:?}");
-    let clients = replication.servers[0].cli(&["client", "list", "type", "normal"]);
+async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
+    let portal = Portal::start("1").await;
+    let (server, sentinel) = (&portal.redis.servers[0], &portal.redis.sentinels[0]);
+    server.pause();
+    sentinel.pause();
+    portal.await_service().await;
+    server.resume();
+    sentinel.resume();
     let is_known = |client: &str| client.contains("cmd=client|list") || client.contains("name=sentinel-");
-    assert!(clients.lines().all(is_known), "{clients}");
+    block_until(|| server.cli(&["client", "list", "type", "normal"]).lines().all(is_known));
+    assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn killed_primary_fails_over_and_no_code_is_accepted_twice() {
-    let replication = Arc::new(Mutex::new(Replication::start(2, 3)));
-    let url = replication.lock().unwrap_or_else(PoisonError::into_inner).url();
-    let deployment = replication.clone();
-    let outcome = run_under_load(&url, 0, move || {
-        let mut replication = deployment.lock().unwrap_or_else(PoisonError::into_inner);
-        replication.servers[0].stop();
-        replication.await_another_primary();
-    })
-    .await;
-    println!("killed: {outcome:?}");
-    assert_eq!(outcome.replayable, 0, "{outcome:?}");
+async fn killed_replica_causes_no_damage() {
+    let mut portal = Portal::start("1").await;
+    portal.redis.kill_machine(1);
+    assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn writes_fail_while_primary_is_demoted_to_replica() {
-    let (node, other) = (RedisServer::start(), RedisServer::start());
-    let store = connect_store(&node.url(), 0).await;
-    await_write(&*store, "before").await;
-    assert_eq!(node.cli(&["replicaof", "127.0.0.1", &other.port().to_string()]), "OK");
-    while store.ping().await.is_ok() {
-        tokio::task::yield_now().await;
-    }
-    let error = store.write(record("lost", Expect::Anything, b"value"), NOW).await.expect_err("a replica");
-    assert!(error.to_string().contains("primary") || error.to_string().contains("READONLY"), "{error}");
-    assert_eq!(node.cli(&["replicaof", "no", "one"]), "OK");
-    await_write(&*store, "after").await;
-    assert_eq!(node.cli(&["exists", "postern:{after}:r:record"]), "1");
+async fn planned_failover_causes_no_damage() {
+    let portal = Portal::start("1").await;
+    portal.redis.fail_over();
+    assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn write_fails_if_too_few_replicas_acknowledge() {
-    let primary = RedisServer::start();
-    let replica = RedisServer::start_replica_of(&primary);
-    let (one, two) = (connect_store(&primary.url(), 1).await, connect_store(&primary.url(), 2).await);
-    await_write(&*one, "acknowledged").await;
-    let error = two.write(record("b", Expect::Absent, b"value"), NOW).await.expect_err("one replica");
-    assert!(error.to_string().contains("1 of 2 replicas"), "{error}");
-    drop(replica);
+async fn replica_that_was_cut_off_is_not_promoted() {
+    let mut portal = Portal::start("1").await;
+    portal.redis.cut_off(1);
+    assert_ne!(portal.use_codes().await, 0, "one replica is enough");
+    portal.redis.kill_machine(0);
+    portal.redis.restore_links();
+    assert_eq!(portal.assess().await, Damage::default());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn isolated_primary_causes_no_damage() {
+    let mut portal = Portal::start("1").await;
+    portal.lose_isolated_primary().await;
+    assert_eq!(portal.assess().await, Damage::default());
+}
+
+/// Shows that the other tests can detect damage, and that the warning at startup is warranted.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn without_wait_replicas_an_isolated_primary_lets_codes_be_used_twice() {
+    let mut portal = Portal::start("0").await;
+    assert!(portal.processes[0].output_lines().iter().any(|line| line.contains("set redis.wait_replicas to 1")));
+    portal.lose_isolated_primary().await;
+    assert_ne!(portal.assess().await.accepted_twice, 0);
 }

@@ -28,6 +28,10 @@ impl KeyNames {
         Self(prefix.into())
     }
 
+    pub(super) fn prefix(&self) -> &str {
+        &self.0
+    }
+
     pub(super) fn name(&self, kind: Kind, key: &Key) -> String {
         format!("{}{{{}}}:{}:{}", self.0, hash_tag(key.slot()), char::from(kind as u8), key.name())
     }

@@ -1,26 +1,30 @@
 //! The Redis store, which several instances can share. Every atomic operation is a script that uses keys of a single
 //! hash slot.
 
-mod client;
+mod checks;
+mod cluster;
 mod codec;
-mod connector;
+mod connections;
 mod dns;
+mod errors;
 mod keys;
 mod node;
 mod pool;
+mod router;
 mod scan;
 mod scripts;
 mod sentinels;
+mod sessions;
+mod standalone;
+mod tls;
 
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use fred::clients::WithOptions;
-use fred::interfaces::{KeysInterface, SortedSetsInterface};
-use fred::prelude::{Client, ClientLike as _, FromValue, Pool, Value};
+use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterface as _};
+use fred::prelude::{Client, ClientLike as _, Config, Error, FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 use fred::types::{ClusterHash, CustomCommand, Expiration};
-use fred::util::redis_keyslot;
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
@@ -29,10 +33,13 @@ use postern_core::port::{
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
+use self::errors::{describe, failure, is_permanent};
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
-use self::pool::SupervisedPool;
+use self::pool::RETRY_INTERVAL;
+use self::router::Router;
 use self::scan::RedisScan;
+pub use self::sessions::RedisSessions;
 use super::error::{OpenError, Result, report_quarantined_job, store_error};
 use crate::config::RedisSettings;
 
@@ -41,16 +48,22 @@ const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;
 
 /// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
 const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
-/// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
-const MAX_LATENCY: Duration = Duration::from_millis(20);
-const MAX_CLOCK_SKEW_SECS: u64 = 5;
 
 /// A store backed by Redis 6.2 or later.
 #[derive(Clone, Debug)]
 pub struct RedisStore {
-    pool: SupervisedPool,
+    router: Router,
     names: KeyNames,
     wait_replicas: u32,
+}
+
+/// When a command counts as done.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ack {
+    /// Once the primary has replied. For reads, and for what a failover may lose: counters, logs and queued jobs.
+    Primary,
+    /// Once `redis.wait_replicas` replicas have it too.
+    Replicas,
 }
 
 impl RedisStore {
@@ -69,71 +82,60 @@ impl RedisStore {
     ///
     /// Fails if Redis is unreachable, rejects the credentials, is too old, or may evict keys.
     pub async fn open(url: &str, settings: RedisSettings) -> Result<Self, OpenError> {
-        let pool = SupervisedPool::connect(url, settings.start_wait).await;
-        let pool = pool.map_err(|reason| OpenError(format!("Redis cannot be used: {reason}")))?;
-        Ok(Self { pool, names: KeyNames::new(&settings.prefix), wait_replicas: settings.wait_replicas })
+        let config = tls::client_config(url, &settings).map_err(unusable)?;
+        let servers = config.server.hosts().iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+        let router = Box::pin(connect_with_retry(&config, settings.start_wait)).await;
+        let router = router.map_err(|error| unusable(format!("{servers} (redis.url): {}", describe(&error))))?;
+        let store = Self { router, names: KeyNames::new(&settings.prefix), wait_replicas: settings.wait_replicas };
+        store.nodes().await.unwrap_or_default().iter().try_for_each(NodeInfo::check_at_startup).map_err(unusable)?;
+        Ok(store)
     }
 
-    /// Returns the connection pool, for code that sends its own commands.
-    ///
-    /// # Errors
-    ///
-    /// Fails while there is no connection to a primary.
-    pub fn pool(&self) -> Result<Pool> {
-        self.pool.get()
+    /// Sends one command to the primary that has `key`.
+    async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>
+    where
+        F: Future<Output = FredResult<T>>,
+    {
+        let (command, required) = (&command, if ack == Ack::Replicas { self.wait_replicas } else { 0 });
+        self.router
+            .send(key.as_bytes(), |pool| async move {
+                let client = pool.next().clone();
+                let reply = command(client.clone()).await?;
+                await_replicas(&client, required).await?;
+                Ok(reply)
+            })
+            .await
     }
 
-    /// Returns the connection pool with the command timeout and without retries.
-    pub(super) fn commands(&self) -> Result<WithOptions<Pool>> {
-        Ok(self.pool()?.with_options(&client::options()))
-    }
-
-    async fn nodes(&self) -> Result<Vec<NodeInfo>> {
-        self.pool.check(node::read_all(&self.pool()?).await.into_iter().collect())
-    }
-
-    pub(super) async fn version(&self) -> Result<String> {
-        let nodes = self.nodes().await?;
-        nodes.first().and_then(|node| node.get("redis_version")).map(str::to_owned).ok_or_else(unexpected_reply)
-    }
-
-    /// Returns Redis configuration recommendations for `postern doctor`.
-    pub(super) async fn advice(&self, now: Timestamp) -> Result<Vec<String>> {
-        let (start, time) = (Instant::now(), CustomCommand::new_static("TIME", ClusterHash::Random, false));
-        let (secs, _): (u64, u64) = self.pool.check(self.pool.client()?.custom::<_, Value>(time, Vec::new()).await)?;
-        let (latency, skew, mut advice) = (start.elapsed(), secs.abs_diff(now.unix_secs()), Vec::new());
-        if latency > MAX_LATENCY {
-            advice.push(format!("Redis has a latency of {} ms; move it closer to the portal", latency.as_millis()));
+    /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached.
+    async fn eval<R: FromValue>(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<R> {
+        let key = keys.first().map_or("", String::as_str);
+        let by_hash =
+            |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args.to_vec()).await };
+        match self.send(key, ack, by_hash).await {
+            Err(error) if error.details().starts_with("NOSCRIPT") => {}
+            reply => return reply,
         }
-        if skew > MAX_CLOCK_SKEW_SECS {
-            advice.push(format!("the clocks of Redis and this machine differ by {skew} s; synchronise both"));
-        }
-        advice.extend(self.nodes().await?.iter().flat_map(NodeInfo::advice));
-        Ok(advice)
+        let by_text = |client: Client| async move {
+            client.eval(script.lua().cloned().unwrap_or_default(), keys.to_vec(), args.to_vec()).await
+        };
+        self.send(key, ack, by_text).await
     }
 
     async fn run<R: FromValue>(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<R> {
-        self.pool.check(scripts::run(&self.pool.client()?, script, keys, args).await)
+        self.eval(script, &keys, &args, Ack::Primary).await.map_err(to_store_error)
     }
 
     /// Runs a compare-and-set script on `keys[0]` and waits for replication. Returns `false` on a conflict.
     async fn run_replicated(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<bool> {
-        let (client, key) = (self.pool.client()?, keys.first().cloned().unwrap_or_default());
-        let reply: i64 = self.pool.check(scripts::run(&client, script, keys, args).await)?;
-        self.await_replicas(&client, &key).await?;
+        let reply: i64 = self.eval(script, &keys, &args, Ack::Replicas).await.map_err(to_store_error)?;
         if let 0 | 1 = reply { Ok(reply == 1) } else { Err(unexpected_reply()) }
     }
 
-    /// Sends `WAIT` to the node that owns `key`, and fails if too few replicas acknowledge.
-    async fn await_replicas(&self, client: &WithOptions<Client>, key: &str) -> Result<()> {
-        let required @ 1.. = self.wait_replicas else { return Ok(()) };
-        // Marked as non-blocking, so that fred still closes an unresponsive connection.
-        let wait = CustomCommand::new_static("WAIT", ClusterHash::Custom(redis_keyslot(key.as_bytes())), false);
-        let ack_count: u32 = self.pool.check(client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await)?;
-        if ack_count < required {
-            return Err(StoreError(format!("the write reached {ack_count} of {required} replicas in time")));
-        }
-        Ok(())
+    /// Sends `GET`. Reads share the first connection, to benefit from pipelining.
+    async fn get(&self, key: &str) -> Result<Option<Vec<u8>>> {
+        let reply = self.router.send(key.as_bytes(), |pool| async move { pool.clients()[0].get(key).await });
+        reply.await.map_err(to_store_error)
     }
 
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
@@ -152,11 +154,52 @@ impl RedisStore {
                 return Ok(());
             }
         };
-        let expiration = expires_at.map(|expires_at| Expiration::PX(codec::ttl(expires_at, now)));
-        let name = self.names.name(kind, &key);
-        let set = self.pool.client()?.set(name, bytes, expiration, None, false).await;
-        self.pool.check(set)
+        let (name, bytes) = (&self.names.name(kind, &key), &bytes);
+        let set = |client: Client| async move {
+            let expiration = expires_at.map(|expires_at| Expiration::PX(codec::ttl(expires_at, now)));
+            client.set(name, bytes.clone(), expiration, None, false).await
+        };
+        self.send(name, Ack::Primary, set).await.map_err(to_store_error)
     }
+}
+
+/// Connects, and tries again for up to `wait` unless the configuration is at fault.
+async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Router> {
+    let (deadline, mut is_first_attempt) = (Instant::now() + wait, true);
+    loop {
+        match Router::connect(config.clone()).await {
+            Err(error) if !is_permanent(&error) && Instant::now() + RETRY_INTERVAL <= deadline => {
+                if std::mem::take(&mut is_first_attempt) {
+                    let reason = describe(&error);
+                    tracing::warn!(%reason, wait_seconds = wait.as_secs(), "Redis is not available; trying again");
+                }
+            }
+            result => return result,
+        }
+        tokio::time::sleep(RETRY_INTERVAL).await;
+    }
+}
+
+/// Waits until `required` replicas have the writes of this connection.
+async fn await_replicas(client: &Client, required: u32) -> FredResult<()> {
+    if required == 0 {
+        return Ok(());
+    }
+    let wait = CustomCommand::new_static("WAIT", ClusterHash::Random, false);
+    let count: u32 = client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await?;
+    if count < required {
+        return Err(failure(format!("the write reached {count} of {required} replicas in time (redis.wait_replicas)")));
+    }
+    Ok(())
+}
+
+fn unusable(reason: impl std::fmt::Display) -> OpenError {
+    OpenError(format!("Redis cannot be used: {reason}"))
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
+fn to_store_error(error: Error) -> StoreError {
+    if codec::is_corruption(&error) { codec::corrupt("value") } else { StoreError(describe(&error)) }
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "most arguments are numbers")]
@@ -188,16 +231,14 @@ fn backoff_args(policy: &Policy) -> Vec<Value> {
 #[async_trait]
 impl Store for RedisStore {
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
-        let reply = self.pool.shared_client()?.get(self.names.name(Kind::Record, key)).await;
-        codec::decode_record(self.pool.check(reply)?, now)
+        codec::decode_record(self.get(&self.names.name(Kind::Record, key)).await?, now)
     }
 
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
-        if keys.is_empty() {
-            return Ok(Vec::new());
-        }
-        let names: Vec<String> = keys.iter().map(|key| self.names.name(Kind::Record, key)).collect();
-        let replies: Vec<Option<Vec<u8>>> = self.pool.check(self.pool.client()?.mget(names).await)?;
+        let names = &keys.iter().map(|key| self.names.name(Kind::Record, key)).collect::<Vec<_>>();
+        let Some(first) = names.first() else { return Ok(Vec::new()) };
+        let replies = self.send(first, Ack::Primary, |client| async move { client.mget(names.clone()).await }).await;
+        let replies: Vec<Option<Vec<u8>>> = replies.map_err(to_store_error)?;
         replies.into_iter().map(|reply| codec::decode_record(reply, now)).collect()
     }
 
@@ -234,11 +275,9 @@ impl Store for RedisStore {
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let (client, key) = (self.pool.client()?, self.names.name(Kind::Record, key));
-        let removed: Option<Vec<u8>> = self.pool.check(client.getdel(&key).await)?;
-        if removed.is_some() {
-            self.await_replicas(&client, &key).await?;
-        }
+        let key = &self.names.name(Kind::Record, key);
+        let removed = self.send(key, Ack::Replicas, |client| async move { client.getdel(key).await }).await;
+        let removed: Option<Vec<u8>> = removed.map_err(to_store_error)?;
         Ok(codec::decode_record(removed, now)?.map(|record| record.value))
     }
 
@@ -278,15 +317,15 @@ impl Store for RedisStore {
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
-        let reply = self.pool.client()?.get(self.names.name(Kind::Count, count)).await;
-        match codec::decode(Kind::Count, self.pool.check(reply)?, now)? {
+        match codec::decode(Kind::Count, self.get(&self.names.name(Kind::Count, count)).await?, now)? {
             Some(Content::Attempts(state, _)) => Ok(state),
             _ => Ok(ThrottleState::NONE),
         }
     }
 
     async fn reset_attempts(&self, count: &Key) -> Result<()> {
-        self.pool.check(self.pool.client()?.del(self.names.name(Kind::Count, count)).await)
+        let key = &self.names.name(Kind::Count, count);
+        self.send(key, Ack::Primary, |client| async move { client.del(key).await }).await.map_err(to_store_error)
     }
 
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
@@ -303,9 +342,9 @@ impl Store for RedisStore {
 
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
         let Some(rank) = window.limit.checked_sub(1).map(i64::from) else { return Ok(window.full_until(None, now)) };
-        let key = self.names.name(Kind::Window, key);
-        let oldest = self.pool.client()?.zrevrange(key, rank, rank, true).await;
-        let oldest: Vec<(Vec<u8>, f64)> = self.pool.check(oldest)?;
+        let key = &self.names.name(Kind::Window, key);
+        let range = |client: Client| async move { client.zrevrange(key, rank, rank, true).await };
+        let oldest: Vec<(Vec<u8>, f64)> = self.send(key, Ack::Primary, range).await.map_err(to_store_error)?;
         // Scores are whole milliseconds, small enough to be exact in a double.
         #[expect(clippy::cast_possible_truncation, reason = "whole numbers")]
         let oldest = oldest.first().map(|(_, score)| Timestamp::from_millis(*score as i64));
@@ -365,7 +404,7 @@ impl Store for RedisStore {
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
-        Ok(Box::new(RedisScan::begin(self.pool.clone(), self.names.clone(), scope, now)?))
+        Ok(Box::new(RedisScan::begin(self.router.clone(), self.names.clone(), scope, now)))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {

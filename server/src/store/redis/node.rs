@@ -2,13 +2,10 @@
 
 use std::sync::LazyLock;
 
-use fred::interfaces::ClusterInterface;
-use fred::prelude::{Client, ClientLike, Error, FredResult, Pool, Value};
-use fred::types::config::Server;
+use fred::prelude::{Client, ClientLike as _, Error, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand, InfoKind};
-use futures::future::join_all;
 
-use super::client::probe_options;
+use super::errors::failure;
 use crate::telemetry::RateLimit;
 
 /// The oldest supported version, which introduced `GETDEL`.
@@ -22,43 +19,23 @@ static MEMORY_WARNINGS: LazyLock<RateLimit> = LazyLock::new(RateLimit::default);
 #[derive(Default)]
 pub(super) struct NodeInfo(String);
 
-/// Returns all cluster primaries in sorted order, or `[None]` if Redis is not clustered.
-pub(super) fn primaries(client: &Client) -> Vec<Option<Server>> {
-    let Some(routing) = client.cached_cluster_state().filter(|_| client.is_clustered()) else { return vec![None] };
-    let mut nodes = routing.unique_primary_nodes();
-    nodes.sort_by(|a, b| (&a.host, a.port).cmp(&(&b.host, b.port)));
-    nodes.into_iter().map(Some).collect()
-}
-
-/// Sends `INFO` to every primary.
-pub(super) async fn read_all(pool: &Pool) -> Vec<FredResult<NodeInfo>> {
-    let client = pool.next_connected();
-    let read = |node| async move {
-        match client.with_options(&probe_options(node)).info(Some(InfoKind::Default)).await {
-            Err(error) if is_command_rejected(&error) => Ok(NodeInfo::default()),
-            info => info.map(NodeInfo),
-        }
-    };
-    join_all(primaries(client).into_iter().map(read)).await
-}
-
-/// Checks that every connection reaches a primary. Nodes that reject `ROLE` are assumed to be primaries.
-pub(super) async fn check_roles(pool: &Pool) -> Result<(), String> {
-    let mut checks = Vec::new();
-    for client in pool.clients() {
-        checks.extend(primaries(client).into_iter().map(|node| check_role(client, node)));
+/// Checks that the node answers.
+pub(super) async fn ping(client: &Client) -> FredResult<()> {
+    match client.ping::<Value>(None).await {
+        Err(error) if !is_command_rejected(&error) => Err(error),
+        _ => Ok(()),
     }
-    join_all(checks).await.into_iter().collect()
 }
 
-async fn check_role(client: &Client, node: Option<Server>) -> Result<(), String> {
+/// Checks that the node answers and is a primary. A node that rejects `ROLE` is assumed to be one.
+pub(super) async fn check_role(client: &Client) -> FredResult<()> {
     let role = CustomCommand::new_static("ROLE", ClusterHash::Random, false);
-    match client.with_options(&probe_options(node)).custom::<Value, Value>(role, Vec::new()).await {
+    match client.custom::<Value, Value>(role, Vec::new()).await {
         Ok(Value::Array(role)) => match role.first().and_then(Value::as_str).as_deref() {
             Some("master") | None => Ok(()),
-            Some(other) => Err(format!("the node is not a primary ({other})")),
+            Some(other) => Err(failure(format!("the node that redis.url leads to is not a primary ({other})"))),
         },
-        Err(error) if !is_command_rejected(&error) => Err(error.to_string()),
+        Err(error) if !is_command_rejected(&error) => Err(error),
         _ => Ok(()),
     }
 }
@@ -68,6 +45,14 @@ fn is_command_rejected(error: &Error) -> bool {
 }
 
 impl NodeInfo {
+    /// Sends `INFO`. The result is empty if the node rejects that command.
+    pub(super) async fn read(client: &Client) -> FredResult<Self> {
+        match client.info(Some(InfoKind::Default)).await {
+            Err(error) if is_command_rejected(&error) => Ok(Self::default()),
+            info => info.map(Self),
+        }
+    }
+
     /// Returns the value of an `INFO` field.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.0.lines().find_map(|line| line.trim_end().strip_prefix(name)?.strip_prefix(':'))
@@ -83,20 +68,34 @@ impl NodeInfo {
         self.check_policy()
     }
 
-    /// Returns recommendations on durability and availability.
-    pub(super) fn advice(&self) -> Vec<String> {
+    /// Returns how this primary departs from the recommended setup for durability and availability.
+    pub(super) fn advice(&self, wait_replicas: u32) -> Vec<&'static str> {
         let has_value = |name, value| self.get(name) == Some(value);
         let save_failed = has_value("rdb_last_bgsave_status", "err") || has_value("aof_last_write_status", "err");
-        let advice = [
-            (
-                has_value("aof_enabled", "0"),
-                "a crash of Redis loses all writes since its last snapshot; set appendonly to yes",
+        let replication = self.number("connected_slaves").and_then(|replicas| match (replicas, wait_replicas) {
+            (0, 0) => Some(
+                "Redis has no replica, so it is a single point of failure; for high availability, add two \
+                 replicas and set redis.wait_replicas to 1",
             ),
-            (save_failed, "Redis failed to save its data; check its log and its free disk space"),
-            (has_value("connected_slaves", "0"), "Redis has no replica, so it is a single point of failure"),
-            (has_value("maxmemory", "0"), "Redis has no maxmemory, so the OOM killer may terminate it"),
+            (_, 0) => Some(
+                "a failover can lose acknowledged writes, so that a used code is accepted again; run two replicas and \
+                 set redis.wait_replicas to 1",
+            ),
+            _ if replicas <= u64::from(wait_replicas) => Some(
+                "nobody can sign in once a Redis node is lost; run one replica more than redis.wait_replicas for each \
+                 primary",
+            ),
+            _ => None,
+        });
+        let advice = [
+            has_value("aof_enabled", "0").then_some(
+                "a restart of Redis loses all writes since its last snapshot, if it has one; set appendonly to yes",
+            ),
+            save_failed.then_some("Redis failed to save its data; check its log and its free disk space"),
+            replication,
+            has_value("maxmemory", "0").then_some("Redis has no maxmemory, so the OOM killer may terminate it"),
         ];
-        advice.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()
+        advice.into_iter().flatten().collect()
     }
 
     /// Returns an error if this node cannot serve requests now.
@@ -180,10 +179,24 @@ mod tests {
 
     #[test]
     fn only_misconfigured_redis_yields_recommendations() {
-        let durable = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:1 maxmemory:9";
-        assert_eq!(node(durable).advice(), [""; 0]);
-        assert_eq!(node("").advice(), [""; 0], "hidden properties are ignored");
+        let durable = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:2 maxmemory:9";
+        assert_eq!(node(durable).advice(1), [""; 0]);
+        assert_eq!(node("").advice(0), [""; 0], "hidden properties are ignored");
         let misconfigured = "aof_enabled:0 rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
-        assert_eq!(node(misconfigured).advice().len(), 4);
+        assert_eq!(node(misconfigured).advice(0).len(), 4);
+    }
+
+    #[test]
+    fn replication_needs_an_acknowledgement_and_a_spare_replica() {
+        for (replicas, wait_replicas, risk) in [
+            (0, 0, "single point of failure"),
+            (2, 0, "accepted again"),
+            (0, 1, "nobody can sign in"),
+            (1, 1, "nobody can sign in"),
+            (2, 2, "nobody can sign in"),
+        ] {
+            let advice = node(&format!("connected_slaves:{replicas}")).advice(wait_replicas);
+            assert!(matches!(advice[..], [text] if text.contains(risk)), "{replicas}, {wait_replicas}: {advice:?}");
+        }
     }
 }

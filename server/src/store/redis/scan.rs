@@ -1,41 +1,36 @@
 //! Iterates over the store incrementally with `SCAN`, so that Redis is not blocked.
 
+use std::sync::Arc;
+
 use async_trait::async_trait;
-use fred::interfaces::{KeysInterface, ListInterface};
-use fred::prelude::ClientLike;
-use fred::types::config::{Options, Server};
+use fred::interfaces::{KeysInterface as _, ListInterface as _};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Scan, Scope, StoredValue};
 
 use super::keys::{KeyNames, Kind};
-use super::pool::SupervisedPool;
-use super::{client, codec, node};
+use super::router::{Router, Shards};
+use super::{codec, to_store_error};
 use crate::store::error::{Result, report_skipped_value, store_error};
 
 /// The `COUNT` hint for `SCAN`.
 const PAGE_SIZE: u32 = 500;
 const MAX_CONCURRENT_READS: usize = 32;
 
-/// Scans each primary in turn. Fails if the cluster topology changes during the scan.
+/// Scans each primary in turn. Fails if a hash slot changes its primary meanwhile, because its keys could be missed.
 pub(super) struct RedisScan {
-    pool: SupervisedPool,
+    router: Router,
     names: KeyNames,
     scope: Scope,
     now: Timestamp,
-    nodes: Vec<Option<Server>>,
-    finished_nodes: usize,
+    shards: Shards,
+    finished_shards: usize,
     cursor: String,
 }
 
 impl RedisScan {
-    pub fn begin(pool: SupervisedPool, names: KeyNames, scope: Scope, now: Timestamp) -> Result<Self> {
-        let clients = pool.get()?;
-        let nodes = node::primaries(clients.next());
-        if clients.is_clustered() && nodes.contains(&None) {
-            return Err(store_error("the cluster nodes are not known yet"));
-        }
-        Ok(Self { pool, names, scope, now, nodes, finished_nodes: 0, cursor: "0".to_owned() })
+    pub fn begin(router: Router, names: KeyNames, scope: Scope, now: Timestamp) -> Self {
+        Self { shards: router.shards(), router, names, scope, now, finished_shards: 0, cursor: "0".to_owned() }
     }
 
     /// Returns the value of a key; `None` if it is out of scope, expired, deleted or corrupt.
@@ -44,18 +39,24 @@ impl RedisScan {
         if matches!(&self.scope, Scope::Named(name) if name != key.name()) {
             return Ok(None);
         }
-        let client = self.pool.client()?;
+        let name = name.as_slice();
         let reply = match kind {
             Kind::Window => return Ok(None),
-            Kind::Log => client.lrange(name.as_slice(), 0, -1).await.map(|entries| {
-                let (entries, expires_at) = codec::decode_log(entries, self.now)?;
-                Ok((!entries.is_empty()).then_some(Content::Log(entries, expires_at)))
-            }),
-            _ => client.get(name.as_slice()).await.map(|value| codec::decode(kind, value, self.now)),
+            Kind::Log => {
+                let entries = self.router.send(name, |pool| async move { pool.next().lrange(name, 0, -1).await }).await;
+                entries.map(|entries| {
+                    let (entries, expires_at) = codec::decode_log(entries, self.now)?;
+                    Ok((!entries.is_empty()).then_some(Content::Log(entries, expires_at)))
+                })
+            }
+            _ => {
+                let value = self.router.send(name, |pool| async move { pool.next().get(name).await }).await;
+                value.map(|value| codec::decode(kind, value, self.now))
+            }
         };
         let content = match reply {
             Err(error) if codec::is_corruption(&error) => Err(codec::corrupt("value")),
-            reply => self.pool.check(reply)?,
+            reply => reply.map_err(to_store_error)?,
         };
         let content = content.inspect_err(|error| report_skipped_value(&key, error)).unwrap_or_default();
         Ok(content.map(|content| StoredValue { key, content }))
@@ -65,19 +66,18 @@ impl RedisScan {
 #[async_trait]
 impl Scan for RedisScan {
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>> {
-        let Some(cluster_node) = self.nodes.get(self.finished_nodes).cloned() else { return Ok(None) };
-        let clients = self.pool.get()?;
-        if node::primaries(clients.next()) != self.nodes {
-            return Err(store_error("the primaries changed during the scan"));
+        if !Arc::ptr_eq(&self.router.shards(), &self.shards) {
+            return Err(store_error("hash slots changed their primary during the scan; try again"));
         }
+        let Some(shard) = self.shards.get(self.finished_shards) else { return Ok(None) };
+        let pool = shard.pool.get().map_err(to_store_error)?;
         let pattern = match &self.scope {
             Scope::Named(name) => self.names.record_pattern(name),
             Scope::Everything => self.names.pattern(),
         };
-        let client = clients.next_connected().with_options(&Options { cluster_node, ..client::options() });
-        let page = client.scan_page(self.cursor.clone(), pattern, Some(PAGE_SIZE), None).await;
-        let (cursor, keys): (String, Vec<Vec<u8>>) = self.pool.check(page)?;
-        self.finished_nodes += usize::from(cursor == "0");
+        let page = pool.next().scan_page(self.cursor.clone(), pattern, Some(PAGE_SIZE), None).await;
+        let (cursor, keys): (String, Vec<Vec<u8>>) = page.map_err(to_store_error)?;
+        self.finished_shards += usize::from(cursor == "0");
         self.cursor = cursor;
         let values = stream::iter(keys).map(|key| self.read(key)).buffer_unordered(MAX_CONCURRENT_READS);
         Ok(Some(values.try_collect::<Vec<_>>().await?.into_iter().flatten().collect()))

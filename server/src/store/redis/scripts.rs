@@ -2,9 +2,6 @@
 
 use std::sync::LazyLock;
 
-use fred::clients::WithOptions;
-use fred::interfaces::LuaInterface;
-use fred::prelude::{Client, FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 
 macro_rules! script {
@@ -26,18 +23,4 @@ pub(super) static ENQUEUE: LazyLock<Script> = script!("enqueue.lua");
 pub(super) static LEASE: LazyLock<Script> = script!("lease.lua");
 pub(super) static FINISH: LazyLock<Script> = script!("finish.lua");
 pub(super) static POSTPONE: LazyLock<Script> = script!("postpone.lua");
-
-/// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached.
-pub(super) async fn run<R: FromValue>(
-    client: &WithOptions<Client>,
-    script: &Script,
-    keys: Vec<String>,
-    args: Vec<Value>,
-) -> FredResult<R> {
-    match client.evalsha(script.sha1().clone(), keys.clone(), args.clone()).await {
-        Err(error) if error.details().starts_with("NOSCRIPT") => {
-            client.eval(script.lua().cloned().unwrap_or_default(), keys, args).await
-        }
-        reply => reply,
-    }
-}
+pub(super) static PROBE: LazyLock<Script> = script!("probe.lua");

@@ -187,6 +187,20 @@ fn missing_ca_certificates_are_not_reported_as_an_invalid_url() {
 }
 
 #[test]
+fn redis_certificates_need_tls_and_come_with_their_key() {
+    let dir = TestDir::new();
+    let file = dir.file("any.pem", "").display().to_string();
+    for (url, name, problem) in [
+        ("redis://redis.example.org", "POSTERN_REDIS_CA_FILE", "needs TLS"),
+        ("rediss://redis.example.org", "POSTERN_REDIS_CERTIFICATE_FILE", "required with redis.certificate_file"),
+        ("rediss://redis.example.org", "POSTERN_REDIS_KEY_FILE", "required with redis.key_file"),
+    ] {
+        let message = load_error(&[("POSTERN_REDIS_URL", url), (name, &file)]);
+        assert!(message.contains(problem), "{message}");
+    }
+}
+
+#[test]
 fn secret_file_must_be_a_regular_file() {
     let dir = TestDir::new();
     let pipe = dir.file("pipe", "").with_file_name("fifo");

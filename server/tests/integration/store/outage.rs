@@ -4,12 +4,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use postern::config::RedisSettings;
 use postern::store::RedisStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, Store, Write, WriteOutcome};
 use postern_core::rules::throttle::{Attempt, Policy};
 use testkit::redis::RedisServer;
 use testkit::wait::{until, within};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
@@ -103,27 +106,29 @@ async fn attempts_are_not_double_counted_during_an_outage() {
     assert!(matches!(attempt, Attempt::Allowed(n) if n <= calls), "{attempt:?} after {calls} calls");
 }
 
-/// A TCP proxy that can blackhole one connection.
+/// A TCP proxy that delays data, and can blackhole one connection.
 struct Proxy {
-    url: String,
+    port: u16,
     accepted: Arc<AtomicUsize>,
     blackhole: watch::Sender<Option<usize>>,
 }
 
 impl Proxy {
-    async fn to(server: &RedisServer) -> Self {
+    /// Starts a proxy that adds `delay` in each direction.
+    async fn to(server: &RedisServer, delay: Duration) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let url = format!("redis://{}", listener.local_addr().expect("an address"));
-        let (accepted, (blackhole, blackholed), port) =
-            (Arc::new(AtomicUsize::new(0)), watch::channel(None), server.port());
+        let (port, upstream_port) = (listener.local_addr().expect("an address").port(), server.port());
+        let (accepted, (blackhole, blackholed)) = (Arc::new(AtomicUsize::new(0)), watch::channel(None));
         let count = accepted.clone();
         tokio::spawn(async move {
             while let Ok((mut client, _)) = listener.accept().await {
                 let (number, mut blackholed) = (count.fetch_add(1, Ordering::SeqCst), blackholed.clone());
                 tokio::spawn(async move {
-                    let mut upstream = TcpStream::connect(("127.0.0.1", port)).await.expect("the server");
+                    let mut upstream = TcpStream::connect(("127.0.0.1", upstream_port)).await.expect("the server");
+                    let ((from_client, to_client), (from_server, to_server)) = (client.split(), upstream.split());
                     tokio::select! {
-                        _ = tokio::io::copy_bidirectional(&mut client, &mut upstream) => return,
+                        () = forward(from_client, to_server, delay) => return,
+                        () = forward(from_server, to_client, delay) => return,
                         _ = blackholed.wait_for(|blackholed| *blackholed == Some(number)) => {}
                     }
                     // Keeps both sockets open without forwarding.
@@ -132,23 +137,97 @@ impl Proxy {
                 });
             }
         });
-        Self { url, accepted, blackhole }
+        Self { port, accepted, blackhole }
+    }
+
+    fn accepted(&self) -> usize {
+        self.accepted.load(Ordering::SeqCst)
+    }
+}
+
+async fn forward(mut from: ReadHalf<'_>, mut to: WriteHalf<'_>, delay: Duration) {
+    let mut buffer = vec![0; 1 << 16];
+    while let Ok(length @ 1..) = from.read(&mut buffer).await {
+        tokio::time::sleep(delay).await;
+        if to.write_all(&buffer[..length]).await.is_err() {
+            return;
+        }
+    }
+}
+
+/// Blackholes the newest connection through `proxy`, and asserts that it is replaced along with the rest of its pool.
+async fn assert_hung_connection_is_replaced(url: &str, proxy: &Proxy, pool_size: usize) {
+    let store = RedisStore::connect(url).await.expect("a connection");
+    let before = proxy.accepted();
+    proxy.blackhole.send_replace(Some(before - 1));
+    until("new connections", async || proxy.accepted() >= before + pool_size).await;
+    wait_for_recovery(&store).await;
+    for number in 0..2 * pool_size {
+        let write = Write { expect: Expect::Anything, ..write("again") };
+        store.write(write, NOW).await.unwrap_or_else(|error| panic!("write {number}: {error}"));
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pool_is_recreated_if_one_connection_hangs() {
+async fn hung_connection_to_a_single_server_is_replaced() {
     let server = RedisServer::start();
-    let proxy = Proxy::to(&server).await;
-    let store = RedisStore::connect(&proxy.url).await.expect("a connection");
-    let before = proxy.accepted.load(Ordering::SeqCst);
-    proxy.blackhole.send_replace(Some(before - 1));
-    while proxy.accepted.load(Ordering::SeqCst) < 2 * before {
-        tokio::task::yield_now().await;
-    }
+    let proxy = Proxy::to(&server, Duration::ZERO).await;
+    assert_hung_connection_is_replaced(&format!("redis://127.0.0.1:{}", proxy.port), &proxy, 4).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn hung_connection_to_a_cluster_node_is_replaced() {
+    let server = RedisServer::start_cluster();
+    let proxy = Proxy::to(&server, Duration::ZERO).await;
+    assert_eq!(server.cli(&["config", "set", "cluster-announce-port", &proxy.port.to_string()]), "OK");
+    until("the proxy is announced", async || server.cli(&["cluster", "slots"]).contains(&proxy.port.to_string())).await;
+    assert_hung_connection_is_replaced(&format!("redis-cluster://127.0.0.1:{}", server.port()), &proxy, 4).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn hung_connection_to_a_sentinel_is_replaced() {
+    let (server, dir) = (RedisServer::start(), tempfile::tempdir().expect("a directory"));
+    let file = dir.path().join("sentinel.conf");
+    std::fs::write(&file, format!("sentinel monitor postern 127.0.0.1 {} 1\n", server.port())).expect("a file");
+    let sentinel = RedisServer::start_sentinel(&file);
+    let proxy = Proxy::to(&sentinel, Duration::ZERO).await;
+    let url = format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName=postern", proxy.port);
+    assert_hung_connection_is_replaced(&url, &proxy, 1).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn reset_connection_is_replaced_over_a_slow_link() {
+    let server = RedisServer::start();
+    let proxy = Proxy::to(&server, Duration::from_millis(200)).await;
+    let settings = RedisSettings { start_wait: Duration::from_mins(1), ..RedisSettings::default() };
+    let store = RedisStore::open(&format!("redis://127.0.0.1:{}/1", proxy.port), settings).await.expect("a connection");
+    assert_ne!(server.cli(&["client", "kill", "type", "normal"]), "0");
     wait_for_recovery(&store).await;
-    for number in 0..2 * before {
-        let write = Write { expect: Expect::Anything, ..write("again") };
-        store.write(write, NOW).await.unwrap_or_else(|error| panic!("write {number}: {error}"));
-    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn writes_fail_while_primary_is_demoted_to_replica() {
+    let (node, other) = (RedisServer::start(), RedisServer::start());
+    let store = connect(&node).await;
+    assert_eq!(node.cli(&["replicaof", "127.0.0.1", &other.port().to_string()]), "OK");
+    store.ping().await.expect_err("a replica");
+    let error = store.write(write("lost"), NOW).await.expect_err("a replica").to_string();
+    assert!(error.contains("primary") || error.contains("READONLY"), "{error}");
+    assert_eq!(node.cli(&["replicaof", "no", "one"]), "OK");
+    until("a write succeeds", async || store.write(write("after"), NOW).await.is_ok()).await;
+    assert_eq!(node.cli(&["exists", "postern:{slot}:r:after"]), "1");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn write_fails_if_too_few_replicas_acknowledge() {
+    let primary = RedisServer::start();
+    let _replica = RedisServer::start_replica_of(&primary);
+    let open = async |wait_replicas| {
+        let settings = RedisSettings { wait_replicas, ..RedisSettings::default() };
+        RedisStore::open(&primary.url(), settings).await.expect("a connection")
+    };
+    let (one, two) = (open(1).await, open(2).await);
+    until("one replica acknowledges", async || one.probe().await.is_ok()).await;
+    let error = two.write(write("unacknowledged"), NOW).await.expect_err("one replica").to_string();
+    assert!(error.contains("1 of 2 replicas"), "{error}");
 }

@@ -4,13 +4,13 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use fred::interfaces::KeysInterface;
-use fred::prelude::ClientLike;
 use postern::config::RedisSettings;
 use postern::store::RedisStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, Lane, LogEntry, NewJob, SideEffects, Store, Tally, Window, Write, WriteOutcome};
 use postern_core::rules::throttle::Policy;
+use testkit::browser::Browser;
+use testkit::process::Process;
 use testkit::redis::RedisServer;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
@@ -50,7 +50,8 @@ fn job(value: u8) -> NewJob {
 
 #[tokio::test]
 async fn only_expiring_values_have_a_ttl() {
-    let store = empty_store().await;
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let shared_key = Key::new("slot", "name");
     let event =
         LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
@@ -72,12 +73,10 @@ async fn only_expiring_values_have_a_ttl() {
     store.write(persistent, NOW).await.expect("the store responds");
     store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
-    let client = store.pool().expect("a pool").next().clone();
-    let (_, keys): (String, Vec<String>) =
-        client.custom(fred::cmd!("SCAN"), vec!["0", "COUNT", "1000"]).await.expect("keys");
-    assert_eq!(keys.len(), 11, "{keys:?}");
-    for key in keys {
-        let ttl: i64 = client.pttl(&key).await.expect("a ttl");
+    let keys = server.cli(&["keys", "*"]);
+    assert_eq!(keys.lines().count(), 11, "{keys}");
+    for key in keys.lines() {
+        let ttl: i64 = server.cli(&["pttl", key]).parse().expect("a ttl");
         let max_ttl = if key.contains(":c:") { POLICY.ttl } else { MINUTE };
         let persistent = key.contains(":stays");
         assert_eq!(ttl == -1, persistent, "{key}");
@@ -87,10 +86,11 @@ async fn only_expiring_values_have_a_ttl() {
 
 #[tokio::test]
 async fn already_expired_record_gets_a_short_ttl() {
-    let store = empty_store().await;
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let write = Write::new(Key::new("slot", "a"), Expect::Absent, b"value".to_vec(), Some(NOW - MINUTE * 1_000));
     store.write(write, NOW).await.expect("the store responds");
-    let ttl: i64 = store.pool().expect("a pool").next().pttl("postern:{slot}:r:a").await.expect("a ttl");
+    let ttl: i64 = server.cli(&["pttl", "postern:{slot}:r:a"]).parse().expect("a ttl");
     assert!((1..=60_000).contains(&ttl), "{ttl}");
 }
 
@@ -318,5 +318,41 @@ async fn documented_acl_is_sufficient() {
     let write = Write::new(Key::new("slot", "name"), Expect::Absent, b"value".to_vec(), None);
     store.write(write, NOW).await.expect("the store responds");
     store.ping().await.expect("it is ready");
+    store.probe().await.expect("it has every right");
+    assert_eq!(server.cli(&["dbsize"]), "1", "the probe leaves nothing behind");
     assert_eq!(store.slots("name", NOW).await.expect("the store responds"), ["slot"]);
+}
+
+#[tokio::test]
+async fn probe_names_a_command_that_the_acl_denies() {
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    assert_eq!(server.cli(&["acl", "setuser", "default", "-zadd"]), "OK");
+    let error = store.probe().await.expect_err("no email can be queued").to_string();
+    assert!(error.contains("ZADD") && error.contains("redis.url"), "{error}");
+}
+
+#[tokio::test]
+async fn acl_without_session_keys_fails_readiness_check_config_and_startup() {
+    let server = RedisServer::start();
+    let mut process = Process::start(&[("POSTERN_REDIS_URL", &server.url())]);
+    let mut browser = Browser::new(process.address, &process.origin());
+    browser.get("/readyz").await.expect(200);
+    assert_eq!(server.cli(&["acl", "setuser", "default", "resetkeys", "~postern:*"]), "OK");
+    let missing = format!("~{} for sessions", "?".repeat(22));
+    let readiness = browser.get("/readyz").await.expect(503);
+    assert!(readiness["reason"].as_str().is_some_and(|reason| reason.contains(&missing)), "{readiness}");
+    process.stop();
+    for args in [&["check-config", "--connect"][..], &["serve"]] {
+        let output = process.command(args).output().expect("the program runs");
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert!(output.status.code() == Some(1) && text.contains(&missing), "{text}");
+    }
+}
+
+#[test]
+fn startup_warns_about_redis_without_persistence_or_replicas() {
+    let server = RedisServer::start();
+    let log = Process::start(&[("POSTERN_REDIS_URL", &server.url())]).output_lines().join("\n");
+    assert!(log.contains("set appendonly to yes") && log.contains("Redis has no replica"), "{log}");
 }

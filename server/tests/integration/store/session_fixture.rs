@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use postern::platform::SystemEntropy;
-use postern::store::sessions::RedisSessions;
-use postern::store::{EmbeddedStore, RedisStore};
+use postern::store::{EmbeddedStore, RedisSessions, RedisStore};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::session::{EncryptedSessionStore, Sessions};

@@ -12,6 +12,10 @@ for _ = 1, tonumber(ARGV[5]) do
   end
   local key = ARGV[4] .. name
   local job = redis.pcall('GET', key)
+  -- Another error, such as for a key that has moved to another cluster node, says nothing about the job.
+  if type(job) == 'table' and not string.find(job.err, 'WRONGTYPE') then
+    return job
+  end
   if job and (type(job) ~= 'string' or #job < 12 or not string.match(name, '^%d+$')) then
     redis.call('ZREM', KEYS[1], name)
     redis.call('RENAME', key, ARGV[6] .. name)

@@ -1,0 +1,161 @@
+//! Redis Cluster support: keeps the table of shards up to date, and parses redirects.
+//!
+//! fred's cluster client (10.1) is not used. On an `ASK` redirect it takes the next reply from a shared connection,
+//! whichever command it belongs to, and sends the command to the old node again. While it reconnects to one node, it
+//! also holds up the commands for all others.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use fred::interfaces::ClusterInterface as _;
+use fred::prelude::{Config, Error, FredResult, Pool, Server, Value};
+use fred::types::cluster::{ClusterRouting, SlotRange};
+use futures::future::select_ok;
+use tokio::sync::{Notify, watch};
+use tokio::time::{sleep, timeout};
+
+use super::connections::{Connections, POOL_SIZE};
+use super::errors::{describe, failure};
+use super::pool::{Connector, RETRY_INTERVAL, SupervisedPool};
+use super::router::{Shard, Shards};
+
+/// How often the slot table is read. A failover causes no redirect, so this is how it is noticed.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
+
+pub(super) struct Cluster {
+    pub config: Config,
+    /// Makes the slot table be read ahead of time.
+    pub slot_moved: Notify,
+}
+
+impl Cluster {
+    /// Reads the slot table, and keeps it up to date for as long as it has a receiver.
+    pub async fn discover(self: Arc<Self>) -> FredResult<watch::Receiver<Shards>> {
+        let slots = self.read_slots(&[]).await?;
+        let (sender, shards) = watch::channel(self.shards(&slots, &[]));
+        tokio::spawn(async move {
+            tokio::select! {
+                () = self.refresh(slots, &sender) => {}
+                () = sender.closed() => {}
+            }
+        });
+        Ok(shards)
+    }
+
+    async fn refresh(&self, mut slots: Vec<SlotRange>, shards: &watch::Sender<Shards>) {
+        loop {
+            sleep(RETRY_INTERVAL).await;
+            let _ = timeout(REFRESH_INTERVAL, self.slot_moved.notified()).await;
+            let known = shards.borrow().clone();
+            match self.read_slots(&known).await {
+                Ok(current) if current == slots => {}
+                Ok(current) => {
+                    slots = current;
+                    shards.send_replace(self.shards(&slots, &known));
+                }
+                Err(error) => tracing::debug!(reason = %describe(&error), "the slots of the cluster cannot be read"),
+            }
+        }
+    }
+
+    /// Asks the known primaries for the slot table, and if none of them has it, the nodes in the URL.
+    async fn read_slots(&self, known: &[Shard]) -> FredResult<Vec<SlotRange>> {
+        let (mut primaries, mut seeds) = (Vec::new(), Vec::new());
+        for shard in known {
+            primaries.push(Box::pin(async move { slots_according_to(&shard.server, &shard.pool.get()?).await }));
+        }
+        if !primaries.is_empty()
+            && let Ok((slots, _)) = select_ok(primaries).await
+        {
+            return Ok(slots);
+        }
+        for server in self.config.server.hosts() {
+            seeds.push(Box::pin(async move {
+                let connection = Connections::open(&self.config, &server, 1).await?;
+                slots_according_to(&server, &connection.pool).await
+            }));
+        }
+        Ok(select_ok(seeds).await?.0)
+    }
+
+    /// Groups the slots by primary. Keeps the connections to primaries that are already `known`.
+    fn shards(&self, slots: &[SlotRange], known: &[Shard]) -> Shards {
+        let mut shards: Vec<Shard> = Vec::new();
+        for SlotRange { start, end, primary, .. } in slots {
+            if let Some(shard) = shards.iter_mut().find(|shard| shard.server == *primary) {
+                shard.slots.push(*start..=*end);
+                continue;
+            }
+            let pool = match known.iter().find(|shard| shard.server == *primary) {
+                Some(shard) => shard.pool.clone(),
+                None => SupervisedPool::spawn(ClusterNode { config: self.config.clone(), server: primary.clone() }),
+            };
+            shards.push(Shard { server: primary.clone(), slots: vec![*start..=*end], pool });
+        }
+        shards.into()
+    }
+}
+
+async fn slots_according_to(server: &Server, pool: &Pool) -> FredResult<Vec<SlotRange>> {
+    let client = pool.next();
+    let (info, slots) = tokio::try_join!(client.cluster_info::<String>(), client.cluster_slots::<Value>())?;
+    // A node that is cut off from the majority has an outdated table.
+    if !info.contains("cluster_state:ok") {
+        return Err(failure("the cluster is down"));
+    }
+    Ok(ClusterRouting::from_cluster_slots(slots, server.host.clone())?.slots().to_vec())
+}
+
+/// Connects to one node. Its role is not checked, because a demoted node redirects commands by itself.
+struct ClusterNode {
+    config: Config,
+    server: Server,
+}
+
+#[async_trait]
+impl Connector for ClusterNode {
+    async fn connect(&mut self) -> FredResult<Connections> {
+        Connections::open(&self.config, &self.server, POOL_SIZE).await
+    }
+}
+
+/// A reply by which a node declines a command without running it. See the Redis Cluster specification, "Redirection
+/// and resharding".
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Redirect {
+    /// The slot belongs to this node.
+    Moved(Server),
+    /// The slot is being migrated to this node, which serves the keys after `ASKING`.
+    Ask(Server),
+    /// The slot is being migrated, and no node has all of the keys.
+    TryAgain,
+}
+
+impl Redirect {
+    /// Parses an error reply of the node `from`.
+    pub fn parse(error: &Error, from: &Server) -> Option<Self> {
+        let mut words = error.details().split(' ');
+        let redirect = match words.next()? {
+            "MOVED" => Self::Moved,
+            "ASK" => Self::Ask,
+            "TRYAGAIN" => return Some(Self::TryAgain),
+            _ => return None,
+        };
+        let (host, port) = words.nth(1)?.rsplit_once(':')?;
+        Some(redirect(Server::new(if host.is_empty() { &*from.host } else { host }, port.parse().ok()?)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn redirects_may_have_an_ipv6_address_or_no_host() {
+        let parse = |reply: &str| Redirect::parse(&failure(reply), &Server::new("node-1", 6379));
+        assert_eq!(parse("MOVED 3999 2001:db8::2:6381"), Some(Redirect::Moved(Server::new("2001:db8::2", 6381))));
+        assert_eq!(parse("ASK 3999 :6380"), Some(Redirect::Ask(Server::new("node-1", 6380))));
+        assert_eq!(parse("ERR 3999 node-2:6380"), None);
+    }
+}

@@ -1,0 +1,85 @@
+//! Connections to a single Redis server. They never reconnect or repeat a command, because a lost reply does not mean
+//! that the command did not run, and because `WAIT` covers only the writes of its own connection.
+
+use std::time::Duration;
+
+use fred::prelude::{
+    Builder, Client, ClientLike as _, Config, Error, FredResult, Pool, Server, ServerConfig, TcpConfig,
+};
+use fred::types::ConnectHandle;
+use futures::future::{select_all, try_join_all};
+
+use super::errors::{failure, is_hang_up, is_permanent};
+
+/// Redis command timeout, chosen so that requests fail with 503 within two seconds.
+pub(super) const COMMAND_TIMEOUT: Duration = Duration::from_millis(1_500);
+/// Timeout for the TCP and TLS handshakes, and again for logging in. Each takes up to four round trips, so this admits
+/// any link on which commands stay well within their timeout.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
+const CONNECT_POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// Number of connections to a primary. Each connection is multiplexed.
+pub(super) const POOL_SIZE: usize = 4;
+
+/// Open connections to one server. Dropping them closes them and aborts all commands in progress.
+pub(super) struct Connections {
+    pub pool: Pool,
+    pub server: Server,
+    tasks: Vec<ConnectHandle>,
+}
+
+impl Connections {
+    /// Opens `count` connections to `server`, with the credentials and TLS settings of `config`.
+    pub async fn open(config: &Config, server: &Server, count: usize) -> FredResult<Self> {
+        let direct = Config { server: ServerConfig::Centralized { server: server.clone() }, ..config.clone() };
+        let pool = Builder::from_config(direct)
+            .with_performance_config(|performance| performance.default_command_timeout = COMMAND_TIMEOUT)
+            .with_connection_config(|connection| {
+                connection.connection_timeout = HANDSHAKE_TIMEOUT;
+                connection.internal_command_timeout = HANDSHAKE_TIMEOUT;
+                connection.max_command_attempts = 1;
+                connection.tcp = TcpConfig { nodelay: Some(true), ..TcpConfig::default() };
+            })
+            .build_pool(count)?;
+        let mut connections = Self { tasks: pool.connect_pool(), pool: pool.clone(), server: server.clone() };
+        let result = tokio::select! {
+            result = try_join_all(pool.clients().iter().map(await_connected)) => result,
+            error = connections.closed() => Err(error),
+        };
+        match result {
+            Ok(_) => Ok(connections),
+            Err(error) if is_permanent(&error) || !is_hang_up(&error) => Err(error),
+            // The reset can overtake the TLS alert that gives the reason.
+            Err(_) if config.tls.is_some() => Err(failure(
+                "Redis closed the connection; if it requires a client certificate, check redis.certificate_file and \
+                 redis.key_file",
+            )),
+            Err(_) => Err(failure("Redis closed the connection; if it requires TLS, use rediss in redis.url")),
+        }
+    }
+
+    /// Waits until one of the connections closes, and returns the reason.
+    pub async fn closed(&mut self) -> Error {
+        match select_all(&mut self.tasks).await.0 {
+            Ok(Err(error)) => error,
+            _ => failure("the connection to Redis was closed"),
+        }
+    }
+}
+
+impl Drop for Connections {
+    fn drop(&mut self) {
+        for task in &self.tasks {
+            task.abort();
+        }
+    }
+}
+
+/// Waits until the client is connected. Polls, because fred's `wait_for_connect` has a race condition that can miss the
+/// notification.
+async fn await_connected(client: &Client) -> FredResult<()> {
+    loop {
+        if let Ok(connected) = tokio::time::timeout(CONNECT_POLL_INTERVAL, client.wait_for_connect()).await {
+            return connected;
+        }
+    }
+}

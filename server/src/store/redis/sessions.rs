@@ -1,0 +1,93 @@
+//! Session records in Redis, stored by `tower-sessions-redis-store`.
+//!
+//! That crate uses the hashed session ID as the Redis key, and has no option for a prefix. Our keys all contain a colon,
+//! so they cannot collide.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use fred::interfaces::KeysInterface as _;
+use fred::prelude::Client;
+use postern_app::session::SessionRecords;
+use postern_core::model::Timestamp;
+use postern_core::port::Clock;
+use time::OffsetDateTime;
+use tower_sessions::SessionStore;
+use tower_sessions::session::{Id, Record};
+use tower_sessions::session_store::{Error, Result};
+use tower_sessions_redis_store::RedisStore as RedisSessionStore;
+
+use super::errors::{describe, failure};
+use super::{Ack, RedisStore};
+
+/// Extra TTL added to session keys to tolerate clock skew between instances.
+const TTL_MARGIN: Duration = Duration::from_mins(1);
+
+/// Session storage that shares a [`RedisStore`]'s connections.
+pub struct RedisSessions {
+    store: RedisStore,
+    clock: Arc<dyn Clock>,
+}
+
+impl RedisSessions {
+    pub fn new(store: &RedisStore, clock: Arc<dyn Clock>) -> Self {
+        Self { store: store.clone(), clock }
+    }
+
+    /// Runs an operation of the library on the primary that has the session.
+    async fn send<T, F>(&self, id: Id, ack: Ack, operation: impl Fn(RedisSessionStore<Client>) -> F) -> Result<T>
+    where
+        F: Future<Output = Result<T>>,
+    {
+        let (key, operation) = (id.to_string(), &operation);
+        let command = |client| async move {
+            match operation(RedisSessionStore::new(client)).await {
+                // The library keeps only the text of fred's error, `kind: details`. Redirects are in the details.
+                Err(Error::Backend(text)) => Err(failure(text.split_once(": ").map_or(&*text, |(_, details)| details))),
+                result => Ok(result),
+            }
+        };
+        self.store.send(&key, ack, command).await.map_err(|error| Error::Backend(describe(&error)))?
+    }
+
+    #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
+    fn with_ttl(&self, record: Record, expires_at: Timestamp) -> Record {
+        let ttl = (self.clock.now().until(expires_at) + TTL_MARGIN).try_into().unwrap_or(time::Duration::DAY);
+        Record { expiry_date: OffsetDateTime::now_utc().saturating_add(ttl), ..record }
+    }
+}
+
+#[async_trait]
+impl SessionRecords for RedisSessions {
+    async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool> {
+        let record = &self.with_ttl(record, expires_at);
+        let create = |sessions: RedisSessionStore<Client>| async move {
+            let mut record = record.clone();
+            sessions.create(&mut record).await?;
+            Ok(record.id)
+        };
+        let id = self.send(record.id, Ack::Replicas, create).await?;
+        // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
+        if id != record.id {
+            self.remove(&id).await?;
+        }
+        Ok(id == record.id)
+    }
+
+    async fn update(&self, record: Record, expires_at: Timestamp) -> Result<()> {
+        let record = &self.with_ttl(record, expires_at);
+        self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
+    }
+
+    async fn get(&self, id: &Id) -> Result<Option<Record>> {
+        self.send(*id, Ack::Primary, |sessions| async move { sessions.load(id).await }).await
+    }
+
+    /// Sends `DEL` directly, because the library does not report whether the key existed.
+    async fn remove(&self, id: &Id) -> Result<bool> {
+        let key = &id.to_string();
+        let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
+        Ok(deleted.await.map_err(|error| Error::Backend(describe(&error)))? == 1)
+    }
+}
