@@ -53,9 +53,10 @@ spec:
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
-    # Redis, SMTP and the backup bucket.
+    # Redis, Sentinel, SMTP and the backup bucket.
     - ports:
         - port: 6379
+        - port: 26379
         - port: 465
         - port: 587
         - port: 443

@@ -8,7 +8,8 @@ stringData:
   # Generate it once with `openssl rand -base64 32`. Store a copy separately from your backups.
   POSTERN_MASTER_KEY: "…"
   # Percent-encode special characters in passwords.
-  POSTERN_REDIS_URL: rediss://:password@redis.example.org:6379
+  POSTERN_REDIS_URL: "rediss-sentinel://:password@redis-1:26379?node=redis-2:26379&node=redis-3:26379\
+    &sentinelServiceName=postern&sentinelPassword=password"
   POSTERN_SMTP_URL: smtps://user:password@mail.example.org
   # AWS_ACCESS_KEY_ID: "…"
   # AWS_SECRET_ACCESS_KEY: "…"

@@ -12,6 +12,8 @@ data:
   POSTERN_TRUSTED_PROXIES: 10.244.0.0/16
   # A terminating pod receives requests until every ingress controller has removed its endpoint.
   POSTERN_DRAIN: "10"
+  # Requires two Redis replicas. Remove it if your Redis has none.
+  POSTERN_REDIS_WAIT_REPLICAS: "1"
   # The volume is ephemeral, so upload backups to a bucket. Put its credentials in the Secret.
   # POSTERN_BACKUP_DIR: /data/backups
   # POSTERN_BACKUP_KEEP: "2"

@@ -49,7 +49,9 @@ services:
     <<: *restricted
     image: redis:7
     user: redis
-    command: [redis-server, /run/secrets/redis.conf, --appendonly, "yes", --maxmemory-policy, noeviction]
+    # One machine gains nothing from replicas. For high availability, see ../../redis.
+    command:
+      [redis-server, /run/secrets/redis.conf, --appendonly, "yes", --appendfsync, always, --maxmemory-policy, noeviction]
     secrets: [redis.conf]
     networks: [store]
     volumes: ["redis:/data"]

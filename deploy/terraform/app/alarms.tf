@@ -45,9 +45,15 @@ locals {
       over        = 75
     }
     redis-memory-2 = {
-      description = "As redis-memory-1, for the other node"
+      description = "As redis-memory-1, for the second node"
       metric      = ["AWS/ElastiCache", "DatabaseMemoryUsagePercentage", "Maximum"]
       dimensions  = { CacheClusterId = "${aws_elasticache_replication_group.postern.id}-002" }
+      over        = 75
+    }
+    redis-memory-3 = {
+      description = "As redis-memory-1, for the third node"
+      metric      = ["AWS/ElastiCache", "DatabaseMemoryUsagePercentage", "Maximum"]
+      dimensions  = { CacheClusterId = "${aws_elasticache_replication_group.postern.id}-003" }
       over        = 75
     }
     failed-emails = {

@@ -1,4 +1,4 @@
-# The store: Valkey, which is Redis-compatible, with a replica in the other zone.
+# The store: Valkey, which is Redis-compatible, with two replicas (docs/operations.md#high-availability).
 
 resource "aws_elasticache_subnet_group" "postern" {
   name       = "postern"
@@ -41,7 +41,7 @@ resource "aws_elasticache_replication_group" "postern" {
   engine                     = "valkey"
   engine_version             = "8.1"
   node_type                  = var.redis_node_type
-  num_cache_clusters         = 2
+  num_cache_clusters         = 3
   automatic_failover_enabled = true
   multi_az_enabled           = true
   parameter_group_name       = aws_elasticache_parameter_group.postern.name

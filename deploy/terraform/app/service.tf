@@ -11,7 +11,9 @@ locals {
     POSTERN_DATA_DIR        = local.data
     POSTERN_TRUSTED_PROXIES = join(",", [for subnet in aws_subnet.public : subnet.cidr_block])
     POSTERN_MAIL_FROM       = "Postern <postern@${local.core.domain}>"
-    # ElastiCache has no append-only file, so only backups survive the loss of both nodes. The bucket retains old ones.
+    # One of the two replicas, so that either can be lost.
+    POSTERN_REDIS_WAIT_REPLICAS = "1"
+    # ElastiCache has no append-only file, so only backups survive the loss of all nodes. The bucket retains old ones.
     POSTERN_BACKUP_DIR    = "${local.data}/backups"
     POSTERN_BACKUP_BUCKET = "s3://${local.core.backups_name}"
     POSTERN_BACKUP_EVERY  = "1"
