@@ -99,14 +99,12 @@ pub struct Write {
     pub expires_at: Option<Timestamp>,
     /// Other changes to apply atomically.
     pub effects: SideEffects,
-    /// An explicit revision, used to replay a write lost in a failover. If `None`, the store assigns one.
-    pub revision: Option<Revision>,
 }
 
 impl Write {
     /// Returns a write without side effects.
     pub fn new(key: Key, expect: Expect, value: Vec<u8>, expires_at: Option<Timestamp>) -> Self {
-        Self { key, expect, value, expires_at, effects: SideEffects::default(), revision: None }
+        Self { key, expect, value, expires_at, effects: SideEffects::default() }
     }
 
     /// Adds side effects.

@@ -277,7 +277,7 @@ impl Store for MemoryStore {
         if !write.expect.is_met_by(rows.live(&write.key, now).map(|stored| stored.revision)) {
             return Ok(WriteOutcome::Conflict);
         }
-        let revision = write.revision.unwrap_or_else(|| Revision(rows.next_number()));
+        let revision = Revision(rows.next_number());
         rows.records.insert(write.key, (LoadedRecord { value: write.value, revision }, write.expires_at));
         rows.effects(write.effects, revision, now);
         Ok(WriteOutcome::Done(revision))

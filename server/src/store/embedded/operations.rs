@@ -28,7 +28,7 @@ impl Tables<'_> {
         if !write.expect.is_met_by(current.map(|record| record.revision)) {
             return Ok(WriteOutcome::Conflict);
         }
-        let revision = write.revision.map_or_else(|| self.increment(SEQUENCE).map(Revision), Ok)?;
+        let revision = Revision(self.increment(SEQUENCE)?);
         self.put_record(write.key, LoadedRecord { value: write.value, revision }, write.expires_at, now)?;
         for (key, value) in write.effects.records {
             match value {

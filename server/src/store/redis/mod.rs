@@ -243,7 +243,7 @@ impl Store for RedisStore {
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
-        let revision = write.revision.map_or_else(|| random().map(Revision), Ok)?;
+        let revision = Revision(random()?);
         let SideEffects { reset, event, records } = write.effects;
         let record = self.names.name(Kind::Record, &write.key);
         // Unused script keys need a placeholder in the same cluster hash slot.
