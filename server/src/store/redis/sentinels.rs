@@ -117,7 +117,12 @@ impl Connector for Sentinels {
     async fn connect(&mut self) -> FredResult<Connections> {
         let attempts: Vec<_> = self.known.iter().map(|(_, sentinel)| Box::pin(sentinel.connected())).collect();
         select_ok(attempts).await.map(drop).map_err(|error| {
-            let message = format!("no sentinel can be used: {}", describe(&error));
+            let message = if *error.kind() == ErrorKind::Auth {
+                "the sentinels reject the credentials; check sentinelUsername and sentinelPassword in redis.url"
+                    .to_owned()
+            } else {
+                format!("no sentinel can be used: {}", describe(&error))
+            };
             if is_permanent(&error) { Error::new(ErrorKind::Config, message) } else { failure(message) }
         })?;
         let server = self.primary().await?.ok_or_else(|| failure(FAILING_OVER))?;
