@@ -16,7 +16,7 @@ use testkit::wait::{block_until, until};
 use tokio::task::JoinSet;
 
 const ORIGIN: &str = "http://localhost:3000";
-/// The number of users who enrol before a fault, and use a code in the middle of it.
+/// The number of users who enrol before a fault, and use a code at its most critical moment.
 const WAITING_USERS: usize = 10;
 /// The pause between two users of one process, which limits the load.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -205,13 +205,15 @@ async fn send_users(browser: Browser, process: usize, observations: Arc<Mutex<Ob
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killed_primary_causes_no_damage() {
     let mut portal = Portal::start("1").await;
+    portal.use_codes().await;
     portal.redis.kill_machine(0);
     assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
-    let portal = Portal::start("1").await;
+    let mut portal = Portal::start("1").await;
+    portal.use_codes().await;
     let (server, sentinel) = (&portal.redis.servers[0], &portal.redis.sentinels[0]);
     server.pause();
     sentinel.pause();
@@ -227,12 +229,14 @@ async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
 async fn killed_replica_causes_no_damage() {
     let mut portal = Portal::start("1").await;
     portal.redis.kill_machine(1);
+    portal.use_codes().await;
     assert_eq!(portal.assess().await, Damage::default());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn planned_failover_causes_no_damage() {
-    let portal = Portal::start("1").await;
+    let mut portal = Portal::start("1").await;
+    portal.use_codes().await;
     portal.redis.fail_over();
     assert_eq!(portal.assess().await, Damage::default());
 }
