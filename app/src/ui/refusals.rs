@@ -163,7 +163,9 @@ fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message 
             wording.unknown_key()
         }
         KeyResponseError::UserNotVerified => message!("refusal-key-unverified"),
-        KeyResponseError::Algorithm | KeyResponseError::PublicKeyForm => message!("refusal-key-unsupported"),
+        KeyResponseError::Algorithm | KeyResponseError::RsaParameters | KeyResponseError::PublicKeyForm => {
+            message!("refusal-key-unsupported")
+        }
         KeyResponseError::BackupWithdrawn => message!("refusal-key-backup-withdrawn"),
         KeyResponseError::UserNotPresent => message!("refusal-key-untouched"),
         KeyResponseError::Signature => message!("refusal-key-signature"),

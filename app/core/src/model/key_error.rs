@@ -47,6 +47,9 @@ pub enum KeyResponseError {
     /// The public key's algorithm was not offered or does not match its curve (WebAuthn §5.8.5).
     #[error("its key has an algorithm that was not offered")]
     Algorithm,
+    /// The RSA key has an unsupported size, or is invalid (RFC 8017 §3.1).
+    #[error("its RSA key is not supported: expected an odd modulus of 2,048 to 4,096 bits and an odd 3-byte exponent")]
+    RsaParameters,
     /// The public key is not CTAP2 canonical CBOR, or has extra or duplicate map keys (WebAuthn §6.5.1).
     #[error("its public key is not in canonical form")]
     PublicKeyForm,

@@ -204,6 +204,36 @@ async fn unsupported_algorithm_or_curve_is_rejected() {
     assert_rejected(KeyResponseError::Algorithm, |draft| draft.public_key = int(7)).await;
 }
 
+fn rsa_key(modulus: Vec<u8>, exponent: &[u8]) -> Cbor {
+    let members = [
+        (1, Cbor::Integer(3)),
+        (3, Cbor::Integer(-257)),
+        (-1, Cbor::Bytes(modulus)),
+        (-2, Cbor::Bytes(exponent.into())),
+    ];
+    Cbor::Map(members.map(|(label, value)| (Cbor::Integer(label), value)).into())
+}
+
+/// `vectors.rs` signs in with a key of 3,482 bits.
+#[tokio::test]
+async fn rsa_keys_of_2048_to_4096_bits_are_registered() {
+    for bits in [2048, 3072, 4096] {
+        let (visitor, key) = (Visitor::start().await, rsa_key(vec![0xff; bits / 8], &[1, 0, 1]));
+        let registered = visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key = key).await;
+        assert!(registered.is_ok(), "{bits}");
+    }
+}
+
+#[tokio::test]
+async fn unsupported_rsa_parameters_are_named_as_the_reason() {
+    let f4 = [1, 0, 1].as_slice();
+    for (modulus, exponent) in
+        [(vec![0xff; 128], f4), (vec![0xff; 513], f4), (vec![0xfe; 384], f4), (vec![0xff; 384], &[3])]
+    {
+        assert_rejected(KeyResponseError::RsaParameters, |draft| draft.public_key = rsa_key(modulus, exponent)).await;
+    }
+}
+
 /// Returns the CBOR map entries of a P-256 COSE key in CTAP2 canonical order: type, algorithm, curve, x, y.
 fn cose_entries(key: &Authenticator) -> [Vec<u8>; 5] {
     let mut draft = None;

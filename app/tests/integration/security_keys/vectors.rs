@@ -74,9 +74,14 @@ fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyResponseErr
 
 #[test]
 fn vectors_with_supported_algorithms_are_accepted() {
-    for name in
-        ["none-es256", "packed-self-es256", "packed-es256", "none-es256-long-credential-id", "own-none-rs256-2048"]
-    {
+    for name in [
+        "none-es256",
+        "packed-self-es256",
+        "packed-es256",
+        "none-es256-long-credential-id",
+        "own-none-rs256-2048",
+        "packed-rs256",
+    ] {
         let vector = vector(name);
         let key = register(&vector).unwrap_or_else(|key_error| panic!("{name}: {key_error}"));
         assert_eq!(key.credential_id, bytes(&vector["registration"]["credentialId"]), "{name}");
@@ -103,11 +108,10 @@ fn cross_origin_vectors_are_rejected() {
     }
 }
 
-/// The RS256 vector has a 3482-bit key, but `webauthn-rs` accepts only 2048 bits. No vector covers ES384 on P-256,
-/// which is tested in `registration.rs`.
+/// No vector covers ES384 on P-256, which is tested in `registration.rs`.
 #[test]
-fn vectors_with_unsupported_algorithm_or_key_size_are_rejected() {
-    for name in ["packed-es384", "packed-eddsa", "packed-rs256"] {
+fn vectors_with_unsupported_algorithm_are_rejected() {
+    for name in ["packed-es384", "packed-eddsa"] {
         assert_eq!(register(&vector(name)), Err(KeyResponseError::Algorithm), "{name}");
     }
 }

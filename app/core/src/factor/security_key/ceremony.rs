@@ -25,7 +25,7 @@ use super::error::{KeyVerificationError, LibraryError, ensure};
 use super::relying_party::{AppId, RelyingParty};
 use super::response::{
     AttestedCredential, AuthenticationResponse, AuthenticatorData, ClientData, RegistrationResponse, attested_data,
-    hash_challenge, parse_json,
+    hash_challenge, parse_json, with_public_key,
 };
 use crate::factor::verifier::Assertion;
 use crate::model::KeyResponseError;
@@ -162,12 +162,18 @@ pub fn verify_registration(
         KeyResponseError::CredentialIdMismatch,
     )?;
     let public_key = cose::canonicalize(public_key)?;
+    // The library runs its other checks with a placeholder for an RSA key that it cannot parse. That discards the
+    // attestation, as a browser may (WebAuthn §5.4.7). Postern derives no trust from attestations.
+    let attestation_object = match cose::placeholder_for(&public_key) {
+        Some(placeholder) => with_public_key(&data, &placeholder)?,
+        None => response.attestation_object.0.clone(),
+    };
 
     let registration = RegisterPublicKeyCredential {
         id: String::new(),
         raw_id: raw_id.0.clone(),
         response: AuthenticatorAttestationResponseRaw {
-            attestation_object: response.attestation_object.0.clone(),
+            attestation_object,
             client_data_json: response.client_data_json.0.clone(),
             transports: None,
         },

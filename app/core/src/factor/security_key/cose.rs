@@ -1,14 +1,25 @@
 //! Public keys as `COSE_Key` (RFC 9052 §7), the format in which they are stored.
 
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use data_encoding::HEXLOWER;
 use serde::Deserialize;
 use serde_cbor_2::{Deserializer, Value};
-use webauthn_rs::prelude::{COSEAlgorithm, COSEKey, COSEKeyType, ECDSACurve};
+use webauthn_rs::prelude::{COSEAlgorithm, COSEKey, COSEKeyType, COSERSAKey, ECDSACurve};
 
-use super::error::LibraryError;
+use super::error::{LibraryError, ensure};
 use crate::model::KeyResponseError;
 
 /// The algorithms that are offered and accepted.
 pub(super) const ALGORITHMS: [COSEAlgorithm; 2] = [COSEAlgorithm::ES256, COSEAlgorithm::RS256];
+
+/// The supported lengths of an RSA modulus in bytes: 2,048 to 4,096 bits.
+const RSA_MODULUS_BYTES: RangeInclusive<usize> = 256..=512;
+
+/// The generator of P-256 as an uncompressed point (SEC 2 §2.4.2), in hexadecimal.
+const P256_GENERATOR: &[u8] = b"046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296\
+    4fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5";
 
 /// Parses one CBOR item and returns it with the bytes after it.
 pub(super) fn split_cbor(bytes: &[u8]) -> Result<(Value, &[u8]), KeyResponseError> {
@@ -26,13 +37,34 @@ pub(super) fn decode_stored(bytes: &[u8]) -> Result<COSEKey, LibraryError> {
 
 /// Parses a COSE key, rejecting unsupported algorithms and mismatched curves (WebAuthn §5.8.5).
 fn supported_key(public_key: &Value) -> Result<COSEKey, KeyResponseError> {
+    if let Value::Map(members) = public_key
+        && members.get(&Value::Integer(1)) == Some(&Value::Integer(3))
+    {
+        return rsa_key(members);
+    }
     let key = COSEKey::try_from(public_key).map_err(|_| KeyResponseError::Algorithm)?;
-    let is_supported = match (&key.type_, &key.key) {
-        (COSEAlgorithm::ES256, COSEKeyType::EC_EC2(point)) => point.curve == ECDSACurve::SECP256R1,
-        (COSEAlgorithm::RS256, COSEKeyType::RSA(_)) => true,
-        _ => false,
+    let is_p256 = matches!(&key.key, COSEKeyType::EC_EC2(point) if point.curve == ECDSACurve::SECP256R1);
+    if is_p256 && key.type_ == COSEAlgorithm::ES256 { Ok(key) } else { Err(KeyResponseError::Algorithm) }
+}
+
+/// Parses an RSA key (RFC 8230 §4). The library verifies signatures of any size, but parses only keys of 2,048 bits.
+fn rsa_key(members: &BTreeMap<Value, Value>) -> Result<COSEKey, KeyResponseError> {
+    let member = |label| members.get(&Value::Integer(label));
+    ensure(member(3) == Some(&Value::Integer(COSEAlgorithm::RS256 as i128)), KeyResponseError::Algorithm)?;
+    let (Some(Value::Bytes(n)), Some(Value::Bytes(e))) = (member(-1), member(-2)) else {
+        return Err(KeyResponseError::PublicKeyForm);
     };
-    if is_supported { Ok(key) } else { Err(KeyResponseError::Algorithm) }
+    let e: [u8; 3] = e.as_slice().try_into().map_err(|_| KeyResponseError::RsaParameters)?;
+    let is_odd = |number: &[u8]| number.last().is_some_and(|byte| byte % 2 == 1);
+    let is_valid = RSA_MODULUS_BYTES.contains(&n.len()) && n[0] != 0 && e[0] != 0 && is_odd(n) && is_odd(&e);
+    ensure(is_valid, KeyResponseError::RsaParameters)?;
+    Ok(COSEKey { type_: COSEAlgorithm::RS256, key: COSEKeyType::RSA(COSERSAKey { n: n.clone(), e }) })
+}
+
+/// Returns a key that the library can parse if it cannot parse `encoded`, which is a supported key.
+pub(super) fn placeholder_for(encoded: &[u8]) -> Option<Vec<u8>> {
+    COSEKey::try_from(&split_cbor(encoded).ok()?.0).err()?;
+    Some(from_point(&HEXLOWER.decode(P256_GENERATOR).ok()?.try_into().ok()?))
 }
 
 /// Re-encodes a public key for storage as CTAP2 canonical CBOR, with only the required parameters.

@@ -272,6 +272,17 @@ pub(super) fn attested_data(object: &Bytes) -> Result<Vec<u8>, KeyResponseError>
     }
 }
 
+/// Builds an attestation object of format `none` from the authenticator `data`, with another public key.
+pub(super) fn with_public_key(data: &[u8], public_key: &[u8]) -> Result<Vec<u8>, KeyResponseError> {
+    let credential = AuthenticatorData::read(data)?.attested.ok_or(KeyResponseError::Malformed)?;
+    let start = HEADER_BYTES + credential.aaguid.len() + size_of::<u16>() + credential.id.len();
+    let data = [&data[..start], public_key, &data[start + credential.public_key.len()..]].concat();
+    let object =
+        [("fmt", Value::Text("none".to_owned())), ("attStmt", Value::Map([].into())), ("authData", Value::Bytes(data))];
+    let object = Value::Map(object.map(|(name, value)| (Value::Text(name.to_owned()), value)).into());
+    serde_cbor_2::to_vec(&object).map_err(|_| KeyResponseError::Malformed)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
