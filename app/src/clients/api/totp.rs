@@ -8,7 +8,7 @@ use crate::api::prelude::*;
 use crate::clients::factors::TotpEnrolment;
 use crate::clients::records::Caller;
 use crate::clients::service::Clients;
-use crate::factors::oath::api::{Algorithm, code};
+use crate::factors::oath::api::{Algorithm, code, reject_secret};
 
 pub fn routes() -> OpenApiRouter<Clients> {
     let router = OpenApiRouter::new().routes(routes!(begin)).routes(routes!(remove));
@@ -43,6 +43,9 @@ struct BeginClientTotp {
     #[serde(default, deserialize_with = "optional_integer")]
     #[schema(minimum = 30, maximum = 60, example = 30)]
     period: Option<u64>,
+    #[serde(alias = "totpKey")]
+    #[schema(ignore)]
+    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// A pending TOTP enrolment: the secret as base32, as an `otpauth:` URI and as a QR code.
@@ -76,7 +79,7 @@ struct ClientTotp {
     operation_id = "beginClientTotp",
     tag = tag::CLIENT_TOTP,
     security(("apiKey" = [], "apiSecret" = [])),
-    request_body(content = BeginClientTotp, description = "The settings. All members are optional."),
+    request_body(content = BeginClientTotp, description = "The settings. All members are optional. A `secret` is rejected."),
     responses(
         (status = OK, description = "The secret, for the user to scan or type.", body = ClientTotp),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
@@ -84,8 +87,9 @@ struct ClientTotp {
 )]
 async fn begin(
     caller: Caller,
-    Json(BeginClientTotp { issuer, label, algorithm, digits, period }): Json<BeginClientTotp>,
+    Json(BeginClientTotp { issuer, label, algorithm, digits, period, secret }): Json<BeginClientTotp>,
 ) -> ApiResult<Json<ClientTotp>> {
+    reject_secret(secret)?;
     let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period))?;
     let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
     let png = BASE64.encode(provisioning.qr_png().expose());

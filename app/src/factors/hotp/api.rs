@@ -5,7 +5,7 @@ use postern_core::model::Visit;
 
 use super::service::HotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct, reject_secret};
 use crate::holders::Passed;
 use postern_core::engine::Result;
 
@@ -38,6 +38,8 @@ struct BeginHotp {
         example = "ada@example.org"
     )]
     account: Option<String>,
+    #[schema(ignore)]
+    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// A pending HOTP enrolment and its initial counter value.
@@ -61,7 +63,7 @@ struct HotpEnrolmentResponse {
     operation_id = "beginHotp",
     tag = tag::HOTP,
     security(("session" = [])),
-    request_body(content = BeginHotp, description = "All members are optional, and so is the body."),
+    request_body(content = BeginHotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
         (status = CREATED, description = "The secret, to scan or type into an app.", body = HotpEnrolmentResponse),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
@@ -72,7 +74,8 @@ async fn begin(
     Extension(visit): Extension<Visit>,
     Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
-    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = request;
+    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account, secret } = request;
+    reject_secret(secret)?;
     let setting = Setting::validate(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
     let enrolment = service.begin_enrolment(&visit, setting, account.as_deref()).await?;
     let body = HotpEnrolmentResponse {

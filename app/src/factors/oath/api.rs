@@ -2,10 +2,18 @@
 
 use postern_core::factor::otpauth::Provisioning;
 use postern_core::model::{Code, Refusal};
+use serde::de::IgnoredAny;
 
 use crate::api::prelude::*;
 use crate::holders::Passed;
 use postern_core::engine::{Result, UseCaseError};
+
+/// Rejects a `secret` member. Ignoring it like other unknown members would answer with a different secret.
+pub fn reject_secret(secret: Option<IgnoredAny>) -> ApiResult<()> {
+    let detail =
+        "The member \"secret\" is not supported: the server generates the secret. Send the request without it.";
+    secret.map_or(Ok(()), |_| Err(Problem::new(problem_kind::MALFORMED, detail)))
+}
 
 /// A one-time code.
 #[derive(Deserialize, ToSchema)]

@@ -5,7 +5,7 @@ use postern_core::model::Visit;
 
 use super::service::TotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct, reject_secret};
 
 pub fn routes() -> OpenApiRouter<TotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
@@ -39,6 +39,8 @@ struct BeginTotp {
         example = "Spare phone"
     )]
     name: Option<String>,
+    #[schema(ignore)]
+    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// Set up an authenticator app
@@ -51,7 +53,7 @@ struct BeginTotp {
     operation_id = "beginTotp",
     tag = tag::TOTP,
     security(("session" = [])),
-    request_body(content = BeginTotp, description = "All members are optional, and so is the body."),
+    request_body(content = BeginTotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
         (status = CREATED, description = "The secret, to scan or type into an app.", body = EnrolmentResponse),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
@@ -62,6 +64,7 @@ async fn begin(
     Extension(visit): Extension<Visit>,
     Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
+    reject_secret(request.secret)?;
     let setting = Setting::validate(request.algorithm.as_deref(), request.digits, request.interval)?;
     let enrolment =
         service.begin_named_enrolment(&visit, setting, request.account.as_deref(), request.name.as_deref()).await?;

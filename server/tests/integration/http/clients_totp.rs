@@ -209,3 +209,18 @@ on_each_store! {
         service.post(&validate_path(&confirmed), json!({ "code": code })).await.expect(200);
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn enrolment_with_own_secret_returns_400_in_both_apis() {
+    let app = TestApp::open(testkit::app::Backend::Embedded).await;
+    let (mut service, mut browser) = (service(&app).await, crate::http::helpers::visitor(&app).await);
+    let body = json!({ "secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ" });
+    for response in [
+        service.post("/totp", body.clone()).await,
+        browser.api_post("/totp", body.clone()).await,
+        browser.api_post("/hotp", body.clone()).await,
+    ] {
+        let problem = response.expect(400);
+        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("\"secret\"")), "{problem}");
+    }
+}
