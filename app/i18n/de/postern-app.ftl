@@ -1382,6 +1382,8 @@ clients-rotated-elsewhere = Dieser Schlüssel kann nicht durch den anderen erset
     .text = Entweder sind beide gleich, oder einer von ihnen wird bereits durch einen dritten ersetzt. Es wurde nichts geändert.
 clients-rotation-unfinished = Einer dieser Schlüssel ersetzt gerade noch einen dritten.
     .text = Schließen Sie das zuerst ab: Geben Sie den dritten Schlüssel noch einmal als alten ein. Es wurde nichts geändert.
+clients-rotation-concurrent = Gleichzeitig hat ein anderer Wechsel dieser Schlüssel begonnen.
+    .text = Dieser Wechsel wurde nicht gestartet. Prüfen Sie, welcher Schlüssel jetzt aktiv ist.
 
 ## API reference
 

@@ -1394,6 +1394,8 @@ clients-rotated-elsewhere = You can’t replace this key with the other one.
     .text = Either both are the same, or one of them is already being replaced by a third key. Nothing was changed.
 clients-rotation-unfinished = One of these keys is still replacing a third key.
     .text = Finish that first: enter the third key as the old key again. Nothing was changed.
+clients-rotation-concurrent = Another rotation of these keys started at the same time.
+    .text = This rotation was not started. Check which key is active now.
 
 ## API reference
 

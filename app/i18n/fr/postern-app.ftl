@@ -1390,6 +1390,8 @@ clients-rotated-elsewhere = Vous ne pouvez pas remplacer cette clé par l’autr
     .text = Soit elles sont identiques, soit l’une d’elles est déjà en cours de remplacement par une troisième. Rien n’a été modifié.
 clients-rotation-unfinished = L’une de ces clés est encore en train d’en remplacer une troisième.
     .text = Terminez d’abord ce remplacement : ressaisissez la troisième clé comme ancienne clé. Rien n’a été modifié.
+clients-rotation-concurrent = Une autre rotation de ces clés a commencé au même moment.
+    .text = Cette rotation n’a pas démarré. Vérifiez quelle clé est désormais active.
 
 ## API reference
 

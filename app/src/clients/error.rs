@@ -33,6 +33,9 @@ pub enum ClientRefusal {
          third key as the old one until no records are left"
     )]
     RotationUnfinished,
+    /// Another rotation to the old API key is starting at the same time.
+    #[error("another request is rotating to the old API key at the same time, so this rotation was not started")]
+    ConcurrentRotation,
     /// The email address belongs to an account, so managing its API keys requires signing in.
     #[error("verify the email address first, or sign in to its account")]
     AddressHasAccount,
@@ -81,7 +84,7 @@ impl ToProblem for ClientRefusal {
             Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problem_kind::ALREADY_ACTIVATED, self),
             Self::GatewayRequired => Problem::from_error(problem_kind::GATEWAY, self),
             Self::TooManyApiKeys => Problem::from_error(problem_kind::TOO_MANY_API_KEYS, self),
-            Self::RotatedElsewhere | Self::RotationUnfinished => {
+            Self::RotatedElsewhere | Self::RotationUnfinished | Self::ConcurrentRotation => {
                 Problem::from_error(problem_kind::ROTATED_ELSEWHERE, self)
             }
             Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problem_kind::NOT_THE_OWNER, self),

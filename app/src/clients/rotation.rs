@@ -91,7 +91,7 @@ pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
 /// Marks both clients as rotating (module docs, steps 1 to 3). `rolled_back` is an earlier target, already emptied.
 async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Result<NextStep> {
     let backend = from.backend();
-    for _ in 0..MAX_WRITE_ATTEMPTS {
+    for attempt in 0..MAX_WRITE_ATTEMPTS {
         let (mut source, revision) = from.slot.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
         if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
             if done.to != to.client.id {
@@ -103,6 +103,10 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
         let is_started = source.is_rotating_to(to.client.id);
         if source.disabled_at.is_some() && !is_started {
             return Err(ClientRefusal::InvalidCredentials.into());
+        }
+        // Rotations in a cycle would invalidate each other forever, so the ids decide which one gives way.
+        if attempt > 0 && !is_started && source.incoming.as_ref().is_some_and(|marker| marker.from < source.id) {
+            return Err(ClientRefusal::ConcurrentRotation.into());
         }
         if !ensure_not_target(backend, &source).await? {
             continue;

@@ -61,6 +61,12 @@ impl TestApp {
         Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store).await
     }
 
+    /// Opens an app whose concurrent requests take strict turns at the store.
+    pub async fn in_lockstep() -> Self {
+        let store = Arc::new(MemoryStore::default());
+        Self::over(Arc::new(Interleaved::in_lockstep(store.clone())), store).await
+    }
+
     async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
         let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {

@@ -122,6 +122,16 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
 }
 
 #[tokio::test]
+async fn opposite_rotations_in_lockstep_have_one_winner_and_one_conflict() {
+    let app = TestApp::in_lockstep().await;
+    let (one, other) = (app.service(ADA).await, app.service(ADA).await);
+    let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
+    let (winner, loser) = if forward.is_ok() { (forward, reverse) } else { (reverse, forward) };
+    assert!(is_complete(&winner));
+    assert!(matches!(loser, Err(UseCaseError::Refused(ClientRefusal::ConcurrentRotation))));
+}
+
+#[tokio::test]
 async fn concurrent_chained_rotations_lose_no_user() {
     for seed in 0..60 {
         let app = TestApp::interleaved(seed).await;

@@ -9,17 +9,23 @@ use tokio::task::yield_now;
 
 pub struct Interleaved {
     store: Arc<MemoryStore>,
-    delays: SeededEntropy,
+    /// `None` makes concurrent tasks take strict turns.
+    delays: Option<SeededEntropy>,
 }
 
 impl Interleaved {
     pub fn new(store: Arc<MemoryStore>, seed: u64) -> Self {
-        Self { store, delays: SeededEntropy::new(seed) }
+        Self { store, delays: Some(SeededEntropy::new(seed)) }
+    }
+
+    /// Yields exactly once before each call, which exposes livelocks.
+    pub const fn in_lockstep(store: Arc<MemoryStore>) -> Self {
+        Self { store, delays: None }
     }
 
     /// Yields one to three times.
     async fn delay(&self) {
-        for _ in 0..=self.delays.below(3) {
+        for _ in 0..=self.delays.as_ref().map_or(0, |delays| delays.below(3)) {
             yield_now().await;
         }
     }
