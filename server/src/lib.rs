@@ -34,4 +34,5 @@ pub mod process;
 pub mod router;
 pub mod store;
 pub mod telemetry;
+mod tls_error;
 pub mod workers;

@@ -1,10 +1,12 @@
 //! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP
 //! server or the demo [`Outbox`].
 
+mod auth;
 mod health;
 mod queue;
 mod reply;
 mod smtp;
+mod tls;
 mod transport;
 
 pub use health::{MailHealth, MailState};

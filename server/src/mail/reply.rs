@@ -9,6 +9,8 @@ use std::error::Error as _;
 use lettre::transport::smtp::Error;
 use postern_core::port::DeliveryError;
 
+use crate::tls_error;
+
 /// A step of an SMTP session (RFC 5321 §3.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
@@ -22,13 +24,28 @@ pub(super) enum Step {
     Content,
 }
 
-/// The step that failed, and its error.
-pub(super) type FailedStep = (Step, Error);
+/// Why an SMTP session failed.
+pub(super) enum Failure {
+    /// The step that failed, and its error.
+    Smtp(Step, Error),
+    /// The server does not match the settings. The text says what to change.
+    Setup(String),
+}
+
+impl From<(Step, Error)> for Failure {
+    fn from((step, error): (Step, Error)) -> Self {
+        Self::Smtp(step, error)
+    }
+}
 
 /// Converts an SMTP error to a [`DeliveryError`]. `server` is used as the message prefix.
-pub(super) fn delivery_error((step, error): FailedStep, server: &str) -> DeliveryError {
+pub(super) fn delivery_error(failure: Failure, server: &str) -> DeliveryError {
+    let (step, error) = match failure {
+        Failure::Smtp(step, error) => (step, error),
+        Failure::Setup(reason) => return DeliveryError::Transient(format!("{server}: {reason}")),
+    };
     // The source has the text without lettre's generic prefix.
-    let detail = error.source().map(ToString::to_string);
+    let detail = error.source().map(|source| tls_error::describe(source, "smtp").unwrap_or_else(|| source.to_string()));
     let Some(code) = error.status() else {
         return DeliveryError::Transient(format!("{server}: {}", detail.unwrap_or_else(|| error.to_string())));
     };

@@ -11,8 +11,7 @@ use lettre::Message;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::transport::smtp::Error;
-use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
-use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
+use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use postern_app::email::{self, Sender};
@@ -22,7 +21,9 @@ use postern_core::port::{DeliveryError, Entropy, Mailer};
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout};
 
-use super::reply::{FailedStep, Step, delivery_error};
+use super::auth::authenticate;
+use super::reply::{Failure, Step, delivery_error};
+use super::tls::Tls;
 use super::transport::Transport;
 use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 
@@ -35,7 +36,7 @@ const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 /// A pool of connections to an SMTP server.
 pub struct Smtp {
     settings: SmtpSettings,
-    tls: Option<TlsParameters>,
+    tls: Option<Tls>,
     timeout: Duration,
     permits: Semaphore,
     idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
@@ -48,11 +49,8 @@ impl Smtp {
     ///
     /// Fails if TLS cannot be set up for the host name or with the additional CA certificates.
     pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
-        let mut tls = TlsParameters::builder(settings.server.host.clone());
-        if let Some(pem) = &settings.extra_roots {
-            tls = tls.add_root_certificate(Certificate::from_pem(pem)?);
-        }
-        let tls = (settings.server.encryption != SmtpEncryption::None).then(|| tls.build()).transpose()?;
+        let tls = || Tls::new(&settings.server.host, settings.extra_roots.as_deref());
+        let tls = (settings.server.encryption != SmtpEncryption::None).then(tls).transpose()?;
         let permits = Semaphore::new(MAX_CONNECTIONS);
         Ok(Self { settings: settings.clone(), tls, timeout: SEND_TIMEOUT, permits, idle: Mutex::default() })
     }
@@ -70,7 +68,7 @@ impl Smtp {
     }
 
     /// Runs an SMTP transaction within the connection limit and the timeout. lettre's timeout only covers connecting.
-    async fn run(&self, transaction: impl Future<Output = Result<(), FailedStep>>) -> Result<(), DeliveryError> {
+    async fn run(&self, transaction: impl Future<Output = Result<(), Failure>>) -> Result<(), DeliveryError> {
         let limited = async {
             let _permit = self.permits.acquire().await;
             transaction.await
@@ -85,7 +83,7 @@ impl Smtp {
     }
 
     /// Sends one email. After an error the connection is dropped without `QUIT`, to which the server may not reply.
-    async fn send(&self, message: Message) -> Result<(), FailedStep> {
+    async fn send(&self, message: Message) -> Result<(), Failure> {
         let content = message.formatted();
         let mut connection = self.begin_transaction(!content.is_ascii()).await?;
         for to in message.envelope().to() {
@@ -101,8 +99,8 @@ impl Smtp {
     }
 
     /// Returns a connection on which `MAIL FROM` was accepted.
-    async fn begin_transaction(&self, is_8bit: bool) -> Result<AsyncSmtpConnection, FailedStep> {
-        let mut connection = self.connection().await.map_err(|error| (Step::Greeting, error))?;
+    async fn begin_transaction(&self, is_8bit: bool) -> Result<AsyncSmtpConnection, Failure> {
+        let mut connection = self.connection().await?;
         let use_8bit = is_8bit && connection.server_info().supports_feature(Extension::EightBitMime);
         let parameters = Vec::from_iter(use_8bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
         let command = commands::Mail::new(Some(self.settings.from.email.clone()), parameters);
@@ -111,7 +109,7 @@ impl Smtp {
     }
 
     /// Reuses an idle connection or opens a new one.
-    async fn connection(&self) -> Result<AsyncSmtpConnection, Error> {
+    async fn connection(&self) -> Result<AsyncSmtpConnection, Failure> {
         let pop_idle = || self.idle().pop();
         while let Some((mut connection, since)) = pop_idle() {
             if since.elapsed() < IDLE_TIMEOUT && connection.test_connected().await {
@@ -119,16 +117,19 @@ impl Smtp {
             }
         }
         let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
-        let (implicit_tls, starttls) =
-            if *encryption == SmtpEncryption::StartTls { (None, self.tls.clone()) } else { (self.tls.clone(), None) };
+        let tls = self.tls.as_ref().map(|tls| tls.parameters.clone());
+        let (implicit_tls, starttls) = if *encryption == SmtpEncryption::StartTls { (None, tls) } else { (tls, None) };
         let (server, ehlo) = ((host.as_str(), *port), ClientId::Domain(self.settings.ehlo_name.clone()));
-        let mut connection =
-            AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None).await?;
+        let connection = AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None);
+        let mut connection = connection.await.map_err(|error| (Step::Greeting, error))?;
         if let Some(parameters) = starttls {
-            connection.starttls(parameters, &ehlo).await?;
+            connection.starttls(parameters, &ehlo).await.map_err(|error| (Step::Greeting, error))?;
         }
-        if let Some((user, password)) = credentials {
-            connection.auth(DEFAULT_MECHANISMS, &Credentials::new(user.clone(), password.expose().clone())).await?;
+        if let Some(tls) = &self.tls {
+            tls.check_pin(&connection)?;
+        }
+        if let Some(credentials) = credentials {
+            authenticate(&mut connection, &ehlo, credentials).await?;
         }
         Ok(connection)
     }

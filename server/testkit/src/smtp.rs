@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use mail_parser::MessageParser;
 use mailin::{Action, AuthMechanism, Handler, Response, Session, SessionBuilder, response};
-use rcgen::CertifiedKey;
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncWrite, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
@@ -73,7 +73,19 @@ impl SmtpServer {
     }
 
     pub async fn start_with(encryption: SmtpEncryption, requires_auth: bool) -> Self {
-        let (acceptor, ca_pem) = certificate();
+        Self::start_with_certificate(encryption, requires_auth, certificate(false)).await
+    }
+
+    /// Starts a server that requires authentication and has a certificate like those of `openssl req -x509`.
+    pub async fn start_self_signed(encryption: SmtpEncryption) -> Self {
+        Self::start_with_certificate(encryption, true, certificate(true)).await
+    }
+
+    async fn start_with_certificate(
+        encryption: SmtpEncryption,
+        requires_auth: bool,
+        (acceptor, ca_pem): (TlsAcceptor, String),
+    ) -> Self {
         let mut server = Self {
             address: SocketAddr::from((Ipv4Addr::LOCALHOST, 0)),
             encryption,
@@ -134,7 +146,7 @@ impl SmtpServer {
         }
     }
 
-    /// Returns the server's certificate for `POSTERN_SMTP_CA_FILE`.
+    /// Returns the certificate of the server's CA for `POSTERN_SMTP_CA_FILE`.
     pub fn ca_pem(&self) -> &str {
         &self.ca_pem
     }
@@ -319,17 +331,26 @@ impl Handler for SmtpHandler {
     }
 }
 
-/// Returns a TLS acceptor for localhost and its self-signed certificate in PEM format.
-fn certificate() -> (TlsAcceptor, String) {
-    let names = ["localhost".to_owned(), "127.0.0.1".to_owned()];
-    let CertifiedKey { cert, signing_key } = rcgen::generate_simple_self_signed(names).expect("a certificate");
-    let key = PrivateKeyDer::try_from(signing_key.serialize_der()).expect("a key");
+/// Returns a TLS acceptor for localhost and its CA in PEM format. A self-signed certificate is its own CA.
+fn certificate(is_self_signed: bool) -> (TlsAcceptor, String) {
+    let server = CertificateParams::new(["localhost".to_owned(), "127.0.0.1".to_owned()]).expect("valid names");
+    let mut ca = if is_self_signed { server.clone() } else { CertificateParams::default() };
+    ca.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+    ca.distinguished_name.push(DnType::CommonName, "Test CA");
+    let ca = CertifiedIssuer::self_signed(ca, KeyPair::generate().expect("a key")).expect("a certificate");
+    let (cert, key) = if is_self_signed {
+        (ca.der().clone(), ca.key().serialize_der())
+    } else {
+        let key = KeyPair::generate().expect("a key");
+        (server.signed_by(&key, &ca).expect("a certificate").der().clone(), key.serialize_der())
+    };
+    let key = PrivateKeyDer::try_from(key).expect("a key");
     let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
     let config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .expect("ring supports the default versions")
         .with_no_client_auth()
-        .with_single_cert(vec![cert.der().clone()], key)
+        .with_single_cert(vec![cert], key)
         .expect("the key matches the certificate");
-    (TlsAcceptor::from(Arc::new(config)), cert.pem())
+    (TlsAcceptor::from(Arc::new(config)), ca.pem())
 }

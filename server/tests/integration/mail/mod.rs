@@ -2,6 +2,7 @@
 
 mod lanes;
 mod queue;
+mod setup;
 
 use std::path::PathBuf;
 use std::sync::Arc;
