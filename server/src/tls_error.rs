@@ -1,14 +1,16 @@
 //! Explains failed TLS handshakes to operators. The messages of rustls are mostly the names of enum variants.
 
 use std::error::Error;
-use std::io;
+use std::{io, iter};
 
 use rustls::CertificateError;
 
 /// Returns what is wrong and which setting helps, or `None` if `error` is not a TLS error. `section` is the part of the
 /// configuration that has the settings `url` and `ca_file`.
 pub fn describe(error: &(dyn Error + 'static), section: &str) -> Option<String> {
-    let error = error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref::<rustls::Error>()?;
+    let mut causes = iter::successors(Some(error), |error| (*error).source());
+    let error =
+        causes.find_map(|error| error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref::<rustls::Error>())?;
     Some(match error {
         rustls::Error::InvalidCertificate(error) => match error {
             CertificateError::Expired
