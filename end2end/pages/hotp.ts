@@ -45,11 +45,11 @@ export class Hotp extends BasePage {
 
   async remove() {
     await this.expand("Remove");
-    await this.press("Remove counter token");
+    await this.press("Remove hardware token");
   }
 
   async expectEnrolled() {
-    await expect(this.heading).toHaveText(t("Your counter token is set up"));
+    await expect(this.heading).toHaveText(t("Your hardware token is set up"));
   }
 
   async expectCounter(counter: number) {

@@ -3,7 +3,7 @@ import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { t } from "./i18n.ts";
 
-type Method = "Email code" | "Authenticator app" | "Counter token" | "Security key";
+type Method = "Email code" | "Authenticator app" | "Hardware token" | "Security key";
 
 /** The page of the walkthrough. */
 export class Overview extends BasePage {

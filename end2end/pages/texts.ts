@@ -2,10 +2,10 @@
 export const texts = {
   toEmailCode: "Continue: email code",
   toTotp: "Continue: authenticator app",
-  toHotp: "Continue: counter token",
+  toHotp: "Continue: hardware token",
   toSecurityKey: "Continue: security key",
   toPhone: "demo authenticator",
-  backToHotp: "Back to the counter token page",
+  backToHotp: "Back to the hardware token page",
   walkthrough: "Four ways to prove it’s you",
   allPassed: "All four methods work",
   notSetUp: "Not set up",

@@ -43,15 +43,15 @@ for (const javaScriptEnabled of [true, false]) {
       await visitor.enrolTotp();
       await visitor.enrolHotp();
       const other = await newVisitor();
-      await account.startRemoval("Counter token");
-      await removeFactor.expectHeading("Remove Counter token?");
+      await account.startRemoval("Hardware token");
+      await removeFactor.expectHeading("Remove Hardware token?");
       await expect(removeFactor.note).toHaveCount(0);
       await removeFactor.followLink("Cancel");
       await expect(account.factors).toHaveCount(2);
-      await account.startRemoval("Counter token");
+      await account.startRemoval("Hardware token");
       await removeFactor.confirm();
-      await account.expectMessage("Counter token has been removed.");
-      expect((await mail?.read(ADA, /: A factor was removed from your account$/))?.text).toContain("Counter token");
+      await account.expectMessage("Hardware token has been removed.");
+      expect((await mail?.read(ADA, /: A factor was removed from your account$/))?.text).toContain("Hardware token");
 
       await account.startRemoval("Authenticator app");
       await removeFactor.expectMessage("This is your last second factor.", "anyone who can read your mailbox can sign in");
@@ -164,7 +164,7 @@ test("data export contains the account's data but no secrets", async ({ visitor,
   const text = await readFile(await file.path(), "utf8");
   const exported = JSON.parse(text);
   expect(exported).toMatchObject({ address: ADA, sessions: [{ browser: "Chrome on Linux" }] });
-  expect(exported.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Counter token"]));
+  expect(exported.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Hardware token"]));
   expect(exported.activity.length).toBeGreaterThanOrEqual(4);
   for (const secret of [app.key, token.replaceAll(" ", ""), ...codes, ...codes.map((code) => code.slice(5))]) expect(text).not.toContain(secret);
   for (const { value } of await page.context().cookies()) expect(text).not.toContain(value);

@@ -21,7 +21,7 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(overview.method("Security key")).toContainText("Next step");
       await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
       await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
-      await expect(overview.method("Counter token")).toContainText(/Verified at \d\d:\d\d/);
+      await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);
       await overview.expectLevel(2, "email and a code, or a trusted browser");
     });
 

@@ -93,10 +93,10 @@ test.describe("without scripts", () => {
     await overview.followLink("Save to an account");
     await saveToAccount.save();
     await account.expectMessage("Your account has been created.");
-    await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Counter token"]);
+    await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Hardware token"]);
     await account.signOut();
     await visitor.signInByEmail();
-    await signIn.second.chooseMethod("Counter token");
+    await signIn.second.chooseMethod("Hardware token");
     await signIn.second.type(hotpCode(token, 1));
     await account.expectAddress(ADA);
     await account.expectLevel(2, "email and a code, or a trusted browser");

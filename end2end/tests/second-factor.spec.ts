@@ -64,7 +64,7 @@ for (const javaScriptEnabled of [true, false]) {
     test("HOTP sign-in accepts look-ahead codes and rejects used or skipped codes", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const token = await visitor.enrolHotp();
-      await visitor.account.expectMessage("Counter token has been added.");
+      await visitor.account.expectMessage("Hardware token has been added.");
       await visitor.account.signOut();
       await visitor.signInByEmail();
       await visitor.signIn.second.type(hotpCode(token, 0));
@@ -137,7 +137,7 @@ for (const javaScriptEnabled of [true, false]) {
       await signIn.expectMessage("Too many wrong");
       await signIn.second.type(app.next());
       await signIn.expectMessage("Too many wrong");
-      await signIn.second.chooseMethod("Counter token");
+      await signIn.second.chooseMethod("Hardware token");
       await signIn.second.type(hotpCode(token, 1));
       await account.expectAddress(ADA);
     });

@@ -49,7 +49,7 @@ test.describe("with external programs", () => {
   });
 });
 
-const METHODS = ["Email code", "Authenticator app", "Counter token", "Security key"] as const;
+const METHODS = ["Email code", "Authenticator app", "Hardware token", "Security key"] as const;
 
 async function isComplete({ overview }: Visitor) {
   await overview.expectHeading(texts.allPassed);

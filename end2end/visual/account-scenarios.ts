@@ -62,7 +62,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await recoveryCodes.confirmSaved();
     await checkpoint("account-full");
     await account.part("Recovery codes").locator("summary").click();
-    await account.factor("Counter token").locator("summary").click();
+    await account.factor("Hardware token").locator("summary").click();
     await checkpoint("account-full-unfolded");
     await account.open();
     await account.rename("Authenticator app", "x".repeat(41));
@@ -90,7 +90,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("sign-in-totp-wrong");
     for (let tries = 0; tries < 4; tries++) await signIn.second.type(app.wrong());
     await checkpoint("sign-in-totp-throttled");
-    await signIn.second.chooseMethod("Counter token");
+    await signIn.second.chooseMethod("Hardware token");
     await checkpoint("sign-in-hotp");
     await signIn.second.type(hotpCode(token, 0));
     await checkpoint("sign-in-hotp-spent");
@@ -129,7 +129,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("address-too-soon");
     await visitor.enrolTotp();
     await visitor.enrolHotp();
-    await account.startRemoval("Counter token");
+    await account.startRemoval("Hardware token");
     await checkpoint("remove");
     await removeFactor.confirm();
     await checkpoint("account-removed");

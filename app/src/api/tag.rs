@@ -3,7 +3,7 @@
 pub const SESSION: &str = "Session";
 pub const EMAIL_CODE: &str = "Email code";
 pub const TOTP: &str = "Authenticator app";
-pub const HOTP: &str = "Counter token";
+pub const HOTP: &str = "Hardware token";
 pub const SECURITY_KEYS: &str = "Security keys";
 pub const API_KEYS: &str = "API keys";
 pub const CLIENT_TOTP: &str = "TOTP for services";

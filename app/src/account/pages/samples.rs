@@ -99,7 +99,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         factors: vec![
             factor(1, security_key::KIND, "The blue key", Some(2400)),
             factor(2, totp::KIND, PHONE, Some(900_000)),
-            factor(3, hotp::KIND, "Counter token", None),
+            factor(3, hotp::KIND, "Hardware token", None),
         ],
         codes: Some(CodesLeft { left: 9, total: 10, created_at: ago(39_000_000) }),
         current_session: [1; 16].into(),

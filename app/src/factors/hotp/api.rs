@@ -53,7 +53,7 @@ struct HotpEnrolmentResponse {
     counter: u64,
 }
 
-/// Set up a counter token
+/// Set up a hardware token
 ///
 /// Creates a secret. It has to be confirmed with a correct code within 10 minutes. A previous secret that was not
 /// confirmed is replaced.
@@ -85,7 +85,7 @@ async fn begin(
     Ok((StatusCode::CREATED, Json(body)))
 }
 
-/// Verify a code of the counter token
+/// Verify a code of the hardware token
 ///
 /// The first correct code confirms the secret. Each code is single-use, and skipped codes are no longer accepted. If
 /// the assurance level increases, the session cookie is rotated.
@@ -121,7 +121,7 @@ struct TwoOtps {
     next_otp: String,
 }
 
-/// Synchronize a counter token
+/// Synchronize a hardware token
 ///
 /// Searches the next 100 counter values for two consecutive codes (RFC 4226 §7.4). Counts as one attempt; a match also
 /// verifies the token.
@@ -166,7 +166,7 @@ async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit)
     Ok(Json(Status { status, counter: service.counter(visit).await? }))
 }
 
-/// Remove the counter token
+/// Remove the hardware token
 ///
 /// Removes the HOTP token, even if its enrolment is still pending.
 #[utoipa::path(

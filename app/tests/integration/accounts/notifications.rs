@@ -77,7 +77,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     )
     .await;
     let mut token = ada.start_hotp().await;
-    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Counter token"])
+    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Hardware token"])
         .await;
     assert_notifies(
         &ada,

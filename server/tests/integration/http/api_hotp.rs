@@ -142,7 +142,7 @@ on_each_store! {
         let displayed_code = |phone: &TestResponse| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
         assert_eq!(displayed_code(&phone), token.hotp_code(44));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &displayed_code(&phone))]).await;
-        page.page(200, "Your counter token is set up");
+        page.page(200, "Your hardware token is set up");
         assert!(page.text().contains("Next counter 45"), "{}", page.text());
 
         let mut phone = browser.open("/phone").await;
@@ -161,8 +161,8 @@ on_each_store! {
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
         assert!(page.flash_message().expect("a message").contains("That code has already been used or skipped."));
         let page = browser.submit(&page, forms::REMOVE_HOTP, &[]).await;
-        assert!(page.flash_message().expect("a message").contains("Counter token removed."));
-        assert!(page.texts("h1").concat().contains("Set up a counter token"), "one may begin anew");
+        assert!(page.flash_message().expect("a message").contains("Hardware token removed."));
+        assert!(page.texts("h1").concat().contains("Set up a hardware token"), "one may begin anew");
     }
 }
 
