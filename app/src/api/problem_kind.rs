@@ -142,7 +142,7 @@ kinds! {
     TOO_LARGE: PAYLOAD_TOO_LARGE "too-large" "Content too large" "The body is larger than this route allows.";
     MEDIA_TYPE: UNSUPPORTED_MEDIA_TYPE "media-type" "Unsupported media type"
         "The body must be `application/json`, or a form where the route supports forms.";
-    HOST: MISDIRECTED_REQUEST "host" "Wrong host" "The request names another host than the public origin of this portal.";
+    HOST: MISDIRECTED_REQUEST "host" "Wrong host" "The Host header does not match the public origin of this portal.";
     INVALID_REGISTRATION: UNPROCESSABLE_ENTITY "key-refused" "Invalid registration"
         "The registration of the security key is not valid (WebAuthn Level 3, 7.1). `detail` gives the reason.";
     SHARE_PARAMETER_MISMATCH: UNPROCESSABLE_ENTITY "other-numbers" "Share parameter mismatch"
