@@ -54,7 +54,7 @@ impl Meter {
 #[tokio::test]
 async fn store_calls_per_route_match_budget() {
     let store = Arc::new(MemoryStore::default());
-    let portal = TestPortal::new(store.clone(), true).await;
+    let portal = TestPortal::new(store.clone(), false).await;
     let mut meter = Meter { store, last_total: 0, counts: Vec::new() };
 
     let mut visitor = portal.browser().await;
