@@ -37,7 +37,6 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   await endSessions.confirm();
   await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
   await expect(account.sessions).toHaveCount(1);
-  await expect(account.page.getByRole("link", { name: "End all other sessions" })).toHaveCount(0);
   for (const one of others) {
     await one.account.open();
     await one.account.expectHeading("You are signed out");

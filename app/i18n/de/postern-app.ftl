@@ -602,7 +602,7 @@ passkey-cancelled = Es wurde kein Passkey erstellt.
     .text = Die Anfrage wurde abgebrochen oder hat zu lange gedauert. Versuchen Sie es noch einmal oder fahren Sie ohne Passkey fort.
 passkey-offer-heading = Schneller anmelden mit einem Passkey
 passkey-offer-intro = Sie sind angemeldet. Beim nächsten Mal können Sie statt der Codes Fingerabdruck, Gesicht oder PIN verwenden.
-passkey-offer-text = Ein Passkey liegt auf Ihrem Gerät, in Ihrem Passwortmanager oder auf einem Sicherheitsschlüssel. Er funktioniert nur auf dieser Website und schützt so vor Phishing. Erstellen Sie keinen auf einem gemeinsam genutzten Computer.
+passkey-offer-text = Ein Passkey liegt auf Ihrem Gerät, in Ihrem Passwortmanager oder auf einem Sicherheitsschlüssel. Er funktioniert nur auf dieser Website und schützt so vor Phishing. Danach brauchen Sie ihn, um Ihre Adresse zu ändern oder Ihr Konto zu löschen. Erstellen Sie keinen auf einem gemeinsam genutzten Computer.
 passkey-offer-skip = Jetzt nicht
 passkey-offer-later = Wir fragen nicht noch einmal. Auf Ihrer Kontoseite können Sie jederzeit einen Passkey hinzufügen.
 webauthn-challenge-text = Stecken Sie Ihren Sicherheitsschlüssel ein oder halten Sie ihn an dieses Gerät.
@@ -1125,7 +1125,7 @@ end-sessions-intro =
 end-sessions-consequence = Wer diese Browser benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
 end-sessions-end = Andere Sitzungen beenden
 end-sessions-back = Abbrechen
-end-sessions-back-to-account = Zurück zu Ihrem Konto
+end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an.
 
 ## Remove factor
 

@@ -610,7 +610,7 @@ passkey-cancelled = No passkey was created.
     .text = The request was cancelled or timed out. Try again, or continue without a passkey.
 passkey-offer-heading = Sign in faster with a passkey
 passkey-offer-intro = You are signed in. Next time, you can use your fingerprint, face or PIN instead of codes.
-passkey-offer-text = A passkey is stored on your device, in your password manager or on a security key. It works only on this site, so it resists phishing. Do not create one on a shared computer.
+passkey-offer-text = A passkey is stored on your device, in your password manager or on a security key. It works only on this site, so it resists phishing. From then on, changing your address or deleting your account requires it. Do not create one on a shared computer.
 passkey-offer-skip = Not now
 passkey-offer-later = We will not ask again. You can add a passkey on your account page at any time.
 webauthn-challenge-text = Plug in your security key or hold it near this device.
@@ -1133,7 +1133,7 @@ end-sessions-intro =
 end-sessions-consequence = Anyone using those browsers has to sign in again. We will email you about this change.
 end-sessions-end = End other sessions
 end-sessions-back = Cancel
-end-sessions-back-to-account = Back to your account
+end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page.
 
 ## Remove factor
 

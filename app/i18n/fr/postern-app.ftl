@@ -606,7 +606,7 @@ passkey-cancelled = Aucune clé d’accès n’a été créée.
     .text = La demande a été annulée ou a expiré. Réessayez, ou continuez sans clé d’accès.
 passkey-offer-heading = Connectez-vous plus vite avec une clé d’accès
 passkey-offer-intro = Votre session est ouverte. La prochaine fois, vous pourrez utiliser votre empreinte, votre visage ou un code PIN à la place des codes.
-passkey-offer-text = Une clé d’accès est conservée sur votre appareil, dans votre gestionnaire de mots de passe ou sur une clé de sécurité. Elle ne fonctionne que sur ce site et résiste donc à l’hameçonnage. N’en créez pas sur un ordinateur partagé.
+passkey-offer-text = Une clé d’accès est conservée sur votre appareil, dans votre gestionnaire de mots de passe ou sur une clé de sécurité. Elle ne fonctionne que sur ce site et résiste donc à l’hameçonnage. Elle sera ensuite nécessaire pour changer d’adresse ou supprimer votre compte. N’en créez pas sur un ordinateur partagé.
 passkey-offer-skip = Pas maintenant
 passkey-offer-later = Nous ne vous le redemanderons pas. Vous pouvez ajouter une clé d’accès à tout moment depuis la page de votre compte.
 webauthn-challenge-text = Branchez votre clé de sécurité ou approchez-la de cet appareil.
@@ -1129,7 +1129,7 @@ end-sessions-intro =
 end-sessions-consequence = Il faudra se reconnecter dans ces navigateurs. Nous vous signalerons ce changement par e-mail.
 end-sessions-end = Fermer les autres sessions
 end-sessions-back = Annuler
-end-sessions-back-to-account = Revenir à votre compte
+end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion.
 
 ## Remove factor
 

@@ -4,6 +4,7 @@ use super::flash::redirect_if_factor_missing;
 use super::overview::ExportData;
 use crate::account::service::Accounts;
 use crate::i18n::Message;
+use crate::session::address_cookie;
 use crate::ui::prelude::*;
 use postern_core::model::Timestamp;
 
@@ -29,7 +30,8 @@ async fn delete(address: Input, release: Input) -> UiResult {
         return redirect_if_factor_missing(error);
     }
     context.replace_with_visitor_session().await?;
-    Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn))
+    let forget_address = address_cookie::removal(context.app.is_https()).to_string();
+    Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn).header(http::header::SET_COOKIE, forget_address))
 }
 
 /// If `is_reserved`, the email address stays blocked for sign-up after deletion unless the user releases it.

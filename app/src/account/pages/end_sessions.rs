@@ -25,24 +25,18 @@ async fn end_others() -> UiResult {
 
 #[component]
 pub(super) fn EndSessionsPage(others: usize) -> impl IntoView {
-    let back = Page::Account.path();
-    let end = (others > 0).then(|| {
-        view! {
-            <Card>
-                <p>{t!("end-sessions-consequence")}</p>
-                <div class="actions">
-                    <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
-                    <ButtonLink label=t!("end-sessions-back") href=back kind=Kind::Quiet />
-                </div>
-            </Card>
-        }
-    });
-    let back_link = (others == 0).then(|| view! { <p><a href=back>{t!("end-sessions-back-to-account")}</a></p> });
     view! {
         <SingleColumn class="act">
             <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
-            {end}
-            {back_link}
+            <Card>
+                {(others > 0).then(|| view! { <p>{t!("end-sessions-consequence")}</p> })}
+                // This also concerns browsers that have signed out, so it is offered without other sessions too.
+                <p>{t!("end-sessions-forgets")}</p>
+                <div class="actions">
+                    <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
+                    <ButtonLink label=t!("end-sessions-back") href=Page::Account.path() kind=Kind::Quiet />
+                </div>
+            </Card>
         </SingleColumn>
     }
 }

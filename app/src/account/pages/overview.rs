@@ -463,9 +463,7 @@ fn Sessions(
     now: Timestamp,
 ) -> impl IntoView {
     sessions.sort_by_key(|(handle, _)| *handle != current);
-    let end_others = (sessions.len() > 1).then(|| {
-        view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> }
-    });
+    let end_others = view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> };
     let list = list_card(sessions.into_iter().map(|(handle, origin)| {
         let browser = browser_heading(&origin.browser);
         let end = if handle == current {

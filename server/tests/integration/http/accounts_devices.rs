@@ -184,6 +184,17 @@ async fn address_is_not_shown_to_browser_that_account_has_forgotten() {
     let mut other = owner.sign_in_again(&app, ADA).await;
     other.post_form(forms::SIGN_OUT, &[]).await;
     assert_eq!(prefilled_address(&mut other).await, ADA);
-    owner.browser.post_form(forms::END_OTHERS, &[]).await;
+    assert!(owner.browser.open("/account").await.attribute("a[href='/account/sessions']", "href").is_some());
+    let page = owner.browser.open("/account/sessions").await;
+    owner.browser.submit(&page, forms::END_OTHERS, &[]).await;
     assert_eq!(prefilled_address(&mut other).await, "");
+}
+
+#[tokio::test]
+async fn deleting_the_account_removes_the_address_cookie() {
+    let app = TestApp::https(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let page = browser.open("/account/delete").await;
+    browser.submit(&page, "/forms/account/delete", &[("address", ADA)]).await;
+    assert!(!browser.cookies.contains_key("__Host-postern-address"));
 }
