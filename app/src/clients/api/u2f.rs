@@ -66,7 +66,8 @@ struct RegisterRequest {
     ),
 )]
 async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
-    let app_id = app_id.parse::<AppId>().map_err(|error| Problem::from_error(problem_kind::BAD_SETTING, &error))?;
+    let app_id =
+        app_id.parse::<AppId>().map_err(|error| Problem::new(problem_kind::BAD_SETTING, format!("{error}.")))?;
     let (id, ceremony) = caller.begin_u2f(app_id).await?;
     let challenge = RegisterRequest {
         version: VERSION,
