@@ -37,13 +37,13 @@ async fn navigation_is_the_same_on_every_page() {
     let mut browser = app.browser();
     let expected = [("Walkthrough", "/try"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/clients")]
         .map(|(label, path)| (label.to_owned(), path.to_owned()));
-    for (path, account) in
-        [("/", "/sign-in"), ("/totp", "/sign-in"), ("/vault", "/sign-in"), ("/quorum", "/account"), ("/no", "/account")]
-    {
+    // Pages without a session cannot tell whether the user is signed in, so they have no account link.
+    let sign_in = Some("/sign-in");
+    for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None), ("/no", None)] {
         let page = browser.get(path).await;
         assert_eq!(links(&page, ".nav-row"), expected, "{path}");
         assert_eq!(links(&page, ".nav-menu"), expected, "{path}");
-        assert_eq!(page.attributes(".nav-person a", "href"), [account], "{path}");
+        assert_eq!(page.attributes(".nav-person a", "href"), account.as_slice(), "{path}");
         assert!(page.attributes(".footer a", "href").contains(&"/api/docs".to_owned()), "{path}");
     }
 }
