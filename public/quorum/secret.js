@@ -17,11 +17,11 @@ import { check, fieldsOf, isUri } from "../vault/otpauth.js";
  * @returns {Secret}
  */
 export function readSecret(text) {
-  // Codes may be valid for longer than those in a vault.
   const { period, ...fields } = isUri(text) ? fieldsOf(text) : { secret: text, period: "" };
   const { type, secret, algorithm, digits } = check(fields);
   if (type === "hotp") throw new InputError("counter");
   if (type === "steam") throw new InputError("type");
+  if (digits > 8) throw new InputError("digits");
   const key = base32.decode(secret) ?? new Uint8Array();
   if (key.length < 10 || key.length > 128) throw new InputError("length");
   const seconds = Number(period || 30);
