@@ -32,7 +32,7 @@ test("valid URIs parse completely, and errors name the invalid part", () => {
 
 test("Steam URIs parse in every notation, unlike on the server", () => {
   const steam = [...refused.filter(isSteam), { uri: "steam://JBSWY3DPEHPK3PXP" }, { uri: "otpauth://totp/Steam:ada?secret=JBSWY3DPEHPK3PXP&issuer=Steam" }];
-  assert.equal(steam.length, 6);
+  assert.equal(steam.length, 7);
   for (const { uri } of steam) {
     const { type, digits, secret } = parse(uri);
     assert.deepEqual({ type, digits, secret }, { type: "steam", digits: 5, secret: "JBSWY3DPEHPK3PXP" }, uri);

@@ -125,12 +125,13 @@ impl SetupKey {
     fn from_uri(uri: &str) -> Result<Self, SetupError> {
         let rest =
             uri.get("otpauth://".len()..).filter(|_| starts_with(uri, "otpauth://")).ok_or(SetupError::Scheme)?;
-        let rest = rest.split('#').next().unwrap_or_default();
+        // Some apps do not encode `#` in names, so it starts a fragment only if no parameter follows.
+        let rest = rest.rsplit_once('#').filter(|(_, end)| !end.contains(['?', '&'])).map_or(rest, |(rest, _)| rest);
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (kind, label) = path.split_once('/').unwrap_or((path, ""));
         let params = Parameters::read(query);
         // Steam's codes consist of letters and are computed differently.
-        if !params.get("encoder").is_empty() {
+        if !params.get("encoder").is_empty() || params.0.iter().any(|(name, _)| name == "steam") {
             return Err(SetupError::Type);
         }
         let (issuer, account) = split_label(label);
