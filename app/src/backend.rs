@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, Records};
+use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -46,6 +47,8 @@ pub struct Settings {
     pub support: Option<String>,
     /// Whether emails go to the demo outbox instead of a mail server.
     pub is_demo: bool,
+    /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
+    pub is_store_shared: bool,
     pub sign_up: SignUp,
     /// Whether accounts must enrol a second factor before doing anything else.
     pub require_second_factor: bool,
@@ -71,6 +74,7 @@ impl Default for Settings {
             origin: "http://localhost:3000".to_owned(),
             support: None,
             is_demo: false,
+            is_store_shared: false,
             sign_up: SignUp::Open,
             require_second_factor: false,
             session_timeouts: SessionTimeouts::default(),
@@ -98,6 +102,18 @@ pub struct Backend {
 }
 
 impl Backend {
+    /// Handles the result of writing when a session, key or vault was last used.
+    ///
+    /// The embedded store is still current when its disk is full, so the request goes on. A Redis primary that refuses
+    /// the write may have been replaced and miss later revocations, so the request fails.
+    pub(crate) fn check_last_use_write<T>(&self, written: Result<T, InternalError>) -> Result<(), InternalError> {
+        if self.settings.is_store_shared {
+            return written.map(drop);
+        }
+        metrics::best_effort("last use", written);
+        Ok(())
+    }
+
     /// Counts a request against the per-network rate limit named `counter` and, for IPv6, a ten times higher limit for
     /// the /48. Returns [`Count::Over`] if either is exceeded.
     ///

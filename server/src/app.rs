@@ -319,6 +319,7 @@ async fn open_services(
     };
     let settings = Settings {
         is_demo: config.is_demo(),
+        is_store_shared: store::is_shared(config),
         name: config.portal_name.clone(),
         origin: config.public_origin.as_str().to_owned(),
         support: config.support_contact.clone(),

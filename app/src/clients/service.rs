@@ -10,7 +10,6 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::email_code;
-use postern_core::metrics;
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
     Secret, SessionHandle, Timestamp, Usage, Visit,
@@ -224,8 +223,8 @@ impl Clients {
         let now = self.backend.now();
         if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
             caller.client.last_used_at = Some(now);
-            // After a conflict, the other request has updated `last_used_at`. A full disk must not prevent reading.
-            metrics::best_effort("last use", caller.slot.write(&caller.client, Expect::Revision(revision)).await);
+            // After a conflict, the other request has updated `last_used_at`.
+            self.backend.check_last_use_write(caller.slot.write(&caller.client, Expect::Revision(revision)).await)?;
         }
         caller.load_source().await?;
         Ok(caller)

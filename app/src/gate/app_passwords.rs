@@ -10,7 +10,6 @@ use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
-use postern_core::metrics;
 use postern_core::model::{
     AppPassword, AppPasswordValue, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind, Timestamp,
     Visit,
@@ -183,7 +182,7 @@ impl Gate {
                 let expect = Expect::Revision(revision);
                 self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await
             };
-            metrics::best_effort("last use", written.await);
+            self.backend.check_last_use_write(written.await)?;
         }
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {

@@ -174,7 +174,7 @@ impl Holders {
             origin.network = visit.network.to_string();
             // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
             let written = self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await;
-            metrics::best_effort("last use", written);
+            self.backend.check_last_use_write(written)?;
         }
         Ok(Some(self.visit_state(visit, holder, now)))
     }

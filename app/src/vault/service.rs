@@ -9,7 +9,6 @@ use super::quota::Quota;
 use super::records::{Contents, PageChanges, VAULT, VaultKeys, VaultRecord, random};
 use crate::backend::Backend;
 use postern_core::engine::{InternalError, Update, UseCaseError};
-use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Count, SideEffects, Window};
 
@@ -91,12 +90,12 @@ impl Vaults {
             return Err(self.unknown_vault_error(network).await?.into());
         };
         if self.needs_touch(&vault, now) {
-            // After a conflict, the other write has updated `last_used_at`. A full disk must not prevent reading.
+            // After a conflict, the other write has updated `last_used_at`.
             let saved = match self.save(&keys, &update, &vault, now).await {
                 Ok(_) | Err(UseCaseError::Refused(_)) => Ok(()),
                 Err(UseCaseError::InternalError(error)) => Err(error),
             };
-            metrics::best_effort("last use", saved);
+            self.backend.check_last_use_write(saved)?;
         }
         Ok(vault.contents.into_entries())
     }

@@ -3,12 +3,25 @@
 use std::time::Duration;
 
 use futures::future::join_all;
+use postern_app::backend::Settings;
 use postern_app::clients::ClientRefusal;
 use postern_core::model::Refusal;
 
 use crate::clients::app::{ADA, MINUTE, ResultExt, TestApp, network};
 
 const DAY: Duration = Duration::from_hours(24);
+
+/// A Redis primary that refuses writes may be cut off, and not know that the key was disabled.
+#[tokio::test]
+async fn key_works_while_writes_fail_only_with_the_embedded_store() {
+    for is_store_shared in [false, true] {
+        let app = TestApp::with(Settings { is_store_shared, ..Settings::default() }).await;
+        let service = app.service(ADA).await;
+        app.advance(MINUTE);
+        app.store.set_full(true);
+        assert_eq!(service.authenticate().await.is_err(), is_store_shared);
+    }
+}
 
 #[tokio::test]
 async fn emailed_key_can_be_activated_once() {

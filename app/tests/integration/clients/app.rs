@@ -51,23 +51,27 @@ pub fn network(last: u8) -> Network {
 
 impl TestApp {
     pub async fn open() -> Self {
+        Self::with(Settings::default()).await
+    }
+
+    pub async fn with(settings: Settings) -> Self {
         let store = Arc::new(MemoryStore::default());
-        Self::over(store.clone(), store).await
+        Self::over(store.clone(), store, settings).await
     }
 
     /// Starts an application whose store yields to other tasks before each call.
     pub async fn interleaved(seed: u64) -> Self {
         let store = Arc::new(MemoryStore::default());
-        Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store).await
+        Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store, Settings::default()).await
     }
 
     /// Opens an app whose concurrent requests take strict turns at the store.
     pub async fn in_lockstep() -> Self {
         let store = Arc::new(MemoryStore::default());
-        Self::over(Arc::new(Interleaved::in_lockstep(store.clone())), store).await
+        Self::over(Arc::new(Interleaved::in_lockstep(store.clone())), store, Settings::default()).await
     }
 
-    async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
+    async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>, settings: Settings) -> Self {
         let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: adapter,
@@ -76,9 +80,8 @@ impl TestApp {
             blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Services::open(adapters, &[master()], Settings::default(), factors::built_in(1).methods())
-            .await
-            .expect("startup");
+        let portal =
+            Services::open(adapters, &[master()], settings, factors::built_in(1).methods()).await.expect("startup");
         let portal = Arc::new(portal);
         Self { clients: portal.clients.clone(), portal, clock, store }
     }
