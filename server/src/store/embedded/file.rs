@@ -200,7 +200,12 @@ impl DataFile {
     /// Runs `write` in a transaction, which is committed durably if anything was written.
     pub fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
         if self.needs_reopening.load(Ordering::SeqCst) {
-            self.reopen(&mut self.exclusive())?;
+            let mut handle = self.exclusive();
+            // A new handle would overwrite the pages that a running backup reads.
+            if self.has_snapshots() {
+                return Err(redb::Error::TransactionInProgress.into());
+            }
+            self.reopen(&mut handle)?;
         }
         let result = self.with_handle(|handle| handle.write(write));
         self.needs_reopening.store(!matches!(result, Ok(_) | Err(Error::ReadOnly(_))), Ordering::SeqCst);
@@ -403,6 +408,17 @@ mod tests {
         drop(file);
         assert_eq!(get(&DataFile::open(&path).expect("a file")), Some(2));
         Database::builder().set_check_integrity_on_open(true).open(&path).expect("valid checksums");
+    }
+
+    #[test]
+    fn file_is_not_reopened_after_an_error_while_a_snapshot_is_in_use() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let file = DataFile::open(&dir.path().join("postern.redb")).expect("a file");
+        let snapshot = file.snapshot().expect("a snapshot");
+        file.write(|_| Err::<(), _>(Error::Damaged)).expect_err("an error");
+        set(&file, 1).expect_err("the snapshot is still in use");
+        drop(snapshot);
+        set(&file, 1).expect("a write");
     }
 
     #[test]
