@@ -34,7 +34,8 @@ const TLS_ERRORS: [(&str, &str); 10] = [
     ),
     (
         "InvalidCertificate(",
-        "Redis must present an X.509 v3 server certificate that is not itself a CA; set redis.ca_file to its issuer",
+        "Redis must present an X.509 v3 server certificate that is not itself a CA; issue one from a separate CA, and \
+         set redis.ca_file to that CA",
     ),
     (
         "AlertReceived(CertificateRequired",
@@ -79,6 +80,9 @@ pub(super) fn describe(error: &Error) -> String {
         let is_debug_text = ["Os {", "Custom {", "Error {", "Kind("].iter().any(|start| details.starts_with(start));
         let message = match details.split('"').nth(1) {
             _ if details.starts_with("Request timed out") => "Redis does not answer in time",
+            _ if details.contains("NOREPLICAS") => {
+                "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
+            }
             _ if !is_debug_text => details,
             Some(quoted) => quoted,
             None => "the connection to Redis failed",
