@@ -65,7 +65,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Give out these shares now": "Verteilen Sie diese Anteile jetzt",
   "Import": "Importieren",
   "Import and export": "Import und Export",
-  "I’ve saved it": /^Ich habe (sie|es) gespeichert$/,
+  "I’ve saved it": /^Ich habe (sie|es|ihn) gespeichert$/,
   "I’ve saved them": "Ich habe sie gespeichert",
   "Key from the email": "Schlüssel aus der E-Mail",
   "Menu": "Menü",
