@@ -25,7 +25,8 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 14] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 15] = [
+    ("/forms/account/passkey", &["answer"]),
     ("/forms/account/app-password", &["name", "host", "lasts"]),
     ("/forms/step-up/totp", &["code"]),
     ("/forms/sign-in/hotp", &["code"]),
