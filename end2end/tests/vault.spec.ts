@@ -319,7 +319,7 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   await vault.expectStatus("That’s not a valid otpauth link.");
   await form.getByLabel("Setup key").fill(KEY);
   await form.getByText("Advanced settings").click();
-  await form.getByLabel("Seconds for each code").fill("7");
+  await form.getByLabel("Seconds for each code").fill("0");
   await vault.clickButton("Add");
   await vault.expectStatus("A setting is not valid.");
   await form.getByLabel("Seconds for each code").fill("60");
