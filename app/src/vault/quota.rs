@@ -66,10 +66,13 @@ impl Quota {
         Ok(self.change(store, 0).await?.unwrap_or_default())
     }
 
-    /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Concurrent
-    /// changes are preserved.
+    /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Vaults that
+    /// changed meanwhile may have been counted before or after their change, so only a difference that both totals show
+    /// is corrected.
     pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreError> {
-        let delta = counted.cast_signed() - reserved.cast_signed();
+        let reserved_now = self.change(store, 0).await?.unwrap_or_default();
+        let nearest = counted.clamp(reserved.min(reserved_now), reserved.max(reserved_now));
+        let delta = counted.cast_signed() - nearest.cast_signed();
         store.tally(&Tally { key: quota_key(), delta, limit: u64::MAX }).await.map(drop)
     }
 
@@ -132,6 +135,20 @@ mod tests {
         assert!(quota.reserve(&store, 300).await.expect("store is available"));
         assert!(!quota.reserve(&store, 1).await.expect("store is available"));
         assert_eq!(reserved(&store).await, LIMIT);
+    }
+
+    #[tokio::test]
+    async fn change_during_recount_is_not_counted_twice() {
+        let (store, quota) = (MemoryStore::default(), Quota::new(1_000));
+        let before = quota.begin_count(&store).await.expect("store is available");
+        assert!(quota.reserve(&store, 300).await.expect("store is available"));
+        quota.correct(&store, before, 300).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 300);
+
+        let before = quota.begin_count(&store).await.expect("store is available");
+        quota.release(&store, 100).await.expect("store is available");
+        quota.correct(&store, before, 200).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 200);
     }
 
     #[tokio::test]
