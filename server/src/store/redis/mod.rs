@@ -25,7 +25,8 @@ use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterfac
 use fred::prelude::{Client, ClientLike as _, Config, Error, FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 use fred::types::{ClusterHash, CustomCommand, Expiration};
-use futures::future::try_join_all;
+use fred::util::redis_keyslot;
+use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
@@ -91,7 +92,8 @@ impl RedisStore {
         Ok(store)
     }
 
-    /// Sends one command to the primary that has `key`.
+    /// Sends one command to the primary that has `key`. Commands share the first connection, so that those of
+    /// concurrent requests are pipelined. Only those that wait for replicas, which blocks a connection, use the others.
     async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>
     where
         F: Future<Output = FredResult<T>>,
@@ -99,9 +101,11 @@ impl RedisStore {
         let (command, required) = (&command, if ack == Ack::Replicas { self.wait_replicas } else { 0 });
         self.router
             .send(key.as_bytes(), |pool| async move {
-                let client = pool.next().clone();
-                let reply = command(client.clone()).await?;
-                await_replicas(&client, required).await?;
+                let (shared, others) = pool.clients().split_at(1);
+                let other = usize::from(redis_keyslot(key.as_bytes())).checked_rem(others.len());
+                let client = other.filter(|_| required > 0).map_or(&shared[0], |index| &others[index]);
+                let reply = batched(command(client.clone())).await?;
+                await_replicas(client, required).await?;
                 Ok(reply)
             })
             .await
@@ -132,10 +136,8 @@ impl RedisStore {
         if let 0 | 1 = reply { Ok(reply == 1) } else { Err(unexpected_reply()) }
     }
 
-    /// Sends `GET`. Reads share the first connection, to benefit from pipelining.
     async fn get(&self, key: &str) -> Result<Option<Vec<u8>>> {
-        let reply = self.router.send(key.as_bytes(), |pool| async move { pool.clients()[0].get(key).await });
-        reply.await.map_err(to_store_error)
+        self.send(key, Ack::Primary, |client| async move { client.get(key).await }).await.map_err(to_store_error)
     }
 
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
@@ -180,6 +182,15 @@ async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Route
     }
 }
 
+/// Sends a command so that those of other ready requests can share its system call.
+///
+/// fred writes to the socket whenever its queue is empty, and tokio runs the task that was woken last first (the LIFO
+/// slot). Left alone, the connection's task would run right after each command was queued. Spawning an empty task moves
+/// it to the end of the run queue.
+async fn batched<F: Future>(command: F) -> F::Output {
+    join(command, async { drop(tokio::spawn(async {})) }).await.0
+}
+
 /// Waits until `required` replicas have the writes of this connection.
 async fn await_replicas(client: &Client, required: u32) -> FredResult<()> {
     if required == 0 {
@@ -222,10 +233,9 @@ fn entry_args(entry: &LogEntry, now: Timestamp) -> [Value; 3] {
 }
 
 /// Returns the backoff delay for each failure count, from `free_attempts` until the delay reaches its maximum.
-fn backoff_args(policy: &Policy) -> Vec<Value> {
-    (policy.free_attempts..=policy.max_wait_reached_at())
-        .map(|failures| arg(span_millis(policy.wait_after(failures))))
-        .collect()
+fn backoff_arg(policy: &Policy) -> Value {
+    let delays = (policy.free_attempts..=policy.max_wait_reached_at()).map(|failures| policy.wait_after(failures));
+    Value::Bytes(delays.flat_map(|delay| span_millis(delay).to_be_bytes()).collect())
 }
 
 #[async_trait]
@@ -289,9 +299,9 @@ impl Store for RedisStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let expires_at = now + policy.ttl;
-        let mut args = vec![time_arg(now), arg(policy.blocked_at), arg(policy.free_attempts)];
-        args.extend([time_arg(expires_at), arg(codec::ttl(expires_at, now))]);
-        args.extend(backoff_args(policy));
+        let (blocked_at, free, ttl) =
+            (arg(policy.blocked_at), arg(policy.free_attempts), arg(codec::ttl(expires_at, now)));
+        let args = vec![time_arg(now), blocked_at, free, time_arg(expires_at), ttl, backoff_arg(policy)];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
         match (status.as_str(), number) {

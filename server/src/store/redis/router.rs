@@ -87,8 +87,11 @@ impl Router {
     {
         let (deadline, mut redirect) = (Instant::now() + COMMAND_TIMEOUT, None);
         loop {
-            // Boxed, so that the future of every store call does not have room for a whole handshake.
-            let target = Box::pin(self.target(key, redirect.as_ref())).await?;
+            let target = match self.connected_owner(key).filter(|_| redirect.is_none()) {
+                Some(target) => target,
+                // Boxed, so that the future of every store call does not have room for a whole handshake.
+                None => Box::pin(self.target(key, redirect.as_ref())).await?,
+            };
             let error = match command(target.pool.clone()).await {
                 Ok(reply) => return Ok(reply),
                 Err(error) => error,
@@ -103,6 +106,12 @@ impl Router {
                 sleep(MIGRATION_PAUSE).await;
             }
         }
+    }
+
+    fn connected_owner(&self, key: &[u8]) -> Option<Target> {
+        let shards = self.shards.borrow();
+        let shard = shards.iter().find(|shard| shard.owns(key))?;
+        Some(Target { server: shard.server.clone(), pool: shard.pool.get().ok()?, _connection: None })
     }
 
     async fn target(&self, key: &[u8], redirect: Option<&Redirect>) -> FredResult<Target> {

@@ -1,6 +1,6 @@
 -- Implements `Policy::attempt` in postern-core; the store tests check that they agree.
 -- KEYS: the count; the record to load. ARGV: now; blocked_at; free; new expiry of the count; its ttl;
--- then the backoff in ms after failure number free, free + 1, ...; the last one holds for all that follow.
+-- the backoff after failure number free, free + 1, ... (8 bytes each, ms), of which the last one holds for all that follow.
 -- A count is failures (4 bytes), the backoff deadline and the expiry (8 bytes each, ms, signed).
 -- Returns {'go', failures, record or false}, {'wait', until, false} or {'blocked', 0, false}.
 local now, free, max_expiry = tonumber(ARGV[1]), tonumber(ARGV[3]), tonumber(ARGV[4])
@@ -8,7 +8,7 @@ local failures, not_before = 0, 0
 
 local function wait_after(failure)
   if failure < free then return 0 end
-  return tonumber(ARGV[math.min(6 + failure - free, #ARGV)])
+  return (struct.unpack('>i8', ARGV[6], math.min(8 * (failure - free), #ARGV[6] - 8) + 1))
 end
 
 local function save(expires_at)
