@@ -193,6 +193,13 @@ impl DataFile {
         self.with_handle(|handle| read(&handle.durable()))
     }
 
+    /// Like [`read`](Self::read), but returns `None` instead of waiting while the file is in exclusive use.
+    pub fn try_read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Option<Result<T>> {
+        let handle = self.handle.try_read().ok()?;
+        let durable = handle.as_ref()?.durable();
+        Some(catch_panic(|| read(&durable)))
+    }
+
     pub fn snapshot(&self) -> Result<Snapshot> {
         self.with_handle(|handle| Ok(Snapshot { transaction: handle.durable(), _count: Arc::clone(&self.snapshots) }))
     }

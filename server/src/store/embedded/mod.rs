@@ -159,9 +159,15 @@ impl EmbeddedStore {
         blocking(move || file.read(read)).await
     }
 
+    /// Reads one row on the caller's thread: that touches a few pages, nearly always cached, and takes less time than
+    /// switching threads. It moves to the blocking pool only while the file is being compacted or reopened.
     async fn get<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
+        let get = move |transaction: &ReadTransaction, key: &Key| transaction.open_table(ROWS)?.live(key, now);
+        if let Some(row) = self.file.try_read(|transaction| get(transaction, key)) {
+            return row.map_err(store_error);
+        }
         let key = key.clone();
-        self.read(move |transaction| transaction.open_table(ROWS)?.live(&key, now)).await
+        self.read(move |transaction| get(transaction, &key)).await
     }
 
     /// Runs a write and marks the store as not idle.
