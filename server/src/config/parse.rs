@@ -13,7 +13,6 @@ use postern_core::model::Secret;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_core::seal::PasswordHash;
-use tracing_subscriber::EnvFilter;
 
 use super::error::{ParseResult, expected};
 use super::schema::split_list;
@@ -145,7 +144,7 @@ pub(super) fn password_hash(text: &str) -> ParseResult<PasswordHash> {
         .map_err(|error| format!("{error}; use the output of `postern hash-password`, single-quoted in a shell"))
 }
 
-/// Parses an [`EnvFilter`] directive or a Python `logging` level name.
+/// Parses a [`Targets`](tracing_subscriber::filter::Targets) filter or a Python `logging` level name.
 pub(crate) fn log_filter(text: &str) -> Result<String, String> {
     let filter = match text.trim() {
         "CRITICAL" | "ERROR" => "error",
@@ -154,11 +153,17 @@ pub(crate) fn log_filter(text: &str) -> Result<String, String> {
         "DEBUG" => "debug",
         filter => filter,
     };
-    // `EnvFilter` would take a typo like "inof" for a target and silence all others.
+    // `Targets` would take a typo like "inof" for a target, and `postern=` for the level `error`.
     let levels = ["off", "error", "warn", "info", "debug", "trace"];
-    let has_typo = filter.split(',').any(|part| !part.contains('=') && !levels.contains(&part.trim()));
-    if has_typo || EnvFilter::try_new(filter).is_err() {
+    let is_target =
+        |target: &str| !target.is_empty() && target.chars().all(|c| c.is_alphanumeric() || "_:".contains(c));
+    let is_valid = |part: &&str| match part.split_once('=') {
+        Some((target, level)) => is_target(target) && levels.contains(&&*level.to_lowercase()),
+        None => levels.contains(part),
+    };
+    let parts: Vec<_> = filter.split(',').map(str::trim).collect();
+    if !parts.iter().all(is_valid) {
         return Err(expected(format!("a log level ({}) or a list of target=level", levels.join(", ")), text));
     }
-    Ok(filter.to_owned())
+    Ok(parts.join(","))
 }

@@ -1,22 +1,24 @@
 //! Log output: text on a terminal, JSON otherwise. Logging never blocks; if the reader is too slow, lines are dropped
 //! and counted.
 
-use std::io::{BufWriter, Write};
+use std::io::{self, BufWriter, Write};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::Duration;
 
 use tracing::{Level, Metadata, Subscriber};
 use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
-use tracing_subscriber::filter::FilterFn;
+use tracing_subscriber::filter::{FilterFn, Targets};
 use tracing_subscriber::fmt::writer::BoxMakeWriter;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt as _;
-use tracing_subscriber::{EnvFilter, Layer, Registry, reload};
+use tracing_subscriber::{Layer, Registry, reload};
 
 use crate::config::{Config, LogFormat};
 
 const BUFFERED_LINES: usize = 16 * 1024;
+const BATCH_BYTES: usize = 64 * 1024;
+const BATCH_INTERVAL: Duration = Duration::from_millis(5);
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(1);
 const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -28,7 +30,7 @@ const VERBOSE_CRATES: [&str; 5] = ["h2", "hyper", "rustls", "server_fn", "tower_
 pub struct Logger {
     filter: Arc<Mutex<String>>,
     /// `None` if this logger does not own the global subscriber.
-    subscriber: Option<(reload::Handle<EnvFilter, Registry>, ErrorCounter)>,
+    subscriber: Option<(reload::Handle<Targets, Registry>, ErrorCounter)>,
 }
 
 impl Logger {
@@ -38,7 +40,7 @@ impl Logger {
         output: impl Write + Send + 'static,
         is_terminal: bool,
     ) -> anyhow::Result<(Self, FlushGuard)> {
-        let (filter, handle) = reload::Layer::new(EnvFilter::try_new(&config.log)?);
+        let (filter, handle) = reload::Layer::new(config.log.parse::<Targets>()?);
         let (writer, guard) = non_blocking(output);
         let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(&config.log) };
         let format = format_layer(config.log_format, is_terminal, BoxMakeWriter::new(writer));
@@ -57,7 +59,7 @@ impl Logger {
 
     /// Replaces the filter, unless the new one is invalid.
     pub(crate) fn set_filter(&self, text: &str) -> anyhow::Result<()> {
-        let filter = EnvFilter::try_new(text)?;
+        let filter = text.parse::<Targets>()?;
         let mut current = self.filter.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((handle, _)) = &self.subscriber {
             handle.reload(filter)?;
@@ -88,8 +90,23 @@ impl Logger {
 
 fn non_blocking(output: impl Write + Send + 'static) -> (NonBlocking, FlushGuard) {
     let builder = NonBlockingBuilder::default().lossy(true).buffered_lines_limit(BUFFERED_LINES);
-    let (writer, guard) = builder.finish(BufWriter::new(output));
+    let (writer, guard) = builder.finish(Batches(BufWriter::with_capacity(BATCH_BYTES, output)));
     (writer, FlushGuard(Some(guard)))
+}
+
+/// Pauses the log thread after each flush. Under load, lines then queue up and are written together, instead of each
+/// waking the thread and costing a system call.
+struct Batches<W>(W);
+
+impl<W: Write> Write for Batches<W> {
+    fn write(&mut self, line: &[u8]) -> io::Result<usize> {
+        self.0.write(line)
+    }
+
+    #[expect(clippy::disallowed_methods, reason = "runs on the log thread")]
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush().inspect(|()| std::thread::sleep(BATCH_INTERVAL))
+    }
 }
 
 /// Flushes buffered lines when dropped, for at most [`FLUSH_TIMEOUT`].
@@ -133,16 +150,14 @@ where
     let filter = FilterFn::new(may_be_logged);
     if format == LogFormat::Pretty || (format == LogFormat::Auto && is_terminal) {
         let use_colour = is_terminal && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
-        layer.compact().with_ansi(use_colour).with_filter(filter).boxed()
+        layer.compact().with_ansi(use_colour).and_then(filter).boxed()
     } else {
-        layer.json().flatten_event(true).with_span_list(false).with_filter(filter).boxed()
+        layer.json().flatten_event(true).with_span_list(false).and_then(filter).boxed()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::io;
-
     use super::*;
 
     #[derive(Clone, Default)]
@@ -162,7 +177,7 @@ mod tests {
         let buffer = Buffer::default();
         let writer = buffer.clone();
         let lines = format_layer(format, is_terminal, BoxMakeWriter::new(move || writer.clone()));
-        let filter = EnvFilter::new("trace,fred::protocol=trace");
+        let filter = "trace,fred::protocol=trace".parse::<Targets>().expect("a filter");
         tracing::subscriber::with_default(Registry::default().with(filter).with(lines), || {
             tracing::trace!(target: "fred::protocol", "SET the secret");
             tracing::debug!(target: "tower_sessions_core", "the cookie");

@@ -137,7 +137,7 @@ on_each_store! {
         let mut operator = Operator::new(&app);
         assert_eq!(operator.set_log_level("postern=debug,warn").await.expect(200), json!({ "level": "postern=debug,warn" }));
         let long = "a=info,".repeat(200);
-        for bad in ["inof", "postern=loud", "postern=[{", "", long.as_str()] {
+        for bad in ["inof", "postern=loud", "postern=[{", "info,postern=", "postern[request]=debug", "", long.as_str()] {
             operator.set_log_level(bad).await.problem(400, "bad-setting");
         }
         for body in [json!({}), json!({ "level": 3 }), json!({ "level": ["info"] }), json!(["info"])] {
