@@ -1,4 +1,4 @@
-//! Embeds the assets from `style/` and `public/`, each uncompressed, with brotli and with gzip. Also reads the version
+//! Embeds the assets from `style/` and `public/`, each compressed with brotli and with gzip. Also reads the version
 //! of redb from `Cargo.lock`, and the commit of a release.
 
 use std::fmt::Write as _;
@@ -83,18 +83,37 @@ fn collect(root: &Path, dir: &Path, files: &mut Vec<(String, Vec<u8>)>) {
 /// Writes the files and `assets.rs`, the table that `src/assets.rs` includes.
 fn write_table(files: &[(String, Vec<u8>)]) {
     let out = PathBuf::from(env_var("OUT_DIR"));
-    let mut table = String::from("static SOURCES: &[Source] = &[\n");
+    let mut table = format!("static SOURCES: [Source; {}] = [\n", files.len());
     for (number, (name, content)) in files.iter().enumerate() {
-        write!(table, "    Source {{ name: {name:?}").expect("writing to a String cannot fail");
-        for (encoding, body) in [("identity", content), ("brotli", &brotli(content)), ("gzip", &gzip(content))] {
+        write!(table, "    Source {{ name: {name:?}, imports: &{:?}", imports(name, content))
+            .expect("writing to a String cannot fail");
+        for (encoding, body) in [("brotli", brotli(content)), ("gzip", gzip(content))] {
             let file = format!("{number}.{encoding}");
             fs::write(out.join(&file), body).expect("OUT_DIR is writable");
             write!(table, ", {encoding}: include_bytes!({file:?})").expect("writing to a String cannot fail");
         }
-        table.push_str(" },\n");
+        table.push_str(", identity: OnceLock::new() },\n");
     }
     table.push_str("];\n");
     fs::write(out.join("assets.rs"), table).expect("OUT_DIR is writable");
+}
+
+/// Returns the names of the modules that a file imports statically: `import "./x.js"` or `import … from "../x.js"`.
+fn imports(name: &str, content: &[u8]) -> Vec<String> {
+    let resolve = |import: &str| {
+        let mut segments: Vec<_> = name.split('/').collect();
+        for segment in [".."].into_iter().chain(import.split('/')) {
+            match segment {
+                "." => {}
+                ".." => _ = segments.pop(),
+                _ => segments.push(segment),
+            }
+        }
+        segments.join("/")
+    };
+    let lines = str::from_utf8(content).unwrap_or_default().lines();
+    let statements = lines.filter(|line| line.starts_with("import ") || line.starts_with("} from "));
+    statements.filter_map(|line| line.split('"').nth(1)).map(resolve).collect()
 }
 
 fn brotli(mut content: &[u8]) -> Vec<u8> {

@@ -1,24 +1,27 @@
 //! Serves stylesheet, icons and scripts. They are embedded in the binary, compressed at build time, and served under
 //! paths with a fingerprint of their content, so that browsers can cache them permanently.
 
-use std::sync::LazyLock;
+use std::io::Read as _;
+use std::sync::{LazyLock, OnceLock};
 
 use axum::Router;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use data_encoding::HEXLOWER;
+use flate2::read::GzDecoder;
 use http::{HeaderMap, HeaderValue, header};
 use postern_app::ui::{Assets, Script};
 use sha2::{Digest, Sha256};
-use url::Url;
 
 /// A file that `build.rs` prepared.
 struct Source {
     /// The path below `public/`.
     name: &'static str,
-    identity: &'static [u8],
+    /// The names of the modules that this one imports.
+    imports: &'static [&'static str],
     brotli: &'static [u8],
     gzip: &'static [u8],
+    identity: OnceLock<Vec<u8>>,
 }
 
 include!(concat!(env!("OUT_DIR"), "/assets.rs"));
@@ -34,14 +37,14 @@ const CACHE_CONTROL_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// All assets with their URL paths. Modules in subdirectories use relative imports, so they share a fingerprint.
 static FILES: LazyLock<Vec<(&Source, String)>> = LazyLock::new(|| {
     let mut modules_hash = Sha256::new();
-    for Source { name, identity, .. } in SOURCES.iter().filter(|source| source.is_in_subdirectory()) {
-        modules_hash.update(format!("{name} {}\n", identity.len()));
-        modules_hash.update(identity);
+    for Source { name, gzip, .. } in SOURCES.iter().filter(|source| source.is_in_subdirectory()) {
+        modules_hash.update(format!("{name} {}\n", gzip.len()));
+        modules_hash.update(gzip);
     }
     let modules_hash = fingerprint(modules_hash);
     let path = |source: &Source| match source.name.rsplit_once('.') {
         Some((stem, extension)) if !source.is_in_subdirectory() => {
-            format!("{PREFIX}{stem}.{}.{extension}", fingerprint(Sha256::new_with_prefix(source.identity)))
+            format!("{PREFIX}{stem}.{}.{extension}", fingerprint(Sha256::new_with_prefix(source.gzip)))
         }
         _ => format!("{PREFIX}modules.{modules_hash}/{}", source.name),
     };
@@ -69,13 +72,13 @@ impl Source {
 
     /// Describes the script served at `path`, with its transitive imports.
     fn script(&self, path: &str) -> Script {
-        let mut needs = self.imports();
+        let mut needs = self.imports.to_vec();
         let mut next = 0;
         while let Some(module) = needs.get(next) {
             next += 1;
             let asset = SOURCES.iter().find(|source| source.name == *module);
-            for import in asset.map(Self::imports).unwrap_or_default() {
-                if import != self.name && !needs.contains(&import) {
+            for import in asset.map_or(&[][..], |asset| asset.imports) {
+                if *import != self.name && !needs.contains(import) {
                     needs.push(import);
                 }
             }
@@ -87,22 +90,23 @@ impl Source {
         }
     }
 
-    /// Returns the names of the modules that this one imports statically: `import "./x.js"` or `import … from
-    /// "./x.js"`.
-    fn imports(&self) -> Vec<String> {
-        let text = std::str::from_utf8(self.identity).unwrap_or_default();
-        let statements = text.lines().filter(|line| line.starts_with("import ") || line.starts_with("} from "));
-        statements.filter_map(|line| resolve(self.name, line.split('"').nth(1)?)).collect()
+    /// Returns the original file. It is not embedded, because every browser accepts a compressed one.
+    fn identity(&self) -> &[u8] {
+        self.identity.get_or_init(|| {
+            let mut content = Vec::new();
+            GzDecoder::new(self.gzip).read_to_end(&mut content).expect("build.rs has written valid gzip");
+            content
+        })
     }
 
     /// Responds with the smallest encoding that the client accepts.
-    fn respond(&self, headers: &HeaderMap) -> Response {
+    fn respond(&'static self, headers: &HeaderMap) -> Response {
         let (encoding, body) = if accepts(headers, "br") {
             (Some("br"), self.brotli)
         } else if accepts(headers, "gzip") {
             (Some("gzip"), self.gzip)
         } else {
-            (None, self.identity)
+            (None, self.identity())
         };
         let response_headers = [
             (header::CONTENT_TYPE, self.content_type()),
@@ -115,12 +119,6 @@ impl Source {
         }
         response
     }
-}
-
-/// Resolves a relative `import` in `file` to an asset name.
-fn resolve(file: &str, import: &str) -> Option<String> {
-    let module = Url::parse("file:///").ok()?.join(file).ok()?.join(import).ok()?;
-    module.path().strip_prefix('/').map(str::to_owned)
 }
 
 /// Returns whether `Accept-Encoding` has `encoding` with a weight above 0 (RFC 9110 §12.5.3). `*` is ignored, so that
@@ -142,7 +140,7 @@ pub fn path(name: &str) -> &'static str {
 
 /// Returns an asset's contents as text. Panics if the asset does not exist.
 pub fn text(name: &str) -> &'static str {
-    let asset = SOURCES.iter().find(|source| source.name == name).map(|source| str::from_utf8(source.identity));
+    let asset = SOURCES.iter().find(|source| source.name == name).map(|source| str::from_utf8(source.identity()));
     asset.and_then(Result::ok).unwrap_or_else(|| panic!("{name} is not a text asset"))
 }
 
@@ -164,14 +162,11 @@ pub fn routes<S: Clone + Send + Sync + 'static>() -> (Router<S>, Assets) {
 
 #[cfg(test)]
 mod tests {
-    use std::io::Read as _;
-
     use axum::body::to_bytes;
-    use flate2::read::GzDecoder;
 
     use super::*;
 
-    async fn request(source: &Source, accept_encoding: &[&str]) -> (Option<HeaderValue>, Vec<u8>) {
+    async fn request(source: &'static Source, accept_encoding: &[&str]) -> (Option<HeaderValue>, Vec<u8>) {
         let mut headers = HeaderMap::new();
         for line in accept_encoding {
             headers.append(header::ACCEPT_ENCODING, line.parse().expect("a header"));
@@ -184,7 +179,7 @@ mod tests {
 
     #[tokio::test]
     async fn compressed_assets_decode_to_original_bytes() {
-        for source in SOURCES {
+        for source in &SOURCES {
             let (encoding, identity) = request(source, &[]).await;
             assert!(encoding.is_none() && !identity.is_empty(), "{}", source.name);
             let (encoding, brotli) = request(source, &["gzip, deflate, br, zstd"]).await;
@@ -202,8 +197,7 @@ mod tests {
     /// selectors.
     #[test]
     fn has_pseudo_class_never_appears_in_selector_list() {
-        let css = SOURCES.iter().find(|source| source.name == "postern.css").expect("a style sheet").identity;
-        let css = std::str::from_utf8(css).expect("text");
+        let css = text("postern.css");
         let before_braces = css.split('{').filter_map(|text| text.rsplit([';', '}', '/']).next());
         let selector_lists: Vec<_> = before_braces.filter(|selectors| selectors.contains(":has(")).collect();
         assert!(!selector_lists.is_empty());
