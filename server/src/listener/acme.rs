@@ -8,13 +8,15 @@ use std::time::Duration;
 use anyhow::{Context as _, Error, Result, bail};
 use async_trait::async_trait;
 use axum::Router;
+use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::response::Redirect;
 use axum::routing::get;
-use http::{Method, StatusCode, Uri};
+use futures::future::BoxFuture;
+use http::{Method, Request, StatusCode, Uri};
 use instant_acme::{
-    Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, NewAccount, NewOrder, Order,
-    OrderStatus, RetryPolicy, SuggestedWindow,
+    Account, AuthorizationStatus, BodyWrapper, BytesResponse, CertificateIdentifier, ChallengeType, HttpClient,
+    Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy, SuggestedWindow,
 };
 use postern_app::maintenance::{AcmeAccount, Certificates, IssuedCertificate};
 use postern_core::model::{Secret, Timestamp};
@@ -170,10 +172,7 @@ impl AcmeClient {
     /// Returns the ACME account. Registers one if none is stored or `force_new` is set.
     async fn account(&self, force_new: bool) -> Result<Account> {
         let AcmeSettings { directory, contact, ca_file, .. } = &self.settings;
-        let builder = match ca_file {
-            Some(path) => Account::builder_with_root(path)?,
-            None => Account::builder()?,
-        };
+        let builder = Account::builder_with_http(Box::new(AcmeHttp::new(ca_file.as_deref())?));
         let stored = self.store.authority_account().await?.filter(|stored| stored.directory == *directory);
         if let Some(stored) = stored.filter(|_| !force_new) {
             return Ok(builder.from_credentials(serde_json::from_str(stored.credentials.expose())?).await?);
@@ -259,6 +258,36 @@ async fn redirect(
     }
     let target = uri.path_and_query().map_or("/", |target| target.as_str());
     Ok(Redirect::permanent(&format!("{origin}{target}")))
+}
+
+/// Sends ACME requests with reqwest, so that the binary needs no second HTTP client.
+struct AcmeHttp(reqwest::Client);
+
+impl AcmeHttp {
+    /// Trusts only the certificates in `ca_file` if there is one, and otherwise those of the system.
+    fn new(ca_file: Option<&std::path::Path>) -> Result<Self> {
+        let mut builder =
+            reqwest::Client::builder().no_proxy().https_only(true).redirect(reqwest::redirect::Policy::none());
+        if let Some(path) = ca_file {
+            let pem = std::fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
+            builder = builder.tls_certs_only(reqwest::Certificate::from_pem_bundle(&pem)?);
+        }
+        Ok(Self(builder.build()?))
+    }
+}
+
+impl HttpClient for AcmeHttp {
+    fn request(
+        &self,
+        request: Request<BodyWrapper<Bytes>>,
+    ) -> BoxFuture<'static, Result<BytesResponse, instant_acme::Error>> {
+        let client = self.0.clone();
+        let send = async move { client.execute(request.map(reqwest::Body::wrap).try_into()?).await };
+        Box::pin(async move {
+            let response = send.await.map_err(|error| instant_acme::Error::Other(error.into()))?;
+            Ok(http::Response::from(response).into())
+        })
+    }
 }
 
 #[cfg(test)]
