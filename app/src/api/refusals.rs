@@ -118,15 +118,20 @@ impl_for_tuples!(A B C D E F G);
 
 impl<T: Refusals> IntoResponses for ErrorResponses<T> {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        let mut by_status: BTreeMap<String, Vec<Kind>> = BTreeMap::new();
-        for kind in T::kinds() {
-            let kinds = by_status.entry(kind.status.as_str().to_owned()).or_default();
-            if !kinds.contains(&kind) {
-                kinds.push(kind);
-            }
-        }
-        by_status.into_iter().map(|(status, kinds)| (status, response(&kinds).into())).collect()
+        responses_by_status(T::kinds())
     }
+}
+
+/// Not generic, because nearly every route has its own `T`.
+fn responses_by_status(kinds: Vec<Kind>) -> BTreeMap<String, RefOr<Response>> {
+    let mut by_status: BTreeMap<String, Vec<Kind>> = BTreeMap::new();
+    for kind in kinds {
+        let kinds = by_status.entry(kind.status.as_str().to_owned()).or_default();
+        if !kinds.contains(&kind) {
+            kinds.push(kind);
+        }
+    }
+    by_status.into_iter().map(|(status, kinds)| (status, response(&kinds).into())).collect()
 }
 
 /// Returns the response for one status, which lists the given problem types.
