@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Result, anyhow, bail};
 use axum::Router;
-use axum::middleware::{from_fn, map_response};
+use axum::middleware::map_response;
 use axum::response::Response;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -37,8 +37,7 @@ use crate::health::{Health, StoreHealth};
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
 use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
-use crate::middleware::shared::shared;
-use crate::middleware::{self, headers};
+use crate::middleware::headers;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
@@ -163,7 +162,6 @@ impl App {
             caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
             proxies: TrustedProxies::new(&config.trusted_proxies),
-            headers: headers::common(config.public_origin.is_https()),
             tls: set_up_tls(config, certificate, &services, &mut tasks).await?,
             is_main: true,
         };
@@ -199,7 +197,7 @@ impl App {
             streams,
             health: self.health.clone(),
             operators,
-            is_demo: config.is_demo(),
+            requests_per_network: self.listener.caps.per_network,
         });
     }
 
@@ -242,7 +240,6 @@ impl App {
         let address = self.tasks.add_listener("metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
-        self.router = self.router.clone().layer(shared(from_fn(middleware::metrics::layer)));
         Ok(())
     }
 
@@ -279,7 +276,7 @@ async fn set_up_tls(
     let Some(tls) = &config.tls else { return Ok(None) };
     let store = services.certificates.clone();
     if let Some(address) = tls.redirect {
-        let add_headers = map_response(async |response: Response| (headers::common(false), response));
+        let add_headers = map_response(async |response: Response| (headers::common(), response));
         let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
         let caps = ConnectionCaps::within_descriptor_limit(REDIRECT_CONNECTIONS);
         tasks.add_listener("tls.redirect_address", address, caps, router).await?;

@@ -15,7 +15,7 @@
 //! | `listener` | Connections, their limits, TLS and ACME |
 //! | [`assets`] | The embedded stylesheet, icons and scripts |
 //! | [`health`] | `/healthz` and `/readyz` |
-//! | [`middleware`] | The layers around the routes |
+//! | [`middleware`] | The edge service in front of the routes |
 //! | [`router`] | Mounts the features |
 //! | [`app`] | The composition root |
 //! | [`cli`] | The commands |

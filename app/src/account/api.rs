@@ -1,11 +1,12 @@
 //! `/api/v1/session`: the cookie-based session shared by API clients and the web UI.
 
-use postern_core::model::{Timestamp, Visit};
+use http::request::Parts;
+use postern_core::model::Timestamp;
 
 use crate::api::prelude::*;
 use crate::api::schemas::FactorKind;
 use crate::holders::Holders;
-use crate::session::CurrentSession;
+use crate::session::StartSession;
 
 pub(super) fn routes() -> OpenApiRouter<Holders> {
     OpenApiRouter::new().routes(routes!(show, end))
@@ -63,7 +64,8 @@ struct FactorResponse {
         ErrorResponses<(SessionRoute, SessionStart)>,
     ),
 )]
-async fn show(State(holders): State<Holders>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+async fn show(State(holders): State<Holders>, request: Parts) -> ApiResult<impl IntoResponse> {
+    let visit = ActiveSession::of(&request, StartSession::WithoutCookie).await?.visit;
     let state = holders.load_visit_state(&visit).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),
@@ -94,7 +96,7 @@ async fn show(State(holders): State<Holders>, Extension(visit): Extension<Visit>
         ErrorResponses<(SessionRoute, StateChange)>,
     ),
 )]
-async fn end(Extension(visit): Extension<Visit>, session: CurrentSession) -> ApiResult<StatusCode> {
-    session.end(&visit).await?;
+async fn end(ActiveSession { visit, current, .. }: ActiveSession) -> ApiResult<StatusCode> {
+    current.end(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

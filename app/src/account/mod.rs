@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::session::Notes;
-use crate::ui::{Routes, SessionPolicy};
+use crate::ui::Routes;
 
 pub use export::Export;
 pub use from_visit::ClaimableFactor;
@@ -34,5 +34,5 @@ pub fn routes(accounts: &Accounts, has_applications: impl Fn() -> bool + Send + 
         .merge(pages::language::routes())
         .provide(accounts.clone())
         .merge(pages::report::routes(Reports::new(holders.clone()), Notes::new(Arc::clone(&holders.backend))))
-        .api(SessionPolicy::Start, api::routes().with_state(holders.clone()))
+        .api(api::routes().with_state(holders.clone()))
 }

@@ -30,6 +30,7 @@ pub mod prelude {
     pub(crate) use super::input::{JsonOrText, optional_integer, required_integer};
     pub use super::refusals::*;
     pub use super::{Json, Problem, ToProblem, problem_kind, tag};
+    pub use crate::session::ActiveSession;
 
     pub type ApiResult<T> = Result<T, Problem>;
 }

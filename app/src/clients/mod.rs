@@ -23,9 +23,9 @@ pub use rotation::Rotation;
 pub use service::{ApiCredentials, ClientSummary, Clients, OwnedClient, ShownSecret};
 
 use crate::factors::email::EmailCodes;
-use crate::ui::{Routes, SessionPolicy};
+use crate::ui::Routes;
 
 pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
     let pages = pages::routes().provide(clients.clone()).provide(email_codes);
-    pages.api(SessionPolicy::None, api::routes().with_state(clients))
+    pages.api(api::routes().with_state(clients))
 }

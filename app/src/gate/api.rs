@@ -1,14 +1,9 @@
 //! Forward auth: the endpoints that reverse proxies call to authorize each request to an application.
 //!
 //! Each proxy family has its own route, which reads only the headers that family sets. Clients could spoof the others.
-//!
-//! For speed, [`fast_path`] authorizes requests ahead of all other middleware. Only denied requests reach the handlers,
-//! which build the error response.
 
 use std::sync::Arc;
 
-use axum::extract::Request;
-use axum::middleware::Next;
 use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
@@ -36,14 +31,14 @@ const MAX_FORM_ACTION_BYTES: usize = 400;
 
 /// Identifies trusted reverse proxies.
 pub trait ProxyTrust: Send + Sync {
-    /// Returns the original client's network, or `None` if the peer is not a trusted proxy.
-    fn client_network(&self, request: &Parts) -> Option<Network>;
+    /// Returns whether the request came from a trusted proxy.
+    fn is_trusted(&self, request: &Parts) -> bool;
 
     /// Warns the operator that a proxy sent no valid URL or method to `route`.
     fn report_malformed(&self, route: &str);
 }
 
-/// State shared by the forward auth handlers and [`fast_path`].
+/// State shared by the forward auth handlers.
 pub struct ForwardAuth {
     pub gate: Gate,
     pub site: Site,
@@ -112,21 +107,9 @@ impl ProxyFamily {
     }
 }
 
-/// Returns the forward auth routes. They must be wrapped in the [`fast_path`] middleware.
+/// Returns the forward auth routes.
 pub fn routes() -> OpenApiRouter<Arc<ForwardAuth>> {
     OpenApiRouter::new().routes(routes!(forward_auth)).routes(routes!(auth_request))
-}
-
-/// Middleware that responds directly to allowed requests and forwards denied ones to the handlers.
-pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, next: Next) -> Response {
-    let (mut parts, body) = request.into_parts();
-    if matches!(parts.method, http::Method::GET | http::Method::HEAD) {
-        match auth.decide(&parts).await {
-            Ok(identity) => return allow(&identity, &parts.headers).into_response(),
-            Err(denial) => parts.extensions.insert(Arc::new(denial)),
-        };
-    }
-    next.run(Request::from_parts(parts, body)).await
 }
 
 /// Authorize a request for Caddy, Traefik or HAProxy
@@ -146,8 +129,8 @@ pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, n
         ErrorResponses<(GateRoute, AppPasswordRateLimit)>,
     ),
 )]
-async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
-    auth.deny(ProxyFamily::Forwarded, &denial, &headers).await.into_response()
+async fn forward_auth(auth: State<Arc<ForwardAuth>>, network: Extension<Network>, request: Parts) -> Response {
+    auth.respond(ProxyFamily::Forwarded, *network, &request).await
 }
 
 /// Authorize a request for nginx
@@ -164,22 +147,29 @@ async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denia
         ErrorResponses<(GateRoute,)>,
     ),
 )]
-async fn auth_request(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
-    auth.deny(ProxyFamily::Original, &denial, &headers).await.into_response()
+async fn auth_request(auth: State<Arc<ForwardAuth>>, network: Extension<Network>, request: Parts) -> Response {
+    auth.respond(ProxyFamily::Original, *network, &request).await
 }
 
 impl ForwardAuth {
-    async fn decide(&self, parts: &Parts) -> Result<Identity, Denial> {
+    async fn respond(&self, family: ProxyFamily, network: Network, request: &Parts) -> Response {
+        match self.decide(family, network, request).await {
+            Ok(identity) => allow(&identity, &request.headers).into_response(),
+            Err(denial) => self.deny(family, &denial, &request.headers).await.into_response(),
+        }
+    }
+
+    async fn decide(&self, family: ProxyFamily, network: Network, parts: &Parts) -> Result<Identity, Denial> {
         let Parts { headers, uri, .. } = parts;
-        let network =
-            self.proxies.client_network(parts).ok_or(Denial::Proxy("The gate answers only trusted proxies."))?;
+        if !self.proxies.is_trusted(parts) {
+            return Err(Denial::Proxy("The gate answers only trusted proxies."));
+        }
         // Reject calls to the portal's public host name: they arrive through a trusted proxy, so anyone could probe the
         // access rules. HTTP/2 carries the host in the URI (RFC 9113 §8.3.1).
         let hosts = headers.get_all(header::HOST).iter().filter_map(|host| host.to_str().ok());
         if hosts.chain(uri.authority().map(Authority::as_str)).any(|host| self.gate.is_portal(host)) {
             return Err(Denial::Proxy("Proxies have to ask under an internal address, not under that of the portal."));
         }
-        let family = if uri.path() == AUTH_REQUEST { ProxyFamily::Original } else { ProxyFamily::Forwarded };
         let Some((target, method)) = family.parse_request(headers) else {
             self.proxies.report_malformed(uri.path());
             return Err(Denial::Proxy("The reported request can't be read."));

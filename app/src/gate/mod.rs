@@ -18,7 +18,7 @@ pub use tokens::{COOKIE, PassCookie};
 
 use crate::ui::Routes;
 
-/// Returns the pages. The server mounts [`api::routes`] separately, behind [`api::fast_path`].
+/// Returns the pages. The server mounts [`api::routes`] separately, because they depend on its proxies.
 pub fn routes(gate: Gate) -> Routes {
     page::routes().merge(app_password_page::routes()).provide(gate)
 }

@@ -15,7 +15,7 @@ use super::service::{Gate, RefusedUser};
 use super::tokens::{COOKIE, PassCookie};
 use crate::holders::VisitState;
 use crate::i18n::support_contact;
-use crate::session::{CurrentSession, Notes, cookies};
+use crate::session::{Notes, cookies};
 use crate::ui::prelude::*;
 use crate::ui::{
     ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
@@ -31,14 +31,12 @@ const MAX_RETURNS: u8 = 5;
 const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
 
 pub fn routes() -> Routes {
-    Routes::new().page_with(SessionPolicy::Optional, PAGE, load_page)
+    // An expired session is replaced silently: the sign-in page explains the redirect.
+    Routes::new().page_with(SessionPolicy::Start, PAGE, load_page)
 }
 
 async fn load_page() -> UiResult {
-    let (site, gate, mut parts) = (site(), expect_context::<Gate>(), expect_context::<Parts>());
-    // Silently replace an expired session: the sign-in page explains the redirect.
-    parts.extensions.insert(extract::<CurrentSession>().await?.resume_or_begin().await?);
-    let context = RequestContext::from_extensions(site.clone(), &parts.extensions)?;
+    let (site, (context, gate)) = (site(), context::<Gate>()?);
 
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
@@ -76,7 +74,7 @@ async fn load_page() -> UiResult {
     if let Some(failed_pass) = failed_pass
         && count_return(&gate, &context.visit, &return_to).await? > MAX_RETURNS
     {
-        let has_cookie = cookies::values(&parts.headers, COOKIE).next().is_some();
+        let has_cookie = cookies::values(&expect_context::<Parts>().headers, COOKIE).next().is_some();
         return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
     }
     let (href, cookie) = match pass {

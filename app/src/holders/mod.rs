@@ -29,7 +29,7 @@ pub use notifier::Notifier;
 pub(crate) use notifier::{deletion_notifications, language_of};
 pub use repository::HolderRepository;
 pub(crate) use service::TOMBSTONE_LOG_LIMITS;
-pub use service::{FACTOR_NAME_FIELD, Holders, checked_name};
+pub use service::{FACTOR_NAME_FIELD, HolderServices, Holders, checked_name};
 pub use sessions::SignedIn;
 pub(crate) use sessions::{NewAccountSession, restored_address, session_origin};
 pub use state::VisitState;

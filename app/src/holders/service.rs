@@ -35,8 +35,12 @@ const MAX_NAME_CHARS: usize = 40;
 pub(crate) const TOMBSTONE_LOG_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
 
 /// Loads, authorises and updates user records ([`Holder`]) and verifies their factors.
+/// Cheap to clone, because most routes have it in their state and axum clones that for every request.
 #[derive(Clone)]
-pub struct Holders {
+pub struct Holders(Arc<HolderServices>);
+
+/// The parts of [`Holders`].
+pub struct HolderServices {
     pub(crate) backend: Arc<Backend>,
     pub(crate) factors: Factors,
     pub(crate) repository: HolderRepository,
@@ -46,6 +50,14 @@ pub struct Holders {
     pub(crate) notifier: Notifier,
 }
 
+impl std::ops::Deref for Holders {
+    type Target = HolderServices;
+
+    fn deref(&self) -> &HolderServices {
+        &self.0
+    }
+}
+
 impl Holders {
     pub(crate) fn new(backend: Arc<Backend>, factors: Factors, emails: EmailQueue) -> Self {
         let repository = HolderRepository::new(Arc::clone(&backend));
@@ -53,7 +65,7 @@ impl Holders {
         let activity = ActivityLog::new(Arc::clone(&backend));
         let links = Links::new(Arc::clone(&backend));
         let notifier = Notifier::new(Arc::clone(&backend), emails, links.clone());
-        Self { backend, factors, repository, index, activity, links, notifier }
+        Self(Arc::new(HolderServices { backend, factors, repository, index, activity, links, notifier }))
     }
 
     /// Applies `change` to the current user's record, retrying on write conflict. Expired enrolments are pruned first.

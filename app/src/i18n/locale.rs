@@ -29,6 +29,11 @@ pub fn page() -> Option<String> {
     CURRENT.with_borrow(|locale| locale.page.clone())
 }
 
+/// Changes the language for the rest of the current [`scope`].
+pub(crate) fn set_language(language: Language) {
+    CURRENT.with_borrow_mut(|locale| locale.language = language);
+}
+
 /// Runs a future with `locale` set for the duration of each poll.
 pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
     let mut future = pin!(future);

@@ -39,6 +39,7 @@ use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
 use postern_core::model::{BrowserName, EventSource, Language};
 
+pub(crate) use locale::set_language;
 pub use locale::{Locale, current, page, scope, with_language};
 
 #[derive(rust_embed::Embed)]

@@ -35,9 +35,9 @@ pub use service::{MAX_SHARES, NewSession, Quorum, RedealRequest, SessionRequest,
 pub use share::{Share, ShareError};
 pub use shared_secret::SharedSecret;
 
-use crate::ui::{Routes, SessionPolicy};
+use crate::ui::Routes;
 
 /// Returns the routes below `/quorum` and `/api/v1/quorum`.
 pub fn routes(quorum: Quorum, streams: Streams) -> Routes {
-    pages::routes(quorum.clone(), streams).api(SessionPolicy::None, api::routes().with_state(quorum))
+    pages::routes(quorum.clone(), streams).api(api::routes().with_state(quorum))
 }

@@ -3,17 +3,14 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use axum::Extension;
-use axum::extract::FromRequestParts;
-use axum::extract::rejection::ExtensionRejection;
 use cookie::Cookie;
-use http::request::Parts;
 use http::{HeaderMap, Method};
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
 use postern_core::port::{Expect, Key, StoreError, Write};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use serde_json::Value;
 use tower_sessions::session::{Error, Id};
 use tower_sessions::{Expiry, Session as StoredSession};
 
@@ -23,7 +20,8 @@ use super::{address_cookie, browser, cookies};
 use crate::backend::Backend;
 use crate::holders::{Holders, SignedIn, VisitState};
 
-// The key in the tower-sessions data map.
+/// The key in the tower-sessions data map. Its value is the session as JSON text, because the map holds JSON values,
+/// and a string is the only one that can be stored without encoding the session a second time.
 const SESSION_KEY: &str = "session";
 
 /// How long an expired account session stays stored, so that a page can say "signed out". It grants nothing.
@@ -72,7 +70,7 @@ impl Sessions {
         let (stored, session) = self.find(&ids).await?.unzip();
         Ok(CurrentSession(Arc::new(Inner {
             stored: stored.unwrap_or_else(|| self.open(None)),
-            presented_id: ids.first().copied(),
+            presented_ids: ids,
             network,
             browser: browser::from_headers(headers, self.https),
             elevation: Elevation::default(),
@@ -86,32 +84,11 @@ impl Sessions {
         matches!(self.find(&self.ids(headers)).await, Ok(Some(_)))
     }
 
-    /// Identifies the session that submits a form, even if an earlier submission has rotated its id.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
-    pub async fn submitter(&self, headers: &HeaderMap) -> Result<Option<Submitter>, InternalError> {
-        let ids = self.ids(headers);
-        if let Some((stored, session)) = self.find(&ids).await?
-            && let Some(id) = stored.id()
-        {
-            self.submissions.remember_submitter(&id.to_string(), session.handle).await?;
-            return Ok(Some(Submitter::Session(session.handle)));
-        }
-        for id in ids {
-            if let Some(handle) = self.submissions.recall_submitter(&id.to_string()).await? {
-                return Ok(Some(Submitter::Session(handle)));
-            }
-        }
-        Ok(None)
-    }
-
     async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
         for id in ids {
             let stored = self.open(Some(*id));
-            if let Some(session) = stored.get(SESSION_KEY).await.map_err(to_internal_error)? {
-                return Ok(Some((stored, session)));
+            if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)? {
+                return Ok(Some((stored, serde_json::from_str(&text).map_err(to_internal_error)?)));
             }
         }
         Ok(None)
@@ -163,14 +140,14 @@ impl Sessions {
     }
 }
 
-/// The session of the current request, which may be missing or expired. An axum extractor.
+/// The session of the current request, which may be missing or expired.
 #[derive(Clone)]
 pub struct CurrentSession(Arc<Inner>);
 
 struct Inner {
     sessions: Arc<Sessions>,
     stored: StoredSession,
-    presented_id: Option<Id>,
+    presented_ids: Vec<Id>,
     network: Network,
     browser: Browser,
     /// Shared with every [`Visit`] of this request.
@@ -201,6 +178,27 @@ impl CurrentSession {
     pub fn visit(&self) -> Option<Visit> {
         let session = self.state().session.clone()?;
         Some(self.build_visit(session))
+    }
+
+    /// Returns whether `headers` have a session cookie, even a malformed one.
+    pub(super) fn has_cookie(&self, headers: &HeaderMap) -> bool {
+        cookies::contains(headers, cookies::session_name(self.0.sessions.https))
+    }
+
+    /// Identifies the session that submits a form, even if an earlier submission has rotated its id.
+    pub(crate) async fn submitter(&self) -> Result<Option<Submitter>, InternalError> {
+        let Inner { sessions, stored, presented_ids, .. } = &*self.0;
+        let handle = self.state().session.as_ref().map(|session| session.handle);
+        if let Some((id, handle)) = stored.id().zip(handle) {
+            sessions.submissions.remember_submitter(&id.to_string(), handle).await?;
+            return Ok(Some(Submitter::Session(handle)));
+        }
+        for id in presented_ids {
+            if let Some(handle) = sessions.submissions.recall_submitter(&id.to_string()).await? {
+                return Ok(Some(Submitter::Session(handle)));
+            }
+        }
+        Ok(None)
     }
 
     /// Checks that the session is valid, and extends the idle timeout of an account's session.
@@ -267,7 +265,8 @@ impl CurrentSession {
         let previous = self.state().session.replace(session.clone());
         let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
         self.0.elevation.record(!keeps_id);
-        self.0.stored.insert(SESSION_KEY, session).await.map_err(to_internal_error)
+        let text = serde_json::to_string(session).map_err(to_internal_error)?;
+        self.0.stored.insert(SESSION_KEY, text).await.map_err(to_internal_error)
     }
 
     /// Ends the session and removes its cookie. An anonymous user's factors are deleted with it.
@@ -295,7 +294,7 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the store is unavailable. No cookie is set then.
-    pub async fn commit(self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
+    pub async fn commit(&self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
         let State { session, cookies } = std::mem::take(&mut *self.state());
         let new_id = match session {
             Some(session) => self.save(&session, method).await?,
@@ -310,7 +309,7 @@ impl CurrentSession {
 
     /// Saves the session if modified. Returns the new ID if one was created.
     async fn save(&self, session: &Session, method: &Method) -> Result<Option<Id>, InternalError> {
-        let Inner { sessions, stored, presented_id, elevation, .. } = &*self.0;
+        let Inner { sessions, stored, presented_ids, elevation, .. } = &*self.0;
         if !stored.is_modified() && !elevation.occurred() {
             return Ok(None);
         }
@@ -320,7 +319,7 @@ impl CurrentSession {
             Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),
             // This request raced with an ID rotation and must not overwrite the new cookie.
-            None if method.is_safe() && sessions.was_just_rotated(*presented_id).await? => Ok(None),
+            None if method.is_safe() && sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
             None => stored.save().await.map(|()| stored.id()),
         };
         new_id.map_err(to_internal_error)
@@ -333,14 +332,6 @@ impl CurrentSession {
 
     fn state(&self) -> MutexGuard<'_, State> {
         self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl<S: Send + Sync> FromRequestParts<S> for CurrentSession {
-    type Rejection = ExtensionRejection;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Self::Rejection> {
-        Ok(Extension::<Self>::from_request_parts(parts, state).await?.0)
     }
 }
 

@@ -1,16 +1,19 @@
 //! Browser sessions: creation, expiry, id rotation and cookies.
 //!
-//! Middleware calls [`Sessions::load`] before a handler and [`CurrentSession::commit`] after it. Handlers never rotate
-//! the id or set the cookie themselves. See `docs/decisions/sessions.md`.
+//! Handlers extract an [`ActiveSession`], and the server calls [`LazySession::commit`] after them. Handlers never
+//! rotate the id or set the cookie themselves. See `docs/decisions/sessions.md`.
 
 pub(crate) mod address_cookie;
 pub mod browser;
 pub mod cookies;
+mod extract;
 mod lifecycle;
 mod notes;
 mod store;
 mod submissions;
 
+pub use extract::{ActiveSession, LazySession};
+pub(crate) use extract::{NoSession, StartSession};
 pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub use notes::Notes;
 pub use store::{EncryptedSessionStore, SessionRecords};

@@ -1,15 +1,12 @@
 //! The session store behind tower-sessions. Records are encrypted, keyed by a hash of the session id, and expire by the
 //! application's clock. A deleted record is never written again.
 
-use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use data_encoding::BASE64_NOPAD;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, StoreError, Write, WriteOutcome};
-use serde_json::Value;
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
@@ -18,36 +15,21 @@ use tower_sessions::session_store::{Error, Result};
 
 use crate::backend::Backend;
 
-/// Name of the record field that holds the ciphertext.
-const CIPHERTEXT_FIELD: &str = "sealed";
-
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
 const MAX_COLLISIONS: usize = 8;
 
-/// Storage for encrypted session records. Unlike [`SessionStore`], it reports which of several concurrent callers
-/// created or deleted a record.
+/// Storage for encrypted sessions, by hashed id. Unlike [`SessionStore`], it reports which of several concurrent callers
+/// created or deleted a record. Every method fails if the store is unavailable.
 #[async_trait]
 pub trait SessionRecords: Send + Sync {
     /// Stores a new record. Returns `false` if its id is taken.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable or the record is malformed.
-    async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool>;
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool>;
     /// Overwrites a record if it exists.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable or the record is malformed.
-    async fn update(&self, record: Record, expires_at: Timestamp) -> Result<()>;
+    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()>;
     /// Returns a record, possibly one that has just expired.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable or the record is malformed.
-    async fn get(&self, id: &Id) -> Result<Option<Record>>;
+    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>>;
     /// Deletes a record. Returns `false` if it did not exist.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable or the record is malformed.
-    async fn remove(&self, id: &Id) -> Result<bool>;
+    async fn remove(&self, id: Id) -> Result<bool>;
 }
 
 /// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
@@ -73,22 +55,15 @@ impl EncryptedSessionStore {
     ///
     /// Fails if the store is unavailable.
     pub async fn remove(&self, id: &Id) -> Result<bool> {
-        self.records.remove(&hash_id(id)).await
+        self.records.remove(hash_id(id)).await
     }
 
-    fn encrypt(&self, record: &Record) -> Result<Record> {
-        let id = hash_id(&record.id);
-        let plaintext = serde_json::to_vec(&(&record.data, expires_at(record)))
-            .map_err(|error| Error::Encode(error.to_string()))?;
-        let ciphertext = self.backend.records.sealer.seal(&record_key(&id), &plaintext, &*self.backend.entropy);
-        let data = [(CIPHERTEXT_FIELD.to_owned(), BASE64_NOPAD.encode(&ciphertext).into())].into();
-        Ok(Record { id, data, expiry_date: record.expiry_date })
-    }
-
-    /// Decrypts the record found under `hashed_id`. Its own id and expiry date are not authenticated, and are ignored.
-    fn decrypt(&self, record: &Record, hashed_id: &Id) -> Option<(HashMap<String, Value>, Timestamp)> {
-        let ciphertext = BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok()?;
-        serde_json::from_slice(&self.backend.records.sealer.open(&record_key(hashed_id), &ciphertext).ok()?).ok()
+    /// Returns the hashed id of a session, and its encrypted data and expiry time.
+    fn encrypt(&self, record: &Record) -> Result<(Id, Vec<u8>)> {
+        let (id, Backend { records, entropy, .. }) = (hash_id(&record.id), &*self.backend);
+        let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
+        let plaintext = plaintext.map_err(|error| Error::Encode(error.to_string()))?;
+        Ok((id, records.sealer.seal(&record_key(id), &plaintext, &**entropy)))
     }
 }
 
@@ -96,7 +71,8 @@ impl EncryptedSessionStore {
 impl SessionStore for EncryptedSessionStore {
     async fn create(&self, record: &mut Record) -> Result<()> {
         for _ in 0..MAX_COLLISIONS {
-            if self.records.insert(self.encrypt(record)?, expires_at(record)).await? {
+            let (id, ciphertext) = self.encrypt(record)?;
+            if self.records.insert(id, ciphertext, expires_at(record)).await? {
                 return Ok(());
             }
             record.id = Id::default();
@@ -105,14 +81,15 @@ impl SessionStore for EncryptedSessionStore {
     }
 
     async fn save(&self, record: &Record) -> Result<()> {
-        self.records.update(self.encrypt(record)?, expires_at(record)).await
+        let (id, ciphertext) = self.encrypt(record)?;
+        self.records.update(id, ciphertext, expires_at(record)).await
     }
 
     /// Treats an unreadable record as missing, so that its browser can start a new session.
     async fn load(&self, id: &Id) -> Result<Option<Record>> {
         let hashed_id = hash_id(id);
-        let Some(record) = self.records.get(&hashed_id).await? else { return Ok(None) };
-        let Some((data, expires_at)) = self.decrypt(&record, &hashed_id) else {
+        let Some(ciphertext) = self.records.get(hashed_id).await? else { return Ok(None) };
+        let Ok((data, expires_at)) = self.backend.records.open(&record_key(hashed_id), &ciphertext) else {
             tracing::warn!("a session record cannot be decrypted");
             return Ok(None);
         };
@@ -134,9 +111,8 @@ impl fmt::Debug for EncryptedSessionStore {
 struct StoreRecords(Arc<Backend>);
 
 impl StoreRecords {
-    async fn write(&self, record: &Record, expect: Expect, expires_at: Timestamp) -> Result<bool> {
-        let value = rmp_serde::to_vec(record).map_err(|error| Error::Encode(error.to_string()))?;
-        let write = Write::new(record_key(&record.id), expect, value, Some(expires_at));
+    async fn write(&self, id: Id, expect: Expect, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+        let write = Write::new(record_key(id), expect, ciphertext, Some(expires_at));
         let outcome = self.0.store.write(write, self.0.now()).await.map_err(backend_error)?;
         Ok(matches!(outcome, WriteOutcome::Done(_)))
     }
@@ -144,31 +120,30 @@ impl StoreRecords {
 
 #[async_trait]
 impl SessionRecords for StoreRecords {
-    async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool> {
-        self.write(&record, Expect::Absent, expires_at).await
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+        self.write(id, Expect::Absent, ciphertext, expires_at).await
     }
 
-    async fn update(&self, record: Record, expires_at: Timestamp) -> Result<()> {
-        let stored = self.0.store.load(&record_key(&record.id), self.0.now()).await.map_err(backend_error)?;
+    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
+        let stored = self.0.store.load(&record_key(id), self.0.now()).await.map_err(backend_error)?;
         if let Some(stored) = stored {
             // On a conflict the concurrent save or delete wins, as if it had come later.
-            self.write(&record, Expect::Revision(stored.revision), expires_at).await?;
+            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?;
         }
         Ok(())
     }
 
-    async fn get(&self, id: &Id) -> Result<Option<Record>> {
+    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>> {
         let stored = self.0.store.load(&record_key(id), self.0.now()).await.map_err(backend_error)?;
-        let record = stored.map(|stored| rmp_serde::from_slice(&stored.value));
-        record.transpose().map_err(|error| Error::Decode(error.to_string()))
+        Ok(stored.map(|stored| stored.value))
     }
 
-    async fn remove(&self, id: &Id) -> Result<bool> {
+    async fn remove(&self, id: Id) -> Result<bool> {
         self.0.store.delete(&record_key(id), Expect::Anything, self.0.now()).await.map_err(backend_error)
     }
 }
 
-fn record_key(hashed_id: &Id) -> Key {
+fn record_key(hashed_id: Id) -> Key {
     Key::new(format_args!("session:{hashed_id}"), "record")
 }
 

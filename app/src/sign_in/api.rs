@@ -1,28 +1,28 @@
 //! `/api/v1/passkeys`: passkey-only sign-in.
 
+use http::request::Parts;
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_core::model::Visit;
 
 use crate::api::prelude::*;
 use crate::factors::webauthn::SecurityKeys;
 use crate::factors::webauthn::api::Verified;
 use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
-use crate::session::CurrentSession;
-use crate::ui::{Routes, SessionPolicy};
+use crate::session::StartSession;
+use crate::ui::Routes;
 
 /// The endpoint that returns WebAuthn request options for the second step of sign-in.
 pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
 pub fn routes(keys: SecurityKeys) -> Routes {
     Routes::new()
-        .api(SessionPolicy::StartOnPost, OpenApiRouter::new().routes(routes!(begin, finish)).with_state(keys.clone()))
-        .route(SessionPolicy::Required, KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
+        .api(OpenApiRouter::new().routes(routes!(begin, finish)).with_state(keys.clone()))
+        .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
 }
 
 /// Returns `PublicKeyCredentialRequestOptionsJSON` (WebAuthn Level 3 §5.8.2).
 async fn key_options(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_sign_in_authentication(&visit).await?))
 }
@@ -47,7 +47,8 @@ fn already_signed_in() -> Problem {
         ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorOnly)>,
     ),
 )]
-async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
+    let visit = ActiveSession::of(&request, StartSession::WithoutCookie).await?.visit;
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
@@ -73,14 +74,13 @@ async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Vis
 )]
 async fn finish(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
-    session: CurrentSession,
+    ActiveSession { visit, current, .. }: ActiveSession,
     Json(assertion): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
     let (id, signed_in) = keys.sign_in_with_passkey(&visit, &assertion).await?;
-    session.sign_in(signed_in).await?;
+    current.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

@@ -2,9 +2,8 @@
 
 use http::StatusCode;
 
-use crate::session::CurrentSession;
 use crate::ui::prelude::*;
-use crate::ui::{ErrorPage, ReturnAddress};
+use crate::ui::{ErrorPage, ReturnAddress, current_session};
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -49,7 +48,7 @@ pub fn SignOutPage(address: Option<String>) -> impl IntoView {
 #[server(prefix = "/forms", endpoint = "session/begin")]
 async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
     let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SignIn } else { Page::Overview };
-    match extract::<CurrentSession>().await?.resume_or_begin().await {
+    match current_session().await?.resume_or_begin().await {
         Ok(_) => Ok(Reply::redirect(page)),
         Err(error) => Ok(crate::ui::error_reply(&error, &site(), page.path())),
     }

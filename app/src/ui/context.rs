@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use http::Extensions;
 use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
@@ -13,7 +12,7 @@ use super::form::PageToken;
 use super::path::Page;
 use super::return_address::ReturnAddress;
 use crate::holders::{Holders, VisitState};
-use crate::session::{CurrentSession, Notes, Submissions};
+use crate::session::{ActiveSession, CurrentSession, Notes, Submissions};
 use postern_core::engine::{InternalError, Records, Result};
 use postern_core::model::{Timestamp, Visit};
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -43,7 +42,7 @@ pub struct SiteData {
 }
 
 impl SiteData {
-    pub fn new(holders: &Holders, assets: Assets, demo: bool, walkthrough_is_home: bool) -> Site {
+    pub fn new(holders: &Holders, assets: Assets, walkthrough_is_home: bool) -> Site {
         let backend = &holders.backend;
         Arc::new(Self {
             holders: holders.clone(),
@@ -52,7 +51,7 @@ impl SiteData {
             assets,
             origin: backend.settings.origin.clone(),
             support: backend.settings.support.clone(),
-            demo,
+            demo: backend.settings.is_demo,
             walkthrough_is_home,
         })
     }
@@ -127,26 +126,19 @@ pub struct RequestContext {
     pub app: Site,
     pub visit: Visit,
     pub session: CurrentSession,
-    loaded: Option<LoadedState>,
+    /// The account as it was at the start of the request. `None` unless signed in.
+    loaded: Option<Arc<VisitState>>,
 }
 
-/// Account state preloaded by the session middleware. Absent for anonymous sessions.
-#[derive(Clone)]
-pub struct LoadedState(pub Arc<VisitState>);
-
 impl RequestContext {
-    /// Builds the context from the request extensions set by the session middleware.
-    pub(crate) fn from_extensions(app: Site, extensions: &Extensions) -> Result<Self, InternalError> {
-        let visit = extensions.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
-        let session = extensions.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
-        let loaded = extensions.get::<LoadedState>().cloned();
-        Ok(Self { app, visit, session, loaded })
+    pub(super) fn new(app: Site, ActiveSession { visit, current, state }: ActiveSession) -> Self {
+        Self { app, visit, session: current, loaded: state }
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
     pub(crate) async fn state(&self) -> Result<Arc<VisitState>> {
         match &self.loaded {
-            Some(LoadedState(state)) => Ok(Arc::clone(state)),
+            Some(state) => Ok(Arc::clone(state)),
             None => Ok(Arc::new(self.app.holders.load_visit_state(&self.visit).await?)),
         }
     }
@@ -183,7 +175,7 @@ impl RequestContext {
     }
 }
 
-/// Provides the Leptos context shared by all pages and, if the request has a session, its [`RequestContext`].
+/// Provides the Leptos context shared by all pages.
 pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
@@ -191,11 +183,11 @@ pub(super) fn provide_request(site: &Site) {
     if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
         address.set_current();
     }
-    if let Some(Ok(context)) =
-        with_context(|parts: &Parts| RequestContext::from_extensions(Arc::clone(site), &parts.extensions))
-    {
-        provide_context(context);
-    }
+}
+
+/// Returns the session of the current request, whether or not it is valid.
+pub(crate) async fn current_session() -> Result<CurrentSession, InternalError> {
+    CurrentSession::of(&expect_context()).await
 }
 
 /// Returns the shared [`Site`] state. Panics outside of a page loader or server function.

@@ -4,6 +4,7 @@
 //! | file | contents |
 //! |---|---|
 //! | `routes`, `reply`, `form` | declaring and running pages and forms; their results and fields |
+//! | `submission` | running a form only once, however often it is submitted |
 //! | `context`, `path` | the site, the request context, and the site map |
 //! | `flash`, `page_cookie`, `refused_form` | what a form passes to the next page or to a step-up |
 //! | `return_address` | where a tab continues after a sign-in |
@@ -29,8 +30,10 @@ mod return_address;
 mod routes;
 #[cfg(test)]
 pub(crate) mod samples;
+mod submission;
 
-pub use context::{Assets, LoadedState, RequestContext, Script, Site, SiteData, context, query, request, site};
+pub(crate) use context::current_session;
+pub use context::{Assets, RequestContext, Script, Site, SiteData, context, query, request, site};
 pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;

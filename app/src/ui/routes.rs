@@ -14,6 +14,7 @@ use axum::routing::{MethodRouter, get};
 use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
+use http::uri::PathAndQuery;
 use http::{StatusCode, Uri, header};
 use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, Suspend, expect_context, provide_context};
 use leptos::server_fn::ServerFn;
@@ -29,33 +30,37 @@ use super::context::{RequestContext, Site, provide_request, request};
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{action, decode};
-use super::path::Page;
+use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
 use super::refused_form::{RefusedForm, handle_refusal};
 use super::reply::{Reply, UiError, UiResult};
+use super::submission::submit_once;
 use crate::api::media_type;
+use crate::session::{ActiveSession, LazySession, NoSession, StartSession};
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Refusal;
 
-/// Which session middleware the server puts in front of a route.
+/// How a page or form gets its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionPolicy {
-    /// `GET` and `HEAD` start a session if the browser has none. Other methods need one.
+    /// Starts a session if the browser has none.
     Start,
-    /// `POST` starts a session if the browser has none. Other methods need one.
-    StartOnPost,
     /// Requests without a live session get 401.
     Required,
     /// The handler loads or starts the session itself.
     Optional,
     /// No session. Form submissions are deduplicated per network.
     Anonymous,
-    /// No middleware.
-    None,
 }
 
+/// Forms that are authorised by a link token, and so work even if the session has expired.
+const LINK_TOKEN_PATHS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
+
 /// The arguments of a `#[server]` function that returns a [`UiResult`].
-pub trait ServerForm: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static {}
+pub trait ServerForm:
+    ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static
+{
+}
 
 impl<F: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
 
@@ -65,7 +70,7 @@ impl<F: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static> 
 pub struct Routes {
     pages: Vec<Endpoint<PageHandler>>,
     forms: Vec<Endpoint<FormHandler>>,
-    routers: Vec<(SessionPolicy, OpenApiRouter<Site>)>,
+    router: OpenApiRouter<Site>,
 }
 
 struct Endpoint<H> {
@@ -156,22 +161,20 @@ impl Routes {
         self
     }
 
-    /// Adds routes with their OpenAPI description.
-    pub fn api(mut self, policy: SessionPolicy, router: OpenApiRouter<Site>) -> Self {
-        self.routers.push((policy, router));
-        self
+    /// Adds routes with their OpenAPI description. Handlers that need a session extract an [`ActiveSession`].
+    pub fn api(self, router: OpenApiRouter<Site>) -> Self {
+        Self { router: self.router.merge(router), ..self }
     }
 
     /// Adds a plain axum route.
-    pub fn route(self, policy: SessionPolicy, path: &str, handler: MethodRouter<Site>) -> Self {
-        self.api(policy, OpenApiRouter::default().route(path, handler))
+    pub fn route(self, path: &str, handler: MethodRouter<Site>) -> Self {
+        Self { router: self.router.route(path, handler), ..self }
     }
 
     pub fn merge(mut self, other: Self) -> Self {
         self.pages.extend(other.pages);
         self.forms.extend(other.forms);
-        self.routers.extend(other.routers);
-        self
+        self.api(other.router)
     }
 
     /// Provides a value as Leptos context to the pages and forms that were added so far.
@@ -201,17 +204,16 @@ impl Routes {
         self
     }
 
-    /// Returns axum routers, each with its session policy.
-    pub fn into_routers(mut self) -> Vec<(SessionPolicy, OpenApiRouter<Site>)> {
+    pub fn into_router(mut self) -> OpenApiRouter<Site> {
         let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
         for page in std::mem::take(&mut self.pages) {
-            self = self.route(page.policy, &page.path.clone(), page.into_route());
+            self = self.route(&page.path.clone(), page.into_route());
         }
         for form in std::mem::take(&mut self.forms) {
             let has_page = page_paths.contains(&form.path);
-            self = self.route(form.policy, &form.path.clone(), form.into_route(has_page));
+            self = self.route(&form.path.clone(), form.into_route(has_page));
         }
-        self.routers
+        self.router
     }
 }
 
@@ -222,8 +224,30 @@ impl FromIterator<Self> for Routes {
 }
 
 impl<H> Endpoint<H> {
-    fn provide_context(&self, site: &Site) {
+    /// Returns the session if the policy asks for one, or the page that says why there is none.
+    async fn session(&self, site: &Site, request: &Parts) -> Result<Option<ActiveSession>, Reply> {
+        let path = request.uri.path();
+        let start = match self.policy {
+            SessionPolicy::Optional | SessionPolicy::Anonymous => return Ok(None),
+            _ if LINK_TOKEN_PATHS.contains(&path) => StartSession::Always,
+            SessionPolicy::Required => StartSession::Never,
+            // Pages for signed-in people report that the session has ended. Others start a new one silently.
+            _ if path.starts_with(Page::Account.path()) || path == Page::StepUp.path() => StartSession::WithoutCookie,
+            SessionPolicy::Start => StartSession::Always,
+        };
+        let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
+        ActiveSession::of(request, start).await.map(Some).map_err(|reason| match reason {
+            NoSession::Missing => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, site, target),
+            NoSession::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, site, target),
+            NoSession::Failed(error) => error_reply(&error, site, path),
+        })
+    }
+
+    fn provide_context(&self, site: &Site, session: Option<ActiveSession>) {
         provide_request(site);
+        if let Some(session) = session {
+            provide_context(RequestContext::new(site.clone(), session));
+        }
         for provide in &self.providers {
             provide();
         }
@@ -238,10 +262,15 @@ impl Endpoint<PageHandler> {
     }
 
     async fn render(self: Arc<Self>, site: Site, request: Request) -> Response {
-        let uri = request.uri().clone();
+        let (parts, body) = request.into_parts();
+        let session = match self.session(&site, &parts).await {
+            Ok(session) => session,
+            Err(reply) => return reply.into_response(),
+        };
+        let (uri, request) = (parts.uri.clone(), Request::from_parts(parts, body));
         let view = move || {
             Suspend::new(async move {
-                self.provide_context(&site);
+                self.provide_context(&site, session);
                 let (head, html) = finish(self.load().await, &site, &uri).await.response.into_parts();
                 let parts = ResponseParts { status: Some(head.status), headers: head.headers };
                 expect_context::<ResponseOptions>().overwrite(parts);
@@ -295,19 +324,32 @@ impl Endpoint<FormHandler> {
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
         let form = Arc::new(self);
-        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| {
-            with_isolated_owner(form.submit(site, parts, body))
-        })
+        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| form.submit(site, parts, body))
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
         if !media_type::is(&parts.headers, media_type::FORM) {
             return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
         }
-        let uri = parts.uri.clone();
-        provide_context(parts);
-        self.provide_context(&site);
-        finish(self.run(body).await, &site, &uri).await.into_response()
+        let run = async {
+            let mut response = match self.session(&site, &parts).await {
+                Ok(session) => {
+                    let run = with_isolated_owner(async {
+                        provide_context(parts.clone());
+                        self.provide_context(&site, session);
+                        finish(self.run(body.clone()).await, &site, &parts.uri).await
+                    });
+                    run.await.into_response()
+                }
+                Err(reply) => reply.into_response(),
+            };
+            // The session is saved here already, because a retry has to get its cookie too.
+            LazySession::of(&parts)?.commit(&parts.method, &mut response).await?;
+            Ok(response)
+        };
+        let is_per_session = self.policy != SessionPolicy::Anonymous;
+        let response = submit_once(&site, &parts, &body, is_per_session, run.boxed()).await;
+        response.unwrap_or_else(|error| error_reply(&error, &site, parts.uri.path()).into_response())
     }
 
     async fn run(&self, body: Bytes) -> UiResult {

@@ -28,8 +28,7 @@ pub use maintenance::sweep_vaults;
 pub(crate) use page::samples;
 pub use service::{AddOutcome, Vaults};
 
-/// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately, with a
-/// higher body limit.
+/// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately.
 pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
     Routes::new()
         .page(Page::Vault, page::load_page)

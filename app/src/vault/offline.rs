@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 use super::page::render_offline;
 use super::service::Vaults;
 use crate::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
-use crate::ui::{Routes, SessionPolicy, Site};
+use crate::ui::{Routes, Site};
 
 /// Directories of lazily loaded JavaScript modules, which must also be precached.
 const MODULE_DIRS: [&str; 2] = ["vault/", "qr/"];
@@ -25,10 +25,7 @@ pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
         async move |State(site): State<Site>| Html(render_offline(&site, &vaults))
     };
     let worker = async move |State(site): State<Site>| worker(&site, &vaults, script);
-    Routes::new()
-        .route(SessionPolicy::None, VAULT_OFFLINE, get(page))
-        .route(SessionPolicy::None, VAULT_WORKER, get(worker))
-        .route(SessionPolicy::None, VAULT_MANIFEST, get(manifest))
+    Routes::new().route(VAULT_OFFLINE, get(page)).route(VAULT_WORKER, get(worker)).route(VAULT_MANIFEST, get(manifest))
 }
 
 /// Serves the service worker with its precache list prepended. Any asset change alters the script, which makes browsers

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use anyhow::anyhow;
 use axum::Router;
-use http::HeaderMap;
 use postern_core::model::Network;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
@@ -16,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::activity::{Activity, CloseReason};
 use super::connection::{Protocol, Server};
-use super::limits::{Admission, ConnectionCaps, Registry, RequestQuota};
+use super::limits::{Admission, ConnectionCaps, Registry};
 use super::proxies::TrustedProxies;
 use super::tls::TlsAcceptor;
 use crate::config::ConnectionLimits;
@@ -46,10 +45,8 @@ pub async fn bind(setting: &str, address: SocketAddr) -> anyhow::Result<TcpListe
 pub struct Listener {
     pub caps: ConnectionCaps,
     pub limits: ConnectionLimits,
-    /// Trusted proxies are exempt from the per-network connection limit; their clients' requests are limited.
+    /// Trusted proxies are exempt from the per-network connection limit.
     pub proxies: TrustedProxies,
-    /// Headers for responses that bypass the router.
-    pub headers: HeaderMap,
     pub tls: Option<TlsAcceptor>,
     /// Whether this is the main listener, the only one that records connection metrics.
     pub is_main: bool,
@@ -59,15 +56,15 @@ impl Listener {
     /// Returns the options of a plain HTTP listener for metrics or redirects.
     pub fn auxiliary(caps: ConnectionCaps) -> Self {
         let (limits, proxies) = (ConnectionLimits::default(), TrustedProxies::new(&[]));
-        Self { caps, limits, proxies, headers: HeaderMap::new(), tls: None, is_main: false }
+        Self { caps, limits, proxies, tls: None, is_main: false }
     }
 
     /// Serves until `shutdown`, then waits for requests in flight.
     pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
-        let Self { caps, limits, proxies, headers, tls, is_main } = self;
-        let requests = RequestQuota::new(caps.per_network);
+        let Self { caps, limits, proxies, tls, is_main } = self;
         let mut acceptor = Acceptor {
-            server: Arc::new(Server { router, limits, proxies, requests, headers, shutdown: shutdown.clone() }),
+            server: Arc::new(Server { router, limits, shutdown: shutdown.clone() }),
+            proxies,
             registry: Registry::new(caps),
             tls,
             is_main,
@@ -83,6 +80,7 @@ impl Listener {
 
 struct Acceptor {
     server: Arc<Server>,
+    proxies: TrustedProxies,
     registry: Registry,
     tls: Option<TlsAcceptor>,
     is_main: bool,
@@ -119,7 +117,7 @@ impl Acceptor {
     fn admit(&mut self, stream: TcpStream, peer: SocketAddr) {
         let network = Network::from(peer.ip());
         let activity = Arc::new(Activity::new().with_metrics(self.is_main));
-        let limited_network = (!self.server.proxies.contains(peer.ip())).then_some(network);
+        let limited_network = (!self.proxies.contains(peer.ip())).then_some(network);
         let permit = match self.registry.admit(limited_network, &activity) {
             Admission::Admitted(permit) => permit,
             Admission::Replaced(permit) => {
@@ -142,14 +140,14 @@ impl Acceptor {
         let (server, tls) = (Arc::clone(&self.server), self.tls.clone());
         self.connections.spawn(async move {
             let _permit = permit;
-            let Some(tls) = tls else { return server.serve(stream, Protocol::Http1, peer, activity).await };
+            let Some(tls) = tls else { return server.serve(Box::new(stream), Protocol::Http1, peer, activity).await };
             let handshake = tokio::select! {
                 handshake = timeout(server.limits.header, tls.accept(stream)) => handshake,
                 () = server.shutdown.cancelled() => return,
                 _ = activity.closed() => return,
             };
             match handshake {
-                Ok(Ok(Some((stream, protocol)))) => server.serve(*stream, protocol, peer, activity).await,
+                Ok(Ok(Some((stream, protocol)))) => server.serve(stream, protocol, peer, activity).await,
                 Ok(Ok(None)) => {}
                 _ => activity.count_close(CloseReason::HandshakeFailed),
             }

@@ -45,7 +45,7 @@ impl CloseReason {
 }
 
 #[derive(Debug, Default)]
-pub struct Activity {
+pub(super) struct Activity {
     state: Mutex<State>,
     close: Notify,
     has_metrics: bool,
@@ -100,8 +100,7 @@ impl Activity {
         self.lock().is_http2 = true;
     }
 
-    /// Requests a lingering close, because the peer is still sending data that nobody will read.
-    pub fn request_linger(&self) {
+    pub(super) fn request_linger(&self) {
         self.lock().needs_linger = true;
     }
 
@@ -125,13 +124,17 @@ impl Activity {
         }
     }
 
-    pub(super) fn begin_response(&self, client: Option<Network>) {
+    pub(super) fn begin_response(&self) {
         let mut state = self.lock();
-        state.client = client;
+        state.client = None;
         state.phase = match state.phase {
             Phase::Responding(count) => Phase::Responding(count + 1),
             _ => Phase::Responding(1),
         };
+    }
+
+    pub(super) fn set_client(&self, client: Option<Network>) {
+        self.lock().client = client;
     }
 
     /// Returns the network of the client that a proxy's connection is serving. An HTTP/2 connection may serve many.
@@ -233,7 +236,7 @@ mod tests {
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
         assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));
-        activity.begin_response(None);
+        activity.begin_response();
         assert!(activity.idle_since(since + SLOW_HEADER_THRESHOLD).is_none());
     }
 }

@@ -3,16 +3,16 @@
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::pin::{Pin, pin};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::ConnectInfo;
-use axum::response::{IntoResponse as _, Response};
-use http::{HeaderMap, HeaderValue, Request, StatusCode, header};
+use axum::response::Response;
+use http::{HeaderMap, HeaderValue, Request, header};
 use http_body::{Body as HttpBody, Frame, SizeHint};
 use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
@@ -21,15 +21,12 @@ use hyper_util::rt::{TokioExecutor, TokioIo};
 use hyper_util::server::graceful::GracefulConnection;
 use postern_core::model::Network;
 use postern_core::rules::quota::Permit;
-use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt as _;
 
 use super::activity::Activity;
-use super::limits::RequestQuota;
-use super::proxies::TrustedProxies;
-use super::stream::{MIN_WRITE_PROGRESS, TimeoutStream};
+use super::stream::{Io, MIN_WRITE_PROGRESS, TimeoutStream};
 use crate::config::ConnectionLimits;
 
 /// Maximum size of the request line and headers.
@@ -49,25 +46,23 @@ pub(super) enum Protocol {
 pub(super) struct Server {
     pub router: Router,
     pub limits: ConnectionLimits,
-    pub proxies: TrustedProxies,
-    pub requests: RequestQuota,
-    pub headers: HeaderMap,
     pub shutdown: CancellationToken,
 }
 
 impl Server {
     /// Serves requests until the connection closes.
-    pub async fn serve<S>(self: Arc<Self>, stream: S, protocol: Protocol, peer: SocketAddr, activity: Arc<Activity>)
-    where
-        S: AsyncRead + AsyncWrite + Send + Unpin + 'static,
-    {
+    pub async fn serve(
+        self: Arc<Self>,
+        stream: Box<dyn Io>,
+        protocol: Protocol,
+        peer: SocketAddr,
+        activity: Arc<Activity>,
+    ) {
         let stream = TokioIo::new(TimeoutStream::new(stream, Arc::clone(&activity), self.limits));
         let service = service_fn({
             let (server, activity, next_number) = (Arc::clone(&self), Arc::clone(&activity), AtomicUsize::new(1));
             move |request: Request<Incoming>| {
-                let client = server.proxies.limited_network(peer.ip(), &request);
-                let (number, permit) = (next_number.fetch_add(1, Ordering::Relaxed), server.requests.begin(client));
-                let in_flight = InFlight::begin(&activity, number, client, permit);
+                let in_flight = InFlight::begin(&activity, next_number.fetch_add(1, Ordering::Relaxed));
                 Arc::clone(&server).respond(request.map(Body::new), protocol, peer, in_flight)
             }
         });
@@ -94,7 +89,7 @@ impl Server {
         mut request: Request<Body>,
         protocol: Protocol,
         peer: SocketAddr,
-        in_flight: InFlight,
+        in_flight: Arc<InFlight>,
     ) -> Result<Response<TrackedBody>, Infallible> {
         let is_last = in_flight.number == self.limits.requests;
         if is_last {
@@ -104,14 +99,8 @@ impl Server {
             join_cookies(request.headers_mut());
         }
         request.extensions_mut().insert(ConnectInfo(peer));
-        request.extensions_mut().insert(self.limits);
-        request.extensions_mut().insert(Arc::clone(&in_flight.activity));
-        let mut response = if in_flight.permit.is_some() {
-            self.router.clone().oneshot(request).await?
-        } else {
-            let text = "Too many requests from your network are in progress. Try again in a few seconds.\n";
-            (StatusCode::SERVICE_UNAVAILABLE, self.headers.clone(), [(header::RETRY_AFTER, "5")], text).into_response()
-        };
+        request.extensions_mut().insert(Arc::clone(&in_flight));
+        let mut response = self.router.clone().oneshot(request).await?;
         if is_last && protocol == Protocol::Http1 {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
@@ -161,19 +150,30 @@ fn join_cookies(headers: &mut HeaderMap) {
     }
 }
 
-/// A request in flight. Dropped when its response is complete or the client cancels it.
-struct InFlight {
+/// A request in flight, which is also an extension of that request. Dropped when its response is complete, or when the
+/// client has cancelled it and its handler has ended.
+pub struct InFlight {
     activity: Arc<Activity>,
     /// The position of the request on its connection, starting at 1.
     number: usize,
-    /// `None` if the network has too many requests in flight.
-    permit: Option<Permit>,
+    permit: OnceLock<Permit>,
 }
 
 impl InFlight {
-    fn begin(activity: &Arc<Activity>, number: usize, client: Option<Network>, permit: Option<Permit>) -> Self {
-        activity.begin_response(client);
-        Self { activity: Arc::clone(activity), number, permit }
+    fn begin(activity: &Arc<Activity>, number: usize) -> Arc<Self> {
+        activity.begin_response();
+        Arc::new(Self { activity: Arc::clone(activity), number, permit: OnceLock::new() })
+    }
+
+    /// Records whose request this is, and holds its permit for as long as it is in flight.
+    pub fn admit(&self, client: Option<Network>, permit: Permit) {
+        self.activity.set_client(client);
+        self.permit.get_or_init(|| permit);
+    }
+
+    /// Requests a lingering close, because the peer is still sending data that nobody will read.
+    pub fn request_linger(&self) {
+        self.activity.request_linger();
     }
 }
 
@@ -186,7 +186,7 @@ impl Drop for InFlight {
 /// A response body that holds the [`InFlight`] guard until it is dropped.
 struct TrackedBody {
     body: Body,
-    in_flight: InFlight,
+    in_flight: Arc<InFlight>,
     /// `None` for HTTP/1.
     transfer: Option<Transfer>,
 }

@@ -1,4 +1,4 @@
-//! Limits open connections and requests in flight, per network and per IPv6 /48.
+//! Limits open connections, per network and per IPv6 /48.
 //!
 //! At a connection limit, the connection that has been idle longest is evicted. If none is idle at the overall limit,
 //! the network with the most connections loses one, so that a few networks cannot lock out the others. Otherwise the
@@ -14,13 +14,12 @@ use tokio::time::Instant;
 
 use super::activity::Activity;
 use crate::process;
-use crate::telemetry::RateLimit;
 
 /// One network may use an eighth of the connections, but at least enough for a few browsers.
 const NETWORK_DIVISOR: usize = 8;
 const MIN_PER_NETWORK: usize = 16;
 /// Limit per IPv6 /48, as a multiple of the per-network limit. A single user may control an entire /48.
-const IPV6_48_MULTIPLIER: usize = 4;
+pub const IPV6_48_MULTIPLIER: usize = 4;
 const WARNING_PERCENT: usize = 90;
 
 /// Connection limits.
@@ -176,33 +175,6 @@ impl Drop for Registration {
     }
 }
 
-/// Limits the requests in flight per network. Connection limits do not, because HTTP/2 multiplexes requests and the
-/// clients of a proxy share its connections.
-pub(super) struct RequestQuota {
-    quota: Quota,
-    log_limit: RateLimit,
-    per_network: usize,
-}
-
-impl RequestQuota {
-    pub fn new(per_network: usize) -> Self {
-        let quota = Quota::new(usize::MAX, per_network).with_site_factor(IPV6_48_MULTIPLIER);
-        Self { quota, log_limit: RateLimit::default(), per_network }
-    }
-
-    /// Returns a permit unless the network has reached its limit. Requests without a network are not limited.
-    pub fn begin(&self, network: Option<Network>) -> Option<Permit> {
-        let permit = self.quota.acquire(network).ok();
-        if let (None, Some(network)) = (&permit, network)
-            && let Some(suppressed) = self.log_limit.permit()
-        {
-            let limit = self.per_network;
-            tracing::warn!(%network, limit, suppressed, "request rejected: network has too many in flight");
-        }
-        permit
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -217,7 +189,7 @@ mod tests {
     }
 
     fn make_idle(activity: &Activity) {
-        activity.begin_response(None);
+        activity.begin_response();
         activity.end_response(1);
         activity.flush();
     }
@@ -277,7 +249,8 @@ mod tests {
         let mut open = Vec::new();
         let mut admit_busy = |network: Network| {
             let (admission, activity) = admit(&registry, Some(network));
-            activity.begin_response(Some(network));
+            activity.begin_response();
+            activity.set_client(Some(network));
             let is_admitted = !matches!(admission, Admission::Rejected);
             open.push(admission);
             is_admitted
@@ -301,27 +274,5 @@ mod tests {
         assert!(!registry.is_near_limit());
         permits.push(admit(&registry, Some(network(9))));
         assert!(registry.is_near_limit());
-    }
-
-    #[test]
-    fn request_without_client_network_is_exempt_from_quota() {
-        let quota = RequestQuota::new(2);
-        let begin = || quota.begin(Some(Network::LOCAL));
-        let permits = [begin(), begin()];
-        assert!(permits.iter().all(Option::is_some) && begin().is_none());
-        assert!(quota.begin(None).is_some());
-        drop(permits);
-        assert!(begin().is_some());
-    }
-
-    #[test]
-    fn ipv6_48_prefix_has_shared_request_quota() {
-        let quota = RequestQuota::new(2);
-        let begin =
-            |site: u16, number: u16| quota.begin(Some(IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()));
-        let permits: Vec<_> = (0..8).map(|number| begin(1, number)).collect();
-        assert!(permits.iter().all(Option::is_some) && begin(1, 8).is_none() && begin(2, 1).is_some());
-        drop(permits);
-        assert!(begin(1, 8).is_some());
     }
 }

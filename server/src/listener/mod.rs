@@ -10,7 +10,7 @@ mod stream;
 mod tls;
 
 pub(crate) use accept::{Listener, bind};
-pub(crate) use activity::Activity;
-pub(crate) use limits::ConnectionCaps;
+pub(crate) use connection::InFlight;
+pub(crate) use limits::{ConnectionCaps, IPV6_48_MULTIPLIER};
 pub(crate) use proxies::{Client, FORWARD_AUTH_PATHS, FORWARDED_FOR, TrustedProxies, parse_hop};
 pub(crate) use tls::{Certificate, CertificateResolver, TlsAcceptor};

@@ -6,8 +6,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use http::{HeaderMap, HeaderName, Request};
-use http_body::Body;
+use http::{HeaderMap, HeaderName};
 use ipnet::IpNet;
 use postern_app::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
 use postern_core::model::Network;
@@ -25,6 +24,10 @@ pub struct TrustedProxies(Arc<[IpNet]>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
     pub address: IpAddr,
+    /// Whether the connection came from a trusted proxy.
+    pub is_proxied: bool,
+    /// Whether `address` is itself that of a trusted proxy.
+    pub is_proxy: bool,
     /// Set if `X-Forwarded-For` was unusable, in which case `address` is the proxy's address.
     pub header_error: Option<ForwardedForError>,
 }
@@ -60,36 +63,30 @@ impl TrustedProxies {
 
     /// Resolves the client address: the peer or the rightmost `X-Forwarded-For` entry that is not a trusted proxy.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> Client {
-        let resolved_client = |address| Client { address, header_error: None };
-        if !self.contains(peer) {
-            return resolved_client(peer);
-        }
-        let lines = headers.get_all(FORWARDED_FOR).iter();
-        let hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).collect::<Vec<_>>();
-        if hops.is_empty() {
-            return Client { address: peer, header_error: Some(ForwardedForError::Missing) };
-        }
-        let mut proxy = peer;
-        for hop in hops.iter().rev() {
+        let is_proxied = self.contains(peer);
+        let header_error = is_proxied.then_some(ForwardedForError::Missing);
+        let mut client = Client { address: peer, is_proxied, is_proxy: is_proxied, header_error };
+        let lines = headers.get_all(FORWARDED_FOR).iter().rev();
+        let mut hops = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
+        while client.is_proxy
+            && let Some(hop) = hops.next()
+        {
             let Some(address) = parse_hop(hop) else {
-                return Client { address: proxy, header_error: Some(ForwardedForError::Unreadable) };
+                return Client { header_error: Some(ForwardedForError::Unreadable), ..client };
             };
-            proxy = address;
-            if !self.contains(address) {
-                break;
-            }
+            client = Client { address, is_proxied, is_proxy: self.contains(address), header_error: None };
         }
-        resolved_client(proxy)
+        client
     }
+}
 
+impl Client {
     /// Returns the network whose request limit applies, or `None` for a trusted proxy's own requests and its forward
     /// auth requests. Clients cannot stall those, and limiting them would let one client block every application for
     /// its whole network.
-    pub(super) fn limited_network<B: Body>(&self, peer: IpAddr, request: &Request<B>) -> Option<Network> {
-        let Client { address, .. } = self.client(peer, request.headers());
-        let is_forward_auth =
-            self.contains(peer) && FORWARD_AUTH_PATHS.contains(&request.uri().path()) && request.body().is_end_stream();
-        (!is_forward_auth && !self.contains(address)).then(|| address.into())
+    pub fn limited_network(self, is_forward_auth: bool) -> Option<Network> {
+        let is_exempt = self.is_proxy || self.is_proxied && is_forward_auth;
+        (!is_exempt).then(|| self.address.into())
     }
 }
 
@@ -129,7 +126,7 @@ mod tests {
         for line in forwarded {
             headers.append(FORWARDED_FOR, line.parse().expect("a header"));
         }
-        let Client { address, header_error } =
+        let Client { address, header_error, .. } =
             TrustedProxies::new(&trusted).client(peer.parse().expect("an address"), &headers);
         (address.to_string(), header_error)
     }
@@ -203,26 +200,18 @@ mod tests {
     #[test]
     fn request_limit_applies_to_clients_but_not_trusted_proxies() {
         let proxies = TrustedProxies::new(&["192.0.2.0/24".parse().expect("a network")]);
-        let limited_network_at = |path: &str, body: &'static str, peer: &str, forwarded: Option<&'static str>| {
-            let mut request = Request::new(axum::body::Body::from(body));
-            *request.uri_mut() = path.parse().expect("a path");
-            request.headers_mut().extend(forwarded.map(|entry| (FORWARDED_FOR, HeaderValue::from_static(entry))));
-            proxies.limited_network(peer.parse().expect("an address"), &request).map(|network| network.to_string())
+        let limited = |peer: &str, forwarded: Option<&'static str>, is_forward_auth| {
+            let headers = forwarded.map(|entry| (FORWARDED_FOR, HeaderValue::from_static(entry))).into_iter().collect();
+            let client = proxies.client(peer.parse().expect("an address"), &headers);
+            client.limited_network(is_forward_auth).map(|network| network.to_string())
         };
-        let limited = |peer: &str, forwarded| limited_network_at("/", "", peer, forwarded);
-        assert_eq!(limited("203.0.113.9", None).as_deref(), Some("203.0.113.9"));
-        assert_eq!(limited("192.0.2.1", Some("203.0.113.9")).as_deref(), Some("203.0.113.9"));
+        assert_eq!(limited("203.0.113.9", None, false).as_deref(), Some("203.0.113.9"));
+        assert_eq!(limited("192.0.2.1", Some("203.0.113.9"), false).as_deref(), Some("203.0.113.9"));
         for forwarded_for in [None, Some("unknown"), Some("192.0.2.2")] {
-            assert_eq!(limited("192.0.2.1", forwarded_for), None, "{forwarded_for:?}");
+            assert_eq!(limited("192.0.2.1", forwarded_for, false), None, "{forwarded_for:?}");
         }
-        for path in FORWARD_AUTH_PATHS {
-            assert_eq!(limited_network_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
-            assert!(limited_network_at(path, "", "203.0.113.9", None).is_some(), "untrusted peers are limited");
-            assert!(
-                limited_network_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(),
-                "requests with a body are limited"
-            );
-        }
+        assert_eq!(limited("192.0.2.1", Some("203.0.113.9"), true), None);
+        assert!(limited("203.0.113.9", None, true).is_some(), "untrusted peers are limited");
     }
 
     proptest! {
@@ -241,7 +230,7 @@ mod tests {
             }
             let headers = lines.iter().map(|line| (FORWARDED_FOR, line.parse().expect("a header"))).collect();
             let client = proxies.client("192.0.2.1".parse().expect("an address"), &headers);
-            prop_assert_eq!(client, Client { address, header_error: None });
+            prop_assert_eq!(client, Client { address, is_proxied: true, is_proxy: false, header_error: None });
         }
     }
 }

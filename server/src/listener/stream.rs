@@ -15,8 +15,13 @@ use crate::config::ConnectionLimits;
 pub(super) const MIN_WRITE_PROGRESS: usize = 512 * 1024;
 const MAX_LINGER_BYTES: usize = 256 * 1024;
 
-pub(super) struct TimeoutStream<S> {
-    inner: S,
+/// A TCP or TLS stream. As a trait object, it keeps hyper from being compiled for both.
+pub(super) trait Io: AsyncRead + AsyncWrite + Send + Unpin {}
+
+impl<S: AsyncRead + AsyncWrite + Send + Unpin> Io for S {}
+
+pub(super) struct TimeoutStream {
+    inner: Box<dyn Io>,
     activity: Arc<Activity>,
     limits: ConnectionLimits,
     read_timer: Option<Pin<Box<Sleep>>>,
@@ -31,8 +36,8 @@ struct Linger {
     read: usize,
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> TimeoutStream<S> {
-    pub fn new(inner: S, activity: Arc<Activity>, limits: ConnectionLimits) -> Self {
+impl TimeoutStream {
+    pub fn new(inner: Box<dyn Io>, activity: Arc<Activity>, limits: ConnectionLimits) -> Self {
         Self { inner, activity, limits, read_timer: None, write_timer: None, bytes_sent: 0, linger: None }
     }
 
@@ -48,7 +53,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> TimeoutStream<S> {
     fn poll_with_write_timeout<T>(
         &mut self,
         cx: &mut Context<'_>,
-        operation: impl FnOnce(Pin<&mut S>, &mut Context<'_>) -> Poll<io::Result<T>>,
+        operation: impl FnOnce(Pin<&mut Box<dyn Io>>, &mut Context<'_>) -> Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
         if let Poll::Ready(result) = operation(Pin::new(&mut self.inner), cx) {
             return Poll::Ready(result);
@@ -85,7 +90,7 @@ fn poll_until(timer: &mut Option<Pin<Box<Sleep>>>, deadline: Instant, cx: &mut C
     timer.as_mut().poll(cx)
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> AsyncRead for TimeoutStream<S> {
+impl AsyncRead for TimeoutStream {
     fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         let before = buffer.filled().len();
@@ -101,7 +106,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncRead for TimeoutStream<S> {
     }
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
+impl AsyncWrite for TimeoutStream {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         self.poll_write_vectored(cx, &[IoSlice::new(bytes)])
     }
@@ -129,7 +134,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
     fn poll_flush(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         // TLS has its own buffer, so flushing can stall too.
-        ready!(this.poll_with_write_timeout(cx, S::poll_flush))?;
+        ready!(this.poll_with_write_timeout(cx, AsyncWrite::poll_flush))?;
         this.write_timer = None;
         this.activity.flush();
         // hyper does not read during a response, because we answer half-closed connections. It does flush whenever its
@@ -149,7 +154,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
     fn poll_shutdown(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         if this.linger.is_none() {
-            ready!(this.poll_with_write_timeout(cx, S::poll_shutdown))?;
+            ready!(this.poll_with_write_timeout(cx, AsyncWrite::poll_shutdown))?;
         }
         if this.activity.needs_linger() {
             ready!(this.poll_linger(cx));
@@ -192,7 +197,7 @@ mod tests {
     #[tokio::test]
     async fn stalled_flush_and_shutdown_time_out() {
         let limits = ConnectionLimits { write: Duration::from_millis(1), ..ConnectionLimits::default() };
-        let mut stream = TimeoutStream::new(StalledStream, Arc::new(Activity::new()), limits);
+        let mut stream = TimeoutStream::new(Box::new(StalledStream), Arc::new(Activity::new()), limits);
         stream.write_all(b"an answer").await.expect("write is buffered");
         assert_eq!(stream.flush().await.expect_err("too slow").kind(), ErrorKind::TimedOut);
         assert_eq!(stream.shutdown().await.expect_err("too slow").kind(), ErrorKind::TimedOut);

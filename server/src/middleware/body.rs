@@ -4,21 +4,24 @@
 //! Requests and responses with a whole vault also count against memory quotas: a request with the bytes received so
 //! far, a response until it has been sent.
 
-use std::sync::Arc;
+use std::time::Duration;
 
-use axum::Extension;
-use axum::body::{Body, Bytes, HttpBody as _, to_bytes};
-use axum::extract::{Request, State};
-use axum::middleware::Next;
+use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _, to_bytes};
+use axum::extract::{DefaultBodyLimit, Request};
 use axum::response::{IntoResponse, Response};
 use futures::StreamExt as _;
-use http::{Method, StatusCode};
+use http::request::Parts;
+use http::{HeaderMap, Method, StatusCode, header};
 use postern_app::api::{Problem, problem_kind};
 use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota};
 use tokio::sync::Semaphore;
+use tokio::time::timeout;
 
-use crate::config::ConnectionLimits;
+/// The maximum size of a request body, in bytes.
+pub const MAX_BODY_BYTES: usize = 64 * 1024;
+/// Maximum body size for vault requests: 1,000 entries of 4 KiB, plus their names.
+const MAX_VAULT_BODY_BYTES: usize = 4608 * 1024;
 
 /// Memory quotas in bytes, as (total, per network). A network can upload two full vaults and download ten at once.
 const REQUEST_QUOTA: (usize, usize) = (32 << 20, 9 << 20);
@@ -26,95 +29,129 @@ const RESPONSE_QUOTA: (usize, usize) = (128 << 20, 48 << 20);
 /// Maximum number of concurrent vault requests, each of which may load an entire vault. Excess requests wait.
 const MAX_LARGE_REQUESTS: usize = 8;
 
-/// The maximum size of a body, in bytes.
-#[derive(Clone, Copy, Debug)]
-pub struct BodyLimit(pub usize);
+const MAX_DRAIN_BYTES: u64 = 8 << 20;
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 
-pub async fn layer(State(limit): State<BodyLimit>, request: Request, next: Next) -> Result<Response, Response> {
-    Ok(next.run(buffer(request, limit, |_| true).await?).await)
+/// The part of a request's body that has not been read yet.
+pub struct RequestBody {
+    /// `None` once the body has ended.
+    stream: Option<BodyDataStream>,
+    timeout: Option<Duration>,
+    /// Whether the client can be expected to send the rest of the body.
+    can_drain: bool,
 }
 
-/// Reads the body into memory, without trusting `Content-Length`. `reserve` is called with the new length before each
-/// chunk is stored, and can reject it.
-async fn buffer(
-    request: Request,
-    BodyLimit(limit): BodyLimit,
-    mut reserve: impl FnMut(usize) -> bool,
-) -> Result<Request, Response> {
-    if request.body().is_end_stream() {
-        return Ok(request);
+impl RequestBody {
+    /// `timeout` is the time for the whole body. Without one, the body is never read and counts as empty.
+    pub fn new(body: Body, headers: &HeaderMap, timeout: Option<Duration>) -> Self {
+        // With `Expect: 100-continue`, the client sends no body until we start reading it (RFC 9110 §10.1.1).
+        let can_drain = timeout.is_some() && !headers.contains_key(header::EXPECT);
+        Self { stream: (!body.is_end_stream()).then(|| body.into_data_stream()), timeout, can_drain }
     }
-    let (parts, body) = request.into_parts();
-    if body.size_hint().lower() > limit as u64 {
-        return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
-    }
-    let timeout = parts.extensions.get::<ConnectionLimits>().copied().unwrap_or_default().body;
-    let read = async {
-        let (mut stream, mut bytes) = (body.into_data_stream(), Vec::new());
-        while let Some(chunk) = stream.next().await {
-            let chunk = chunk.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
-            let length = bytes.len() + chunk.len();
-            if length > limit {
-                return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
-            }
-            if !reserve(length) {
-                return Err(busy_response());
-            }
-            bytes.extend_from_slice(&chunk);
+
+    /// Reads the body into memory, without trusting `Content-Length`. `reserve` is called with the new length before
+    /// each chunk is stored, and can reject it.
+    pub async fn read(&mut self, limit: usize, mut reserve: impl FnMut(usize) -> bool) -> Result<Bytes, Response> {
+        let (Some(stream), Some(time)) = (&mut self.stream, self.timeout) else { return Ok(Bytes::new()) };
+        if stream.size_hint().lower() > limit as u64 {
+            return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
         }
-        Ok(Request::from_parts(parts, Body::from(bytes)))
-    };
-    tokio::time::timeout(timeout, read).await.map_err(|_| StatusCode::REQUEST_TIMEOUT.into_response())?
+        // After an error or a timeout, the start of the next request is unknown.
+        let can_drain = &mut self.can_drain;
+        *can_drain = false;
+        let read = async {
+            let mut bytes = Vec::new();
+            while let Some(chunk) = stream.next().await {
+                let chunk = chunk.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+                let length = bytes.len() + chunk.len();
+                if length > limit || !reserve(length) {
+                    *can_drain = true;
+                    return Err(if length > limit {
+                        StatusCode::PAYLOAD_TOO_LARGE.into_response()
+                    } else {
+                        busy_response()
+                    });
+                }
+                bytes.extend_from_slice(&chunk);
+            }
+            Ok(bytes)
+        };
+        let bytes = timeout(time, read).await.map_err(|_| StatusCode::REQUEST_TIMEOUT.into_response())??;
+        self.stream = None;
+        Ok(bytes.into())
+    }
+
+    /// Discards the rest of the body. Otherwise the connection of a client that is still sending would be reset before
+    /// it receives the response (RFC 9112 §9.6). Returns whether the connection can be used for another request.
+    pub async fn drain(self) -> bool {
+        let Some(mut stream) = self.stream.filter(|stream| !stream.is_end_stream()) else { return true };
+        let discard = async {
+            let (declared, mut received) = (stream.size_hint().lower(), 0);
+            while declared.max(received) <= MAX_DRAIN_BYTES {
+                match stream.next().await {
+                    Some(Ok(chunk)) => received += chunk.len() as u64,
+                    Some(Err(_)) => break,
+                    None => return true,
+                }
+            }
+            false
+        };
+        self.can_drain && timeout(DRAIN_TIMEOUT, discard).await == Ok(true)
+    }
 }
 
-#[derive(Clone, Debug)]
+/// Limits the memory that requests to the vault API use.
+#[derive(Debug)]
 pub struct LargeBodyLimiter {
-    /// Body limit for requests that add or delete vault entries; also bounds the response size.
-    large_limit: BodyLimit,
+    /// Body limit in bytes for requests that add or delete vault entries; also bounds the response size.
+    large_limit: usize,
     /// Body limit for all other requests. Bodies up to this size do not count against the quotas.
-    small_limit: BodyLimit,
+    small_limit: usize,
     requests: Quota,
     responses: Quota,
-    in_flight: Arc<Semaphore>,
+    in_flight: Semaphore,
+}
+
+impl Default for LargeBodyLimiter {
+    fn default() -> Self {
+        let [requests, responses] =
+            [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
+        let (large_limit, small_limit) = (MAX_VAULT_BODY_BYTES, MAX_BODY_BYTES);
+        Self { large_limit, small_limit, requests, responses, in_flight: Semaphore::new(MAX_LARGE_REQUESTS) }
+    }
 }
 
 impl LargeBodyLimiter {
-    pub fn new(large_limit: BodyLimit, small_limit: BodyLimit) -> Self {
-        let [requests, responses] =
-            [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
-        Self { large_limit, small_limit, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
+    /// Reads the body and runs `handle`, within the quotas. `Err` is a rejection.
+    pub async fn run<F: Future<Output = Response>>(
+        &self,
+        network: Network,
+        parts: Parts,
+        body: &mut RequestBody,
+        handle: impl FnOnce(Request) -> F,
+    ) -> Result<Response, Response> {
+        let is_large = matches!(parts.method, Method::POST | Method::DELETE);
+        let limit = if is_large { self.large_limit } else { self.small_limit };
+        let mut request_permit = self.requests.permit(network);
+        let bytes = body.read(limit, |length| request_permit.resize(self.cost(length)).is_ok()).await?;
+        let mut request = Request::from_parts(parts, bytes.into());
+        DefaultBodyLimit::max(limit).apply(&mut request);
+        let _slot = self.in_flight.acquire().await;
+        let mut permit = self.responses.permit(network);
+        // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be
+        // rejected.
+        if request.method() == Method::POST {
+            permit.resize(self.large_limit).map_err(|_| busy_response())?;
+        }
+        let (parts, body) = handle(request).await.into_parts();
+        let bytes = to_bytes(body, usize::MAX).await.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())?;
+        permit.resize(self.cost(bytes.len())).map_err(|_| busy_response())?;
+        Ok(Response::from_parts(parts, Bytes::from_owner(CountedBytes { bytes, _permit: permit }).into()))
     }
 
-    fn cost(&self, length: usize) -> usize {
-        if length > self.small_limit.0 { length } else { 0 }
+    const fn cost(&self, length: usize) -> usize {
+        if length > self.small_limit { length } else { 0 }
     }
-}
-
-/// Replaces [`layer`] for the vault API.
-pub async fn large_layer(
-    State(limiter): State<LargeBodyLimiter>,
-    Extension(network): Extension<Network>,
-    request: Request,
-    next: Next,
-) -> Result<Response, Response> {
-    let limit = if matches!(*request.method(), Method::POST | Method::DELETE) {
-        limiter.large_limit
-    } else {
-        limiter.small_limit
-    };
-    let mut request_permit = limiter.requests.permit(network);
-    let request = buffer(request, limit, |length| request_permit.resize(limiter.cost(length)).is_ok()).await?;
-    let _slot = limiter.in_flight.acquire().await;
-    let mut permit = limiter.responses.permit(network);
-    // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be
-    // rejected.
-    if request.method() == Method::POST {
-        permit.resize(limiter.large_limit.0).map_err(|_| busy_response())?;
-    }
-    let (parts, body) = next.run(request).await.into_parts();
-    let bytes = to_bytes(body, usize::MAX).await.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())?;
-    permit.resize(limiter.cost(bytes.len())).map_err(|_| busy_response())?;
-    Ok(Response::from_parts(parts, Bytes::from_owner(CountedBytes { bytes, _permit: permit }).into()))
 }
 
 fn busy_response() -> Response {
@@ -137,41 +174,38 @@ impl AsRef<[u8]> for CountedBytes {
 #[cfg(test)]
 mod tests {
     use std::sync::atomic::{AtomicUsize, Ordering};
-    use std::time::Duration;
 
-    use axum::Router;
-    use axum::middleware::from_fn_with_state;
-    use axum::routing::post;
     use futures::future::join_all;
     use futures::stream;
-    use tower::ServiceExt as _;
 
     use super::*;
 
+    const TIMEOUT: Option<Duration> = Some(Duration::from_millis(10));
+
     /// Allows one concurrent request, and two maximum-size requests and responses per network.
     fn test_limiter() -> LargeBodyLimiter {
-        LargeBodyLimiter {
-            large_limit: BodyLimit(10),
-            small_limit: BodyLimit(5),
-            requests: Quota::new(40, 20),
-            responses: Quota::new(40, 20),
-            in_flight: Arc::new(Semaphore::new(1)),
-        }
+        let (requests, responses) = (Quota::new(40, 20), Quota::new(40, 20));
+        LargeBodyLimiter { large_limit: 10, small_limit: 5, requests, responses, in_flight: Semaphore::new(1) }
     }
 
     fn network(last_octet: u8) -> Network {
         Network::from(std::net::IpAddr::from([192, 0, 2, last_octet]))
     }
 
-    async fn send(router: &Router, last_octet: u8, body: Body) -> Response {
-        let limits = ConnectionLimits { body: Duration::from_millis(10), ..ConnectionLimits::default() };
-        let request =
-            Request::post("/").extension(network(last_octet)).extension(limits).body(body).expect("a request");
-        router.clone().oneshot(request).await.expect("a response")
+    async fn post(
+        limiter: &LargeBodyLimiter,
+        from: u8,
+        body: Body,
+        handler: impl Future<Output = Response>,
+    ) -> Response {
+        let (parts, ()) = Request::post("/").body(()).expect("a request").into_parts();
+        let mut body = RequestBody::new(body, &parts.headers, TIMEOUT);
+        let (Ok(response) | Err(response)) = limiter.run(network(from), parts, &mut body, |_| handler).await;
+        response
     }
 
-    async fn status(router: &Router, last_octet: u8, body: Body) -> StatusCode {
-        send(router, last_octet, body).await.status()
+    async fn status(limiter: &LargeBodyLimiter, from: u8, body: Body) -> StatusCode {
+        post(limiter, from, body, async { Response::default() }).await.status()
     }
 
     fn body_of_len(length: usize) -> Body {
@@ -185,60 +219,59 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn ignored_body_is_not_waited_for_and_ends_the_connection() {
+        let mut body = RequestBody::new(stalled_body(b"a"), &HeaderMap::new(), None);
+        assert_eq!(body.read(10, |_| true).await.expect("no rejection"), "");
+        assert_eq!(futures::poll!(Box::pin(body.drain())), std::task::Poll::Ready(false));
+    }
+
+    #[tokio::test]
     async fn slow_body_times_out_and_releases_quota() {
-        let read = post(async |body: Bytes| body.len().to_string());
         let limiter = test_limiter();
-        let router = Router::new().route("/", read).layer(from_fn_with_state(limiter.clone(), large_layer));
-        assert_eq!(status(&router, 1, stalled_body(b"aaaaaaaa")).await, StatusCode::REQUEST_TIMEOUT);
+        assert_eq!(status(&limiter, 1, stalled_body(b"aaaaaaaa")).await, StatusCode::REQUEST_TIMEOUT);
         for (length, expected) in [(5, 200), (10, 200), (11, 413)] {
-            assert_eq!(status(&router, 1, body_of_len(length)).await, expected, "{length}");
+            assert_eq!(status(&limiter, 1, body_of_len(length)).await, expected, "{length}");
         }
         assert!(limiter.requests.permit(network(1)).resize(20).is_ok(), "quota is released");
     }
 
     #[tokio::test]
     async fn request_quota_counts_received_bytes_per_network() {
-        let read = post(async |body: Bytes| body.len().to_string());
         let limiter = test_limiter();
-        let router = Router::new().route("/", read).layer(from_fn_with_state(limiter.clone(), large_layer));
         let mut permit = limiter.requests.permit(network(1));
         assert!(permit.resize(11).is_ok());
-        assert_eq!(status(&router, 1, body_of_len(10)).await, StatusCode::TOO_MANY_REQUESTS);
-        assert_eq!(status(&router, 1, body_of_len(5)).await, StatusCode::OK, "small bodies use no quota");
+        assert_eq!(status(&limiter, 1, body_of_len(10)).await, StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(status(&limiter, 1, body_of_len(5)).await, StatusCode::OK, "small bodies use no quota");
         assert_eq!(
-            status(&router, 1, stalled_body(b"a")).await,
+            status(&limiter, 1, stalled_body(b"a")).await,
             StatusCode::REQUEST_TIMEOUT,
             "only received bytes count"
         );
-        assert_eq!(status(&router, 2, body_of_len(10)).await, StatusCode::OK, "quota is per network");
+        assert_eq!(status(&limiter, 2, body_of_len(10)).await, StatusCode::OK, "quota is per network");
     }
 
     #[tokio::test]
     async fn only_large_responses_hold_quota_until_dropped() {
-        let handler = post(async |body: Bytes| vec![b'b'; if body.len() > 1 { 10 } else { 5 }]);
         let limiter = test_limiter();
-        let router = Router::new().route("/", handler).layer(from_fn_with_state(limiter.clone(), large_layer));
-        let mut unread = vec![send(&router, 1, body_of_len(1)).await, send(&router, 1, body_of_len(1)).await];
-        unread.extend([send(&router, 1, body_of_len(2)).await, send(&router, 1, body_of_len(2)).await]);
+        let get = |from, length| post(&limiter, from, Body::empty(), async move { Response::new(body_of_len(length)) });
+        let unread = [get(1, 5).await, get(1, 5).await, get(1, 10).await, get(1, 10).await];
         assert!(unread.iter().all(|response| response.status() == StatusCode::OK));
-        assert_eq!(status(&router, 1, body_of_len(2)).await, StatusCode::TOO_MANY_REQUESTS);
-        assert_eq!(status(&router, 2, body_of_len(2)).await, StatusCode::OK);
+        assert_eq!(get(1, 10).await.status(), StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(get(2, 10).await.status(), StatusCode::OK);
         drop(unread);
-        let read = to_bytes(send(&router, 1, body_of_len(2)).await.into_body(), 100).await.expect("a body");
-        assert_eq!(read.len(), 10);
+        assert_eq!(to_bytes(get(1, 10).await.into_body(), 100).await.expect("a body").len(), 10);
     }
 
     #[tokio::test]
     async fn requests_over_concurrency_limit_are_queued() {
-        static IN_FLIGHT: AtomicUsize = AtomicUsize::new(0);
-        let work = post(async || {
-            let others = IN_FLIGHT.fetch_add(1, Ordering::SeqCst);
+        let (limiter, in_flight) = (test_limiter(), AtomicUsize::new(0));
+        let work = async || {
+            assert_eq!(in_flight.fetch_add(1, Ordering::SeqCst), 0);
             tokio::task::yield_now().await;
-            IN_FLIGHT.fetch_sub(1, Ordering::SeqCst);
-            if others == 0 { StatusCode::OK } else { StatusCode::CONFLICT }
-        });
-        let router = Router::new().route("/", work).layer(from_fn_with_state(test_limiter(), large_layer));
-        let statuses = join_all((0..20).map(|_| status(&router, 1, body_of_len(1)))).await;
-        assert_eq!(statuses, [StatusCode::OK; 20]);
+            in_flight.fetch_sub(1, Ordering::SeqCst);
+            Response::default()
+        };
+        let responses = join_all((0..20).map(|_| post(&limiter, 1, body_of_len(1), work()))).await;
+        assert!(responses.iter().all(|response| response.status() == StatusCode::OK));
     }
 }

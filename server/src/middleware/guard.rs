@@ -1,14 +1,10 @@
 //! Rejects requests with an overlong target (414), an unknown `Host` (421) or a cross-site origin (403).
 
-use std::sync::Arc;
-
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
+use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 
-use super::outcome::ErrorFormat;
+use super::errors::ErrorFormat;
 use crate::config::PublicOrigin;
 use crate::listener::FORWARD_AUTH_PATHS;
 use crate::telemetry::RateLimit;
@@ -21,37 +17,31 @@ const MAX_LOGGED_HOST_BYTES: usize = 100;
 const SERVICE_APIS: [&str; 3] = ["/api/v1/mfa", "/api/v1/vault", "/api/v1/quorum"];
 const FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Guard {
-    origin: Arc<PublicOrigin>,
-    internal_hosts: Arc<[String]>,
-    log_limit: Arc<RateLimit>,
-}
-
-pub async fn layer(
-    State(guard): State<Guard>,
-    Extension(format): Extension<ErrorFormat>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let target = request.uri().path_and_query().map_or("/", |target| target.as_str());
-    if target.len() > MAX_TARGET_BYTES {
-        return StatusCode::URI_TOO_LONG.into_response();
-    }
-    let host = requested_host(&request);
-    if !guard.allows_host(host, request.uri().path()) {
-        return guard.misdirected_response(host, request.method(), target);
-    }
-    if !request.method().is_safe() && !is_same_origin(request.headers(), &guard.origin, format == ErrorFormat::Problem)
-    {
-        return StatusCode::FORBIDDEN.into_response();
-    }
-    next.run(request).await
+    origin: PublicOrigin,
+    internal_hosts: Vec<String>,
+    log_limit: RateLimit,
 }
 
 impl Guard {
-    pub fn new(origin: Arc<PublicOrigin>, internal_hosts: Arc<[String]>) -> Self {
-        Self { origin, internal_hosts, log_limit: Arc::default() }
+    pub fn new(origin: PublicOrigin, internal_hosts: Vec<String>) -> Self {
+        Self { origin, internal_hosts, log_limit: RateLimit::default() }
+    }
+
+    /// Returns the response if the request is rejected.
+    pub fn check(&self, request: &Parts, format: ErrorFormat) -> Option<Response> {
+        let Parts { method, uri, headers, .. } = request;
+        let (target, host) = (uri.path_and_query().map_or("/", |target| target.as_str()), requested_host(request));
+        // Some proxies append the query of the original request to a forward auth request.
+        if target.len() > MAX_TARGET_BYTES && !FORWARD_AUTH_PATHS.contains(&uri.path()) {
+            return Some(StatusCode::URI_TOO_LONG.into_response());
+        }
+        if !self.allows_host(host, uri.path()) {
+            return Some(self.misdirected_response(host, method, target));
+        }
+        let is_forged = !method.is_safe() && !is_same_origin(headers, &self.origin, format == ErrorFormat::Problem);
+        is_forged.then(|| StatusCode::FORBIDDEN.into_response())
     }
 
     fn allows_host(&self, host: Option<&str>, path: &str) -> bool {
@@ -85,13 +75,13 @@ impl Guard {
 }
 
 /// Returns the requested host; `None` where there is none or more than one (RFC 9112 §3.2).
-fn requested_host(request: &Request) -> Option<&str> {
-    let mut hosts = request.headers().get_all(header::HOST).iter();
+fn requested_host(request: &Parts) -> Option<&str> {
+    let mut hosts = request.headers.get_all(header::HOST).iter();
     let header = hosts.next().and_then(|host| host.to_str().ok());
     if hosts.next().is_some() {
         return None;
     }
-    request.uri().authority().map(http::uri::Authority::as_str).or(header)
+    request.uri.authority().map(http::uri::Authority::as_str).or(header)
 }
 
 /// Compares `host[:port]` with the origin, ignoring case, a trailing dot (RFC 1034 §3.1) and the default port.

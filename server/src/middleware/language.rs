@@ -1,20 +1,17 @@
 //! Selects the response language. Precedence: account setting, cookie, `Accept-Language`, English.
 
-use axum::extract::{Request, State};
-use axum::middleware::Next;
-use axum::response::Response;
+use http::request::Parts;
 use http::uri::PathAndQuery;
 use http::{Method, Uri};
-use postern_app::i18n::{self, Locale};
+use postern_app::i18n::Locale;
 use postern_app::session::browser;
-use postern_app::ui::Site;
 use postern_app::ui::path::{QUERY_PARAMETERS, is_local};
 
-pub async fn layer(State(site): State<Site>, request: Request, next: Next) -> Response {
-    let language = browser::language(request.headers(), site.is_https());
-    let is_safe_method = matches!(*request.method(), Method::GET | Method::HEAD);
-    let page = is_safe_method.then(|| return_path(request.uri())).flatten();
-    i18n::scope(Locale { language, page }, next.run(request)).await
+/// Returns the locale of a request. Loading the session of an account changes its language.
+pub fn locale(request: &Parts, https: bool) -> Locale {
+    let is_safe_method = matches!(request.method, Method::GET | Method::HEAD);
+    let page = is_safe_method.then(|| return_path(&request.uri)).flatten();
+    Locale { language: browser::language(&request.headers, https), page }
 }
 
 /// Returns the URL to return to after a language switch. Unrecognised query strings are dropped.

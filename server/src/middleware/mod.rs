@@ -1,32 +1,27 @@
-//! Middleware, in the order in which a request passes through it.
+//! The edge service, which every request passes through on its way to a handler. It is the only layer around the routes.
 //!
-//! | Layer | Purpose | Reads extensions of |
-//! |---|---|---|
-//! | `metrics` | Counts and times requests, if metrics are enabled | |
-//! | `drain` | Drains unread request bodies | |
-//! | `headers` | Sets the security headers | |
-//! | `network` | Determines the client's network | |
-//! | `run_to_completion` | Finishes unsafe requests even if the client disconnects | |
-//! | `language` | Negotiates the language | |
-//! | `outcome` | Writes the access log; renders errors as pages or problem documents | `network` |
-//! | `guard` | Checks the target length, `Host` and the origin (CSRF) | `outcome` |
-//! | `body` | Buffers request bodies within limits | `network` |
-//! | `submission` | Makes form submissions idempotent | `network` |
-//! | `session` | Loads the session, and saves or rotates it afterwards | `network`, `outcome` |
-//!
-//! Each is wrapped in `shared`, so that it does not clone the layers below it for every request.
+//! | Step | Purpose |
+//! |---|---|
+//! | `run_to_completion` | Finishes unsafe requests even if the client disconnects |
+//! | `network` | Determines the client's network |
+//! | `admission` | Limits the requests in flight per network, and sheds load |
+//! | `language` | Negotiates the language |
+//! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
+//! | `body` | Buffers the request body within limits |
+//! | | The handler runs. If it has loaded the session, that is saved or rotated |
+//! | `errors` | Renders errors as pages or problem documents |
+//! | `headers` | Sets the security headers |
 
-pub(crate) mod body;
-pub(crate) mod drain;
-pub(crate) mod guard;
+mod admission;
+mod body;
+mod edge;
+mod errors;
+mod guard;
 pub(crate) mod headers;
-pub(crate) mod language;
-pub(crate) mod metrics;
+mod language;
 pub(crate) mod network;
-pub(crate) mod outcome;
 pub mod proxy_report;
-pub(crate) mod run_to_completion;
-pub(crate) mod session;
-pub(crate) mod shared;
-pub(crate) mod submission;
+mod run_to_completion;
 pub(crate) mod trailing_slash;
+
+pub(crate) use edge::Edge;

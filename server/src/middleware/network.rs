@@ -1,18 +1,15 @@
 //! Determines the client's network. If a trusted proxy omits the client address, all its clients share one rate limit;
 //! this is recorded in a metric and logged once a minute.
 
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
-use axum::extract::{ConnectInfo, Request, State};
-use axum::middleware::Next;
-use axum::response::Response;
+use axum::extract::ConnectInfo;
 use http::request::Parts;
 use http::{HeaderName, header};
 use ipnet::IpNet;
 use metrics::counter;
 use postern_app::gate::api::ProxyTrust;
-use postern_core::model::Network;
 
 use crate::health;
 use crate::listener::{Client, FORWARDED_FOR, TrustedProxies};
@@ -45,17 +42,23 @@ impl Proxies {
         self.trusted.clone()
     }
 
-    /// Logs and counts proxies that are misconfigured.
-    fn report(&self, peer: IpAddr, client: Client, request: &Request) {
-        let headers = request.headers();
-        if !self.trusted.contains(peer)
+    /// Returns the client of a request, and reports misconfigured proxies.
+    pub(super) fn client(&self, request: &Parts) -> Client {
+        let client = self.trusted.client(peer(request), &request.headers);
+        self.report(client, request);
+        client
+    }
+
+    fn report(&self, client: Client, request: &Parts) {
+        let (headers, peer) = (&request.headers, client.address);
+        if !client.is_proxied
             && headers.contains_key(FORWARDED_FOR)
             && let Some(suppressed) = self.logs.untrusted.permit()
         {
             tracing::warn!(%peer, suppressed, "ignored X-Forwarded-For: its sender is not in trusted_proxies");
         }
         // Health checks originate at the load balancer, so they have no `X-Forwarded-For`.
-        let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri().path())) else {
+        let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri.path())) else {
             return;
         };
         counter!(UNKNOWN_CLIENTS, "reason" => header_error.name()).increment(1);
@@ -70,26 +73,19 @@ impl Proxies {
     }
 }
 
-pub async fn layer(
-    State(proxies): State<Proxies>,
-    ConnectInfo(peer): ConnectInfo<SocketAddr>,
-    mut request: Request,
-    next: Next,
-) -> Response {
-    let client = proxies.trusted.client(peer.ip(), request.headers());
-    proxies.report(peer.ip(), client, &request);
-    request.extensions_mut().insert(Network::from(client.address));
-    next.run(request).await
+/// Returns the address that the connection came from, or the unspecified address if there is no connection.
+fn peer(request: &Parts) -> IpAddr {
+    request.extensions.get::<ConnectInfo<SocketAddr>>().map_or(Ipv4Addr::UNSPECIFIED.into(), |peer| peer.ip())
 }
 
 impl ProxyTrust for Proxies {
-    fn client_network(&self, request: &Parts) -> Option<Network> {
-        let peer = request.extensions.get::<ConnectInfo<SocketAddr>>()?.ip().to_canonical();
+    fn is_trusted(&self, request: &Parts) -> bool {
+        let peer = peer(request).to_canonical();
         let is_trusted = self.trusted.contains(peer);
         if !is_trusted && let Some(suppressed) = self.logs.gate_untrusted.permit() {
             tracing::warn!(%peer, suppressed, "forward auth request from a peer that is not in trusted_proxies (403)");
         }
-        is_trusted.then(|| self.trusted.client(peer, &request.headers).address.into())
+        is_trusted
     }
 
     fn report_malformed(&self, route: &str) {

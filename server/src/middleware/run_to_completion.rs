@@ -1,54 +1,62 @@
 //! Runs state-changing requests to completion after a client disconnect, so that auditing and notifications still run.
 
-use std::panic::resume_unwind;
+use std::pin::Pin;
+use std::task::{Context, Poll};
 
-use axum::extract::Request;
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
-use http::{Method, StatusCode};
-use tracing::Instrument as _;
+use axum::response::Response;
+use futures::future::BoxFuture;
+use tokio::runtime::Handle;
 
-pub async fn layer(request: Request, next: Next) -> Response {
-    if matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS) {
-        return next.run(request).await;
+/// A future that continues in its own task if it is dropped before it has finished.
+pub struct RunToCompletion(Option<BoxFuture<'static, Response>>);
+
+impl RunToCompletion {
+    pub fn new(future: BoxFuture<'static, Response>) -> Self {
+        Self(Some(future))
     }
-    match tokio::spawn(next.run(request).in_current_span()).await {
-        Ok(response) => response,
-        Err(error) => match error.try_into_panic() {
-            Ok(panic) => resume_unwind(panic),
-            Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
-        },
+}
+
+impl Future for RunToCompletion {
+    type Output = Response;
+
+    fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Response> {
+        // Taken out for the poll, so that a future that panics is not continued.
+        let mut future = self.0.take().expect("not polled after completion");
+        let response = future.as_mut().poll(cx);
+        self.0 = response.is_pending().then_some(future);
+        response
+    }
+}
+
+impl Drop for RunToCompletion {
+    fn drop(&mut self) {
+        if let Some(future) = self.0.take()
+            && let Ok(runtime) = Handle::try_current()
+        {
+            runtime.spawn(future);
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
-    use axum::Router;
-    use axum::body::Body;
-    use axum::middleware::from_fn;
-    use axum::routing::post;
-    use futures::poll;
-    use tokio::sync::Notify;
-    use tower::ServiceExt as _;
+    use futures::{FutureExt as _, poll};
+    use tokio::sync::oneshot;
 
     use super::*;
 
     #[tokio::test]
-    async fn post_completes_after_client_disconnects() {
-        let (start, done) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-        let (handler_start, handler_done) = (Arc::clone(&start), Arc::clone(&done));
-        let handler = move || async move {
-            handler_start.notified().await;
-            handler_done.notify_one();
+    async fn future_completes_after_it_is_dropped() {
+        let ((start, started), (finish, finished)) = (oneshot::channel(), oneshot::channel());
+        let handler = async move {
+            started.await.expect("the test continues");
+            finish.send(()).expect("the test waits");
+            Response::default()
         };
-        let router = Router::new().route("/", post(handler)).layer(from_fn(layer));
-        let request = Request::post("/").body(Body::empty()).expect("a request");
-        let mut call = Box::pin(router.oneshot(request));
+        let mut call = RunToCompletion::new(handler.boxed());
         assert!(poll!(&mut call).is_pending());
         drop(call);
-        start.notify_one();
-        done.notified().await;
+        start.send(()).expect("the future is still alive");
+        finished.await.expect("the future has finished");
     }
 }

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
 use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator};
-use tower_sessions::session::{Id, Record};
+use tower_sessions::session::Id;
 use tower_sessions::session_store;
 
 use super::error::Result;
@@ -62,19 +62,19 @@ impl<S> TimedSessions<S> {
 
 #[async_trait]
 impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
-    async fn insert(&self, record: Record, expires_at: Timestamp) -> session_store::Result<bool> {
-        self.create.timed(self.inner.insert(record, expires_at)).await
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> session_store::Result<bool> {
+        self.create.timed(self.inner.insert(id, ciphertext, expires_at)).await
     }
 
-    async fn update(&self, record: Record, expires_at: Timestamp) -> session_store::Result<()> {
-        self.save.timed(self.inner.update(record, expires_at)).await
+    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> session_store::Result<()> {
+        self.save.timed(self.inner.update(id, ciphertext, expires_at)).await
     }
 
-    async fn get(&self, id: &Id) -> session_store::Result<Option<Record>> {
+    async fn get(&self, id: Id) -> session_store::Result<Option<Vec<u8>>> {
         self.load.timed(self.inner.get(id)).await
     }
 
-    async fn remove(&self, id: &Id) -> session_store::Result<bool> {
+    async fn remove(&self, id: Id) -> session_store::Result<bool> {
         self.delete.timed(self.inner.remove(id)).await
     }
 }

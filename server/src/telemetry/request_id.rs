@@ -1,11 +1,11 @@
 //! Request IDs, included in logs and response headers. They are always server-generated and grant no access, so they
 //! need not be cryptographically random.
 
-use std::fmt;
 use std::hash::{BuildHasher, RandomState};
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use data_encoding::HEXLOWER;
 use http::{HeaderName, HeaderValue};
 
 /// The response header with the request id.
@@ -14,23 +14,21 @@ pub const HEADER: HeaderName = HeaderName::from_static("x-request-id");
 static HASHER: LazyLock<RandomState> = LazyLock::new(RandomState::new);
 static COUNTER: AtomicU64 = AtomicU64::new(0);
 
-/// A 64-bit id. Collisions between requests or processes are unlikely.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RequestId(u64);
+/// A 64-bit id in hexadecimal digits. Collisions between requests or processes are unlikely.
+#[derive(Debug)]
+pub struct RequestId(String);
 
 impl RequestId {
     pub fn next() -> Self {
-        Self(HASHER.hash_one(COUNTER.fetch_add(1, Ordering::Relaxed)))
+        Self(HEXLOWER.encode(&HASHER.hash_one(COUNTER.fetch_add(1, Ordering::Relaxed)).to_be_bytes()))
     }
 
-    pub fn header(self) -> HeaderValue {
-        HeaderValue::from_str(&self.to_string()).unwrap_or_else(|_| unreachable!("hexadecimal digits"))
+    pub fn as_str(&self) -> &str {
+        &self.0
     }
-}
 
-impl fmt::Display for RequestId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:016x}", self.0)
+    pub fn into_header(self) -> HeaderValue {
+        self.0.try_into().unwrap_or_else(|_| unreachable!("hexadecimal digits"))
     }
 }
 
@@ -40,8 +38,8 @@ mod tests {
 
     #[test]
     fn request_ids_are_unique_and_valid_header_values() {
-        let ids = [RequestId::next(), RequestId::next(), RequestId::next()];
+        let ids = [RequestId::next(), RequestId::next(), RequestId::next()].map(RequestId::into_header);
         assert!(ids[0] != ids[1] && ids[1] != ids[2] && ids[0] != ids[2]);
-        assert!(ids.iter().all(|id| id.header().to_str().is_ok_and(|text| text.len() == 16)));
+        assert!(ids.iter().all(|id| id.to_str().is_ok_and(|text| text.len() == 16)));
     }
 }

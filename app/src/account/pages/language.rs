@@ -3,10 +3,10 @@
 use http::header::SET_COOKIE;
 
 use crate::account::service::Accounts;
-use crate::session::{CurrentSession, browser};
-use crate::ui::error_reply;
+use crate::session::browser;
 use crate::ui::path::is_local;
 use crate::ui::prelude::*;
+use crate::ui::{current_session, error_reply};
 use postern_core::engine::UseCaseError;
 
 pub fn routes() -> Routes {
@@ -19,7 +19,7 @@ async fn choose_language(language: String, page: String) -> UiResult {
     let (accounts, site) = (expect_context::<Accounts>(), site());
     let language = language.parse().map_err(|_| UiError::BadRequest)?;
     // Set the cookie even if the account update is rejected because the session has ended.
-    if let Some(visit) = extract::<CurrentSession>().await?.visit()
+    if let Some(visit) = current_session().await?.visit()
         && visit.is_signed_in()
         && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&visit, language).await
     {

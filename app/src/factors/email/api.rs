@@ -1,6 +1,6 @@
 //! `/api/v1/otp`: email codes.
 
-use postern_core::model::{Refusal, Visit};
+use postern_core::model::Refusal;
 
 use super::service::{EmailCodes, SendReceipt};
 use crate::api::prelude::*;
@@ -52,7 +52,7 @@ struct OtpSent {
 )]
 async fn send(
     State(codes): State<EmailCodes>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
@@ -84,7 +84,7 @@ async fn send(
 )]
 async fn verify(
     State(codes): State<EmailCodes>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = codes.verify(&visit, &otp.code()?).await;

@@ -14,7 +14,7 @@ use crate::holders::{
     ChallengeSender, Delivery, FactorMethod, Holders, Passed, Recipient, SentCode, VerificationRequest,
 };
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use crate::ui::prelude::{FactorLabel, Page, Routes, SessionPolicy};
+use crate::ui::prelude::{FactorLabel, Page, Routes};
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{EmailFactor, Purpose, State};
 use postern_core::model::Refusal;
@@ -85,6 +85,6 @@ impl FactorModule for EmailFactor {
 
     fn routes(&self, holders: &Holders) -> Routes {
         let codes = EmailCodes::new(holders.clone());
-        page::routes().provide(codes.clone()).api(SessionPolicy::Required, api::routes().with_state(codes))
+        page::routes().provide(codes.clone()).api(api::routes().with_state(codes))
     }
 }

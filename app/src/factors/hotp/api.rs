@@ -71,7 +71,7 @@ struct HotpEnrolmentResponse {
 )]
 async fn begin(
     State(service): State<HotpService>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
     let BeginHotp { algorithm, digits, initial_count, resync_threshold, account, secret } = request;
@@ -104,7 +104,7 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<HotpService>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> HotpResult {
     respond(service.verify(&visit, &otp.code()?).await, &service, &visit).await
@@ -140,7 +140,7 @@ struct TwoOtps {
 )]
 async fn resync(
     State(service): State<HotpService>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
     respond(service.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &service, &visit).await
@@ -177,7 +177,10 @@ async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit)
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
-async fn remove(State(service): State<HotpService>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+async fn remove(
+    State(service): State<HotpService>,
+    ActiveSession { visit, .. }: ActiveSession,
+) -> ApiResult<StatusCode> {
     service.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -44,6 +44,6 @@ impl FactorModule for Hotp {
 
     fn routes(&self, holders: &Holders) -> Routes {
         let api = api::routes().with_state(HotpService::new(holders.clone()));
-        oath::page::routes::<Setting>(page::forms(), holders).api(SessionPolicy::Required, api)
+        oath::page::routes::<Setting>(page::forms(), holders).api(api)
     }
 }

@@ -1,7 +1,6 @@
 //! `/api/v1/totp`: authenticator apps.
 
 use postern_core::factor::totp::Setting;
-use postern_core::model::Visit;
 
 use super::service::TotpService;
 use crate::api::prelude::*;
@@ -61,7 +60,7 @@ struct BeginTotp {
 )]
 async fn begin(
     State(service): State<TotpService>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
     reject_secret(request.secret)?;
@@ -90,7 +89,7 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<TotpService>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = service.verify(&visit, &otp.code()?).await;
@@ -108,7 +107,10 @@ async fn verify(
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
-async fn remove(State(service): State<TotpService>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+async fn remove(
+    State(service): State<TotpService>,
+    ActiveSession { visit, .. }: ActiveSession,
+) -> ApiResult<StatusCode> {
     service.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

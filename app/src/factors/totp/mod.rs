@@ -48,8 +48,6 @@ impl FactorModule for Totp {
 
     fn routes(&self, holders: &Holders) -> Routes {
         let api = api::routes().with_state(TotpService::new(holders.clone()));
-        oath::page::routes::<Setting>(page::forms(), holders)
-            .provide(page::Skew(self.skew))
-            .api(SessionPolicy::Required, api)
+        oath::page::routes::<Setting>(page::forms(), holders).provide(page::Skew(self.skew)).api(api)
     }
 }

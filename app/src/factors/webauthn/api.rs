@@ -1,7 +1,6 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
 use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
-use postern_core::model::Visit;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use super::service::{KeyAdded, SecurityKeys, parse_id};
@@ -43,7 +42,7 @@ struct BeginRegistration {
 )]
 async fn begin_registration(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(BeginRegistration { name }): Json<BeginRegistration>,
 ) -> ApiResult<impl IntoResponse> {
     let options = keys.begin_registration(&visit, name.as_deref()).await?;
@@ -80,7 +79,7 @@ struct KeySummary {
 )]
 async fn finish_registration(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(response): Json<RegistrationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &response, None).await?;
@@ -103,7 +102,7 @@ async fn finish_registration(
 )]
 async fn begin_authentication(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_authentication(&visit).await?))
 }
@@ -139,7 +138,7 @@ pub struct Verified {
 )]
 async fn finish_authentication(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(response): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let passed = keys.finish_authentication(&visit, &response).await?;
@@ -174,7 +173,7 @@ struct Rename {
 )]
 async fn rename(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Path(id): Path<String>,
     Json(Rename { name }): Json<Rename>,
 ) -> ApiResult<impl IntoResponse> {
@@ -197,7 +196,7 @@ async fn rename(
 )]
 async fn remove(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Path(id): Path<String>,
 ) -> ApiResult<StatusCode> {
     keys.remove(&visit, parse_id(&id)?).await?;
@@ -236,7 +235,7 @@ struct VaultKey {
 )]
 async fn list_vault_keys(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     let keys = keys.vault_keys(&visit).await?.into_iter().map(|key| VaultKey {
         credential_id: Bytes(key.credential_id),
@@ -282,7 +281,7 @@ struct StoreVaultId {
 )]
 async fn store_vault_id(
     State(keys): State<SecurityKeys>,
-    Extension(visit): Extension<Visit>,
+    ActiveSession { visit, .. }: ActiveSession,
     Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();

@@ -10,7 +10,7 @@ use async_trait::async_trait;
 
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use crate::ui::prelude::{FactorLabel, Page, Routes, SessionPolicy};
+use crate::ui::prelude::{FactorLabel, Page, Routes};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
@@ -68,6 +68,6 @@ impl FactorModule for SecurityKey {
     fn routes(&self, holders: &Holders) -> Routes {
         let keys = SecurityKeys::new(holders.clone());
         let pages = page::routes().provide(holders.clone()).provide(keys.clone());
-        pages.api(SessionPolicy::Required, api::routes().with_state(keys))
+        pages.api(api::routes().with_state(keys))
     }
 }

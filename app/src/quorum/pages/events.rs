@@ -20,7 +20,7 @@ use tokio_util::sync::CancellationToken;
 use super::components::{Missing, MissingPage};
 use crate::quorum::error::UseCaseError;
 use crate::quorum::service::Quorum;
-use crate::ui::{Routes, SessionPolicy, Site, error_reply, render_document};
+use crate::ui::{Routes, Site, error_reply, render_document};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const MAX_STREAMS: usize = 512;
@@ -48,7 +48,7 @@ impl Streams {
 }
 
 pub(super) fn routes(quorum: Quorum, streams: Streams) -> Routes {
-    Routes::new().route(SessionPolicy::None, "/quorum/{id}/events", get(subscribe).layer(Extension((quorum, streams))))
+    Routes::new().route("/quorum/{id}/events", get(subscribe).layer(Extension((quorum, streams))))
 }
 
 async fn subscribe(

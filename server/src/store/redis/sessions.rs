@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use data_encoding::BASE64_NOPAD;
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
 use postern_app::session::SessionRecords;
@@ -23,6 +24,9 @@ use super::{Ack, RedisStore};
 
 /// Extra TTL added to session keys to tolerate clock skew between instances.
 const TTL_MARGIN: Duration = Duration::from_mins(1);
+
+/// The field of the library's record that holds the ciphertext. It is in base64, because fields are JSON values.
+const CIPHERTEXT_FIELD: &str = "sealed";
 
 /// Session storage that shares a [`RedisStore`]'s connections.
 pub struct RedisSessions {
@@ -52,16 +56,17 @@ impl RedisSessions {
     }
 
     #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
-    fn with_ttl(&self, record: Record, expires_at: Timestamp) -> Record {
+    fn record(&self, id: Id, ciphertext: &[u8], expires_at: Timestamp) -> Record {
         let ttl = (self.clock.now().until(expires_at) + TTL_MARGIN).try_into().unwrap_or(time::Duration::DAY);
-        Record { expiry_date: OffsetDateTime::now_utc().saturating_add(ttl), ..record }
+        let data = [(CIPHERTEXT_FIELD.to_owned(), BASE64_NOPAD.encode(ciphertext).into())].into();
+        Record { id, data, expiry_date: OffsetDateTime::now_utc().saturating_add(ttl) }
     }
 }
 
 #[async_trait]
 impl SessionRecords for RedisSessions {
-    async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool> {
-        let record = &self.with_ttl(record, expires_at);
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+        let record = &self.record(id, &ciphertext, expires_at);
         let create = |sessions: RedisSessionStore<Client>| async move {
             let mut record = record.clone();
             sessions.create(&mut record).await?;
@@ -70,22 +75,24 @@ impl SessionRecords for RedisSessions {
         let id = self.send(record.id, Ack::Replicas, create).await?;
         // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
         if id != record.id {
-            self.remove(&id).await?;
+            self.remove(id).await?;
         }
         Ok(id == record.id)
     }
 
-    async fn update(&self, record: Record, expires_at: Timestamp) -> Result<()> {
-        let record = &self.with_ttl(record, expires_at);
+    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
+        let record = &self.record(id, &ciphertext, expires_at);
         self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
     }
 
-    async fn get(&self, id: &Id) -> Result<Option<Record>> {
-        self.send(*id, Ack::Primary, |sessions| async move { sessions.load(id).await }).await
+    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>> {
+        let record = self.send(id, Ack::Primary, |sessions| async move { sessions.load(&id).await }).await?;
+        let decode = |record: Record| BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok();
+        Ok(record.and_then(decode))
     }
 
     /// Sends `DEL` directly, because the library does not report whether the key existed.
-    async fn remove(&self, id: &Id) -> Result<bool> {
+    async fn remove(&self, id: Id) -> Result<bool> {
         let key = &id.to_string();
         let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
         Ok(deleted.await.map_err(|error| Error::Backend(describe(&error)))? == 1)

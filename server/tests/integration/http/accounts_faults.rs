@@ -66,7 +66,7 @@ async fn store_failure_during_totp_sign_in_creates_at_most_one_session() {
     for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
         for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());
-            let portal = TestPortal::new(store.clone(), true).await;
+            let portal = TestPortal::new(store.clone(), false).await;
             let (mut first, phone) = create_account(&portal).await;
             let mut browser = pending_browser(&portal).await;
             let code = phone.code_at(portal.now());
@@ -111,7 +111,7 @@ async fn store_failure_during_sign_up_allows_retry_with_new_code() {
     for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
         for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());
-            let portal = TestPortal::new(store.clone(), true).await;
+            let portal = TestPortal::new(store.clone(), false).await;
             let mut browser = portal.browser().await;
             let code = request_code(&portal, &mut browser).await;
             let context = format!("{mode:?} at {call}");

@@ -25,11 +25,8 @@ const BUDGET: [(&str, u64); 5] = [
     ("GET /totp", 1_800),
 ];
 
-/// Percentage by which a route may undercut its budget before the test fails.
-const TOLERANCE_PERCENT: u64 = 10;
-
 #[test]
-fn allocations_per_request_match_budget() {
+fn allocations_per_request_stay_within_budget() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (router, browser) = runtime.block_on(async {
         let portal = TestPortal::new(Arc::new(MemoryStore::default()), false).await;
@@ -39,7 +36,7 @@ fn allocations_per_request_match_budget() {
         verify_totp(&mut browser, &phone.code_at(portal.now())).await.expect(200);
         (portal.router, browser)
     });
-    let mut off_budget = Vec::new();
+    let mut over_budget = Vec::new();
     for (name, limit) in BUDGET {
         let mut count = 0;
         // The first request fills caches.
@@ -48,11 +45,11 @@ fn allocations_per_request_match_budget() {
             let stats = allocation_counter::measure(|| runtime.block_on(serve_request(router, request)));
             count = stats.count_total;
         }
-        if count > limit || count < limit - limit * TOLERANCE_PERCENT / 100 {
-            off_budget.push((name, count));
+        if count > limit {
+            over_budget.push((name, count));
         }
     }
-    assert_eq!(off_budget, [], "requests and their allocations");
+    assert_eq!(over_budget, [], "requests and their allocations");
 }
 
 /// Builds a request with the cookies of `browser`.

@@ -164,7 +164,8 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
     let is_form_get = |method: &Method, path: &str| {
         let form_suffixes = ["/shares", "/end", "/redeal", "/answers", "/drills"];
         let is_quorum_form = form_suffixes.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
-        *method == Method::GET && (is_quorum_form || ["/quorum", "/quorum/ask"].contains(&path))
+        *method == Method::GET
+            && (path.starts_with("/forms/") || is_quorum_form || ["/quorum", "/quorum/ask"].contains(&path))
     };
     pairs
         .filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))

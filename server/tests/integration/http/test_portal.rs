@@ -52,7 +52,7 @@ impl TestPortal {
             on_email_queued: Arc::new(|| ()),
         };
         let origin = config.public_origin.as_str();
-        let settings = Settings { origin: origin.to_owned(), ..Settings::default() };
+        let settings = Settings { origin: origin.to_owned(), is_demo: demo, ..Settings::default() };
         let factors = factors::built_in(1);
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
@@ -64,7 +64,7 @@ impl TestPortal {
             config: &config,
             services: &portal,
             sessions,
-            is_demo: demo,
+            requests_per_network: 64,
             vaults: Vaults::new(portal.backend.clone()),
             gate: Gate::new(portal.holders.clone(), GateSettings::default()),
             health: Health {

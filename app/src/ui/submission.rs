@@ -1,0 +1,110 @@
+//! Makes form submissions idempotent using a submission token. A retry (double click, reload, lost connection) receives
+//! the stored original response, including its session cookie. Concurrent duplicates wait for that response.
+
+use std::time::Duration;
+
+use axum::body::{Body, HttpBody, to_bytes};
+use axum::response::{IntoResponse, Response};
+use futures::future::BoxFuture;
+use http::request::Parts;
+use http::uri::PathAndQuery;
+use http::{StatusCode, header};
+use postern_core::engine::{InternalError, Result};
+use serde::{Deserialize, Serialize};
+
+use super::{ErrorPage, Site, error_reply};
+use crate::session::{
+    CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
+    Submitter,
+};
+
+/// A concurrent duplicate polls for the original response for up to 30 seconds.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const MAX_POLLS: u32 = 600;
+
+/// Returns the response of `run`, unless the form was submitted before. Its token is scoped to the session if
+/// `is_per_session`, and to the client's network otherwise.
+///
+/// The session need not be valid, because a retry may carry an id that the original request has rotated.
+pub(super) async fn submit_once(
+    site: &Site,
+    request: &Parts,
+    body: &[u8],
+    is_per_session: bool,
+    run: BoxFuture<'_, Result<Response>>,
+) -> Result<Response> {
+    let sessions = LazySession::of(request)?.sessions();
+    let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
+    let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
+    let submitter = match SubmissionToken::from_form(body) {
+        None => None,
+        Some(token) if token.is_too_old(site.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
+        Some(_) if is_per_session => CurrentSession::of(request).await?.submitter().await?,
+        // Scope by network, because cookies may change between retries. The token itself is secret.
+        Some(_) => request.extensions.get().copied().map(Submitter::Network),
+    };
+    let Some(submitter) = submitter else { return run.await };
+    let submission = sessions.submissions.identify(submitter, request.uri.path(), body);
+    for _ in 0..MAX_POLLS {
+        match sessions.submissions.begin(&submission).await? {
+            SubmissionState::Running => tokio::time::sleep(POLL_INTERVAL).await,
+            SubmissionState::Unprotected => return run.await,
+            SubmissionState::First(lease) => {
+                let response =
+                    run.await.unwrap_or_else(|error| error_reply(&error, site, request.uri.path()).into_response());
+                return Ok(store(&sessions.submissions, &submission, lease, response).await);
+            }
+            SubmissionState::Done(stored) => {
+                let response = stored.as_deref().and_then(StoredResponse::decode);
+                let Some(mut response) = response else { return Ok(conflict(ErrorPage::AlreadySubmitted)) };
+                // Do not overwrite a valid session cookie with the stored, older cookie.
+                if is_per_session && sessions.exists(&request.headers).await {
+                    response.headers_mut().remove(header::SET_COOKIE);
+                }
+                return Ok(response);
+            }
+        }
+    }
+    Err(InternalError::Contended.into())
+}
+
+/// Stores the response for replay. Error responses are not stored, so the form can be resubmitted.
+async fn store(submissions: &Submissions, submission: &Submission, lease: Lease, response: Response) -> Response {
+    let (parts, mut body) = response.into_parts();
+    let stored = if !(parts.status.is_success() || parts.status.is_redirection()) {
+        submissions.release(submission, lease).await
+    } else if body.size_hint().exact().is_some_and(|size| size <= MAX_OUTCOME_BYTES as u64) {
+        let Ok(bytes) = to_bytes(body, MAX_OUTCOME_BYTES).await else {
+            return StatusCode::INTERNAL_SERVER_ERROR.into_response();
+        };
+        body = bytes.clone().into();
+        submissions.finish(submission, lease, StoredResponse::encode(&parts, &bytes).as_deref()).await
+    } else {
+        submissions.finish(submission, lease, None).await
+    };
+    if let Err(error) = stored {
+        tracing::warn!(%error, "failed to store the response to a form submission");
+    }
+    Response::from_parts(parts, body)
+}
+
+#[derive(Serialize, Deserialize)]
+struct StoredResponse {
+    status: u16,
+    headers: Vec<(String, Vec<u8>)>,
+    body: String,
+}
+
+impl StoredResponse {
+    fn encode(parts: &http::response::Parts, body: &[u8]) -> Option<Vec<u8>> {
+        let headers = parts.headers.iter().map(|(name, value)| (name.to_string(), value.as_bytes().to_vec())).collect();
+        let body = str::from_utf8(body).ok()?.to_owned();
+        rmp_serde::to_vec_named(&Self { status: parts.status.as_u16(), headers, body }).ok()
+    }
+
+    fn decode(bytes: &[u8]) -> Option<Response> {
+        let Self { status, headers, body } = rmp_serde::from_slice(bytes).ok()?;
+        let response = headers.into_iter().fold(Response::builder(), |all, (name, value)| all.header(name, value));
+        response.status(status).body(Body::from(body)).ok()
+    }
+}
