@@ -32,7 +32,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("app-password-create"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/app-password")]
+#[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
 async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lasts: Input) -> UiResult {
     let (context, gate) = context::<Gate>()?;
     let state = context.state().await?;

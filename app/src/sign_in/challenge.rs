@@ -185,7 +185,7 @@ pub fn verification_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, mi
     routes.collect()
 }
 
-#[server(prefix = "/forms", endpoint = "{challenge}/send")]
+#[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
 async fn send_challenge() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());

@@ -80,7 +80,7 @@ async fn remembered_address(context: &RequestContext, sign_in: &SignIn) -> Resul
 }
 
 /// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
-#[server(prefix = "/forms", endpoint = "sign-in/send")]
+#[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm)]
 async fn send_code(address: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     if context.visit.is_signed_in() {
@@ -94,7 +94,7 @@ async fn send_code(address: Input) -> UiResult {
     Ok(Reply::redirect(PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/resend")]
+#[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
@@ -102,14 +102,14 @@ async fn resend_code() -> UiResult {
 }
 
 /// Returns to an empty address field.
-#[server(prefix = "/forms", endpoint = "sign-in/another")]
+#[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
 async fn cancel() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     context.session.update(&sign_in.cancel(&context.visit).await?).await?;
     Ok(Reply::redirect(PAGE).header(header::SET_COOKIE, address_cookie::removal(context.app.is_https()).to_string()))
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/check")]
+#[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm)]
 async fn verify_code(code: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let code = code.code()?;
@@ -129,7 +129,7 @@ async fn verify_code(code: Input) -> UiResult {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/{kind}")]
+#[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let answer = read_challenge_response(&code, &answer)?;
@@ -137,7 +137,7 @@ async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
     complete_sign_in(&context, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/passkey")]
+#[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]
 async fn verify_passkey(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     if context.visit.is_signed_in() {

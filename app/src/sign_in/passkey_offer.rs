@@ -26,7 +26,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("passkey-create"), &["countdown.js", "security-key.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/passkey")]
+#[server(prefix = "/forms", endpoint = "account/passkey", protocol = HtmlForm)]
 async fn create_passkey(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     if !context.visit.is_signed_in() {

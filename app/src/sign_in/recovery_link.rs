@@ -19,7 +19,7 @@ async fn load_page() -> UiResult {
 }
 
 /// Sends the email code in a new session, and continues on the sign-in page.
-#[server(prefix = "/forms", endpoint = "recover")]
+#[server(prefix = "/forms", endpoint = "recover", protocol = HtmlForm)]
 async fn recover(ticket: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     sign_in.read_recovery_link(ticket.text()).await?;

@@ -45,7 +45,7 @@ pub fn SignOutPage(address: Option<String>) -> impl IntoView {
 }
 
 /// Starts a new session for a browser with a stale session cookie.
-#[server(prefix = "/forms", endpoint = "session/begin")]
+#[server(prefix = "/forms", endpoint = "session/begin", protocol = HtmlForm)]
 async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
     let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SignIn } else { Page::Overview };
     match current_session().await?.resume_or_begin().await {
@@ -54,14 +54,14 @@ async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) ->
     }
 }
 
-#[server(prefix = "/forms", endpoint = "session/end")]
+#[server(prefix = "/forms", endpoint = "session/end", protocol = HtmlForm)]
 async fn end_session() -> UiResult {
     let context = request()?;
     context.session.end(&context.visit).await?;
     Ok(Reply::redirect(Page::SessionEnded))
 }
 
-#[server(prefix = "/forms", endpoint = "sign-out")]
+#[server(prefix = "/forms", endpoint = "sign-out", protocol = HtmlForm)]
 async fn sign_out() -> UiResult {
     request()?.start_over().await?;
     Ok(Reply::done(Outcome::SignedOut, Page::SignIn))

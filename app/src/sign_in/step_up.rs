@@ -67,7 +67,7 @@ async fn load_challenge(
     Ok(Challenge::new(context, FLOW, &choices, &flash).view())
 }
 
-#[server(prefix = "/forms", endpoint = "step-up/{kind}")]
+#[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input) -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let result = async {

@@ -1,17 +1,42 @@
 //! Form bodies (`application/x-www-form-urlencoded`, WHATWG URL §5.1) and their fields.
 
 use std::fmt::Display;
+use std::future::ready;
 use std::str::FromStr;
 
-use leptos::server_fn::ServerFn;
+use http::Method;
+use leptos::server_fn::client::Client;
+use leptos::server_fn::server::Server;
+use leptos::server_fn::{Protocol, ServerFn};
 use percent_encoding::percent_decode;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::reply::{Reply, UiError, UiResult};
 use postern_core::model::{Code, Refusal, Secret};
 
 /// Name of the hidden field that holds a form's idempotency token.
 pub const TOKEN_FIELD: &str = "submission";
+
+/// The protocol of a `#[server]` function that is called only through [`Routes`](super::Routes). Leptos links its own
+/// handler for every server function into the binary; with this protocol, that handler is empty and rejects all calls.
+pub struct HtmlForm;
+
+impl<F, C: Client<UiError>, S: Server<UiError>> Protocol<F, Reply, C, S, UiError> for HtmlForm {
+    const METHOD: Method = Method::POST;
+
+    fn run_server<Run, Fut>(_: S::Request, _: Run) -> impl Future<Output = UiResult<S::Response>> + Send
+    where
+        Run: Fn(F) -> Fut + Send,
+        Fut: Future<Output = UiResult> + Send,
+    {
+        ready(Err(UiError::BadRequest))
+    }
+
+    fn run_client(_: &str, _: F) -> impl Future<Output = UiResult> + Send {
+        ready(Err(UiError::BadRequest))
+    }
+}
 
 /// Context with the submission token of the page that is being rendered.
 #[derive(Clone)]

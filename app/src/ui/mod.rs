@@ -37,7 +37,7 @@ pub use context::{Assets, RequestContext, Script, Site, SiteData, context, query
 pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
-pub use form::{Input, TOKEN_FIELD, action};
+pub use form::{HtmlForm, Input, TOKEN_FIELD, action};
 pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
 pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
@@ -57,6 +57,6 @@ pub mod prelude {
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub(crate) use super::with_return_address;
-    pub use super::{Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
+    pub use super::{HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
     pub use crate::field;
 }

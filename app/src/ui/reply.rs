@@ -1,6 +1,4 @@
 //! Return types of page loaders and server functions.
-//!
-//! `#[server]` requires serde impls, but these types are never serialised, so their fields are skipped.
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -20,16 +18,13 @@ use postern_core::engine::{InternalError, UseCaseError};
 pub type UiResult<T = Reply> = Result<T, UiError>;
 
 /// A page, a file, or a redirect with an optional flash message. It has no `Debug`, because pages contain secrets.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Default)]
 #[must_use]
 pub struct Reply {
-    #[serde(skip)]
     pub(super) response: Response<String>,
     /// The target of a redirect.
-    #[serde(skip)]
     pub(super) target: Option<Page>,
     /// Flash message to show on the `target` page.
-    #[serde(skip)]
     pub(super) flash: Option<FlashMessage>,
 }
 
@@ -112,7 +107,7 @@ impl IntoResponse for Reply {
     }
 }
 
-/// Error returned by a page loader or server function.
+/// Error returned by a page loader or server function. `#[server]` requires serde impls, but it is never serialised.
 #[derive(Debug, Serialize, Deserialize)]
 pub enum UiError {
     /// The request cannot be parsed.

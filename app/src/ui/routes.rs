@@ -29,7 +29,7 @@ use utoipa_axum::router::OpenApiRouter;
 use super::context::{RequestContext, Site, provide_request, request};
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
-use super::form::{action, decode};
+use super::form::{HtmlForm, action, decode};
 use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
 use super::refused_form::{RefusedForm, handle_refusal};
 use super::reply::{Reply, UiError, UiResult};
@@ -58,11 +58,11 @@ const LINK_TOKEN_PATHS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 
 /// The arguments of a `#[server]` function that returns a [`UiResult`].
 pub trait ServerForm:
-    ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static
+    ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static
 {
 }
 
-impl<F: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
+impl<F: ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
 
 /// Pages, forms and API routes.
 #[derive(Default)]

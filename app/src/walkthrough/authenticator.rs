@@ -18,14 +18,14 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "phone/press")]
+#[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm)]
 async fn press(entry: Input) -> UiResult {
     let (context, authenticator) = context::<DemoAuthenticator>()?;
     let browser = authenticator.press(&context.visit, browser_id(), parse_id(&entry)?).await?;
     Ok(with_browser_id(Reply::redirect(PAGE), browser))
 }
 
-#[server(prefix = "/forms", endpoint = "phone/forget")]
+#[server(prefix = "/forms", endpoint = "phone/forget", protocol = HtmlForm)]
 async fn remove(entry: Input) -> UiResult {
     let browser = browser_id().ok_or(Refusal::NotEnrolled)?;
     expect_context::<DemoAuthenticator>().remove(browser, parse_id(&entry)?).await?;

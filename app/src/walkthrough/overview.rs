@@ -32,7 +32,7 @@ async fn load_walkthrough(title: String) -> UiResult {
 }
 
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
-#[server(prefix = "/forms", endpoint = "session/start-over")]
+#[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
 async fn start_over() -> UiResult {
     let (context, holders) = context::<Holders>()?;
     context.session.begin().await?;

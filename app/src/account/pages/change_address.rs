@@ -31,28 +31,28 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("change-address-title"), &["local-time.js", "countdown.js", "submit-code.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/send")]
+#[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]
 async fn send_code(address: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let sent = accounts.begin_address_change(&context.visit, address.required()?).await;
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/check")]
+#[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
 async fn verify_code(code: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let changed = accounts.finish_address_change(&context.visit, &code.code()?).await;
     changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/resend")]
+#[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
     Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "account/address/another")]
+#[server(prefix = "/forms", endpoint = "account/address/another", protocol = HtmlForm)]
 async fn cancel_code() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.email_codes.cancel(&context.visit, Purpose::ChangeAddress).await?;

@@ -23,7 +23,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("delete-account-title"), &[], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/delete")]
+#[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
 async fn delete(address: Input, release: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     if let Err(error) = accounts.delete(&context.visit, address.required()?, release.is_checked()).await {

@@ -16,7 +16,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/end-others")]
+#[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
 async fn end_others() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.end_other_sessions(&context.visit).await?;

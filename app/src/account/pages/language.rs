@@ -14,7 +14,7 @@ pub fn routes() -> Routes {
 }
 
 /// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.
-#[server(prefix = "/forms", endpoint = "language")]
+#[server(prefix = "/forms", endpoint = "language", protocol = HtmlForm)]
 async fn choose_language(language: String, page: String) -> UiResult {
     let (accounts, site) = (expect_context::<Accounts>(), site());
     let language = language.parse().map_err(|_| UiError::BadRequest)?;

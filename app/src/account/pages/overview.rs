@@ -124,7 +124,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("account-title"), SCRIPTS, view! { <AccountPage account catalog now=state.now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/rename")]
+#[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
 async fn rename(factor: Input, name: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
@@ -132,7 +132,7 @@ async fn rename(factor: Input, name: Input) -> UiResult {
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep-factor")]
+#[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
 async fn keep_factor(factor: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
@@ -140,7 +140,7 @@ async fn keep_factor(factor: Input) -> UiResult {
     Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
 }
 
-#[server(prefix = "/forms", endpoint = "account/approve-key")]
+#[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
 async fn approve_key(fingerprint: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.approve_key(&context.visit, fingerprint.text()).await?;
@@ -148,7 +148,7 @@ async fn approve_key(fingerprint: Input) -> UiResult {
 }
 
 /// Ends another session. A malformed handle is treated as an already ended session.
-#[server(prefix = "/forms", endpoint = "account/end-session")]
+#[server(prefix = "/forms", endpoint = "account/end-session", protocol = HtmlForm)]
 async fn end_session(session: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     if let Ok(handle) = session.text().parse() {
@@ -158,7 +158,7 @@ async fn end_session(session: Input) -> UiResult {
 }
 
 /// Revokes one trusted browser, or all of them if `browser` is empty.
-#[server(prefix = "/forms", endpoint = "account/distrust")]
+#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
 async fn revoke_trust(browser: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     if let Ok(browser) = browser.optional().map(str::parse).transpose() {
@@ -167,7 +167,7 @@ async fn revoke_trust(browser: Input) -> UiResult {
     Ok(AccountOutcome::TrustRevoked.redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/remove-app-password")]
+#[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
 async fn remove_app_password(app_password: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     if let Ok(id) = app_password.text().parse() {
@@ -176,14 +176,14 @@ async fn remove_app_password(app_password: Input) -> UiResult {
     Ok(AccountOutcome::AppPasswordRemoved.redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/release-address")]
+#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
 async fn release_address(address: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.release_former_address(&context.visit, address.required()?).await?;
     Ok(AccountOutcome::AddressReleased.redirect())
 }
 
-#[server(prefix = "/forms", endpoint = "account/export")]
+#[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
 pub async fn export_data() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     Ok(Reply::file("postern-account.json", &accounts.export(&context.visit).await?))

@@ -38,7 +38,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "account/remove")]
+#[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
 async fn remove_factor(factor: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;

@@ -58,7 +58,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "not-me")]
+#[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
 async fn report(ticket: Input) -> UiResult {
     let (mut context, reports) = context::<Reports>()?;
     let result = (ticket.text(), reports.report(&context.visit, ticket.text()).await?);
@@ -71,7 +71,7 @@ async fn report(ticket: Input) -> UiResult {
 }
 
 /// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
-#[server(prefix = "/forms", endpoint = "not-me/restore")]
+#[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm)]
 async fn restore_address(ticket: Input) -> UiResult {
     let (context, reports) = context::<Reports>()?;
     reports.address_restore_requirement(&context.visit, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;

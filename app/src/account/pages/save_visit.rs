@@ -28,7 +28,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("save-account-title"), &["local-time.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "account/keep")]
+#[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
 async fn create_account(#[server(default)] keep: Vec<String>) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let selected: Result<Vec<FactorId>, _> = keep.iter().map(|id| id.parse()).collect();

@@ -72,7 +72,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("clients-disable-title"), SCRIPTS, view! { <DisablePage client step flash now=state.now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable")]
+#[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm)]
 async fn disable(client: Input) -> UiResult {
     let (context, clients) = context::<Clients>()?;
     match clients.disable_owned(&context.visit, client.text()).await {
@@ -83,7 +83,7 @@ async fn disable(client: Input) -> UiResult {
     Ok(KeyOutcome::Disabled.reply())
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable/send")]
+#[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm)]
 async fn send_code(client: Input) -> UiResult {
     let (context, clients, owner) = owner_context().await?;
     let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
@@ -147,7 +147,7 @@ async fn load_disable_by_secret_page() -> UiResult {
     Ok(Reply::page(t!("clients-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable-by-secret")]
+#[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm)]
 async fn disable_by_secret(key: Input, secret: Input) -> UiResult {
     let (context, clients) = context::<Clients>()?;
     clients.disable_by_secret(context.visit.network, key.required()?, secret.required()?).await?;

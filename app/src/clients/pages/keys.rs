@@ -78,7 +78,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("clients-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/ask")]
+#[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm)]
 async fn request_key() -> UiResult {
     let (context, clients, owner) = owner_context().await?;
     clients.check_gateway_key("")?;
@@ -87,7 +87,7 @@ async fn request_key() -> UiResult {
 }
 
 /// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
-#[server(prefix = "/forms", endpoint = "clients/options")]
+#[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm)]
 async fn set_status(client: Input, status: Input) -> UiResult {
     let (_, clients, owner) = owner_context().await?;
     let client = clients.find_owned(&owner, client.text()).await?;

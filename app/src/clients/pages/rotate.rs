@@ -18,7 +18,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/rotate")]
+#[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
 async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
     let (context, clients) = context::<Clients>()?;
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };

@@ -10,7 +10,7 @@ pub fn routes() -> Routes {
     Routes::new().form::<Activate>(Page::Clients, &[field!(Activate.key)]).form::<ConfirmSaved>(Page::Clients, &[])
 }
 
-#[server(prefix = "/forms", endpoint = "clients/activate")]
+#[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm)]
 pub async fn activate(key: Input) -> UiResult {
     let ((context, clients, owner), key) = (owner_context().await?, key.required()?);
     let ShownSecret { secret, fingerprint } = clients.show_secret(context.visit.network, &owner, key).await?;
@@ -20,7 +20,7 @@ pub async fn activate(key: Input) -> UiResult {
     Ok(Reply::page(t!("clients-secret-title"), &["copy.js"], page))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/saved")]
+#[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm)]
 async fn confirm_saved(key: Input, fingerprint: Input) -> UiResult {
     let (_, clients, owner) = owner_context().await?;
     clients.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;

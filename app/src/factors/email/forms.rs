@@ -23,7 +23,7 @@ pub fn code_forms(scope: &str, page: Page, form: CodeForm) -> Routes {
     forms.provide(FormTarget(page, form))
 }
 
-#[server(prefix = "/forms", endpoint = "{scope}/send")]
+#[server(prefix = "/forms", endpoint = "{scope}/send", protocol = HtmlForm)]
 pub async fn send_code(address: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();
@@ -31,7 +31,7 @@ pub async fn send_code(address: Input) -> UiResult {
     Ok(Reply::redirect(page))
 }
 
-#[server(prefix = "/forms", endpoint = "{scope}/resend")]
+#[server(prefix = "/forms", endpoint = "{scope}/resend", protocol = HtmlForm)]
 pub async fn resend_code() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();
@@ -39,7 +39,7 @@ pub async fn resend_code() -> UiResult {
     Ok(Reply::done(Outcome::CodeResent, page))
 }
 
-#[server(prefix = "/forms", endpoint = "{scope}/check")]
+#[server(prefix = "/forms", endpoint = "{scope}/check", protocol = HtmlForm)]
 pub async fn verify_code(code: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let FormTarget(page, _) = expect_context();
@@ -47,7 +47,7 @@ pub async fn verify_code(code: Input) -> UiResult {
     Ok(Reply::done(Outcome::AddressVerified, page))
 }
 
-#[server(prefix = "/forms", endpoint = "{scope}/another")]
+#[server(prefix = "/forms", endpoint = "{scope}/another", protocol = HtmlForm)]
 pub async fn use_another_address() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();

@@ -44,7 +44,7 @@ impl OathPage for Setting {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "hotp/begin")]
+#[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
 pub(super) async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
     let (context, service) = context::<HotpService>()?;
     let (digits, counter) = (digits.number("digits")?, counter.number(INITIAL_COUNT)?);
@@ -53,7 +53,7 @@ pub(super) async fn begin(algorithm: Input, digits: Input, counter: Input, look_
     Ok(Reply::redirect(Page::Hotp))
 }
 
-#[server(prefix = "/forms", endpoint = "hotp/resync")]
+#[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm)]
 async fn resync(code: Input, next_code: Input) -> UiResult {
     let (context, service) = context::<HotpService>()?;
     let passed = service.resync(&context.visit, &code.code()?, &next_code.code()?).await?;

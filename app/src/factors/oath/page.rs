@@ -110,7 +110,7 @@ async fn load_page<S: OathPage>() -> UiResult {
 }
 
 /// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
-#[server(prefix = "/forms", endpoint = "{kind}/check")]
+#[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
 pub(super) async fn check(code: Input, answer: Input) -> UiResult {
     let (context, FormScope { kind, holders, .. }) = context()?;
     let code = answer.or(&code).code()?;
@@ -144,14 +144,14 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
     })
 }
 
-#[server(prefix = "/forms", endpoint = "{kind}/start-over")]
+#[server(prefix = "/forms", endpoint = "{kind}/start-over", protocol = HtmlForm)]
 pub(super) async fn start_over() -> UiResult {
     let (context, scope) = context::<FormScope>()?;
     scope.holders.abandon_enrolment(&context.visit, &scope.kind).await?;
     Ok(Reply::redirect(scope.page))
 }
 
-#[server(prefix = "/forms", endpoint = "{kind}/rename")]
+#[server(prefix = "/forms", endpoint = "{kind}/rename", protocol = HtmlForm)]
 pub(super) async fn rename(name: Input) -> UiResult {
     let (context, scope) = context::<FormScope>()?;
     let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
@@ -160,7 +160,7 @@ pub(super) async fn rename(name: Input) -> UiResult {
 }
 
 /// Removes the factor. Signed-in users are redirected to a confirmation page instead.
-#[server(prefix = "/forms", endpoint = "{kind}/remove")]
+#[server(prefix = "/forms", endpoint = "{kind}/remove", protocol = HtmlForm)]
 pub(super) async fn remove() -> UiResult {
     let (context, scope) = context::<FormScope>()?;
     let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;

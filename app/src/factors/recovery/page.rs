@@ -14,14 +14,14 @@ pub fn routes(holders: &Holders) -> Routes {
         .provide(RecoveryCodeService::new(holders.clone()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/recovery-codes")]
+#[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
 async fn generate_codes() -> UiResult {
     let (context, service) = context::<RecoveryCodeService>()?;
     show_new_codes(&context, &service, None).await
 }
 
 /// Activates the new recovery codes once the user confirms having saved them.
-#[server(prefix = "/forms", endpoint = "account/keep-codes")]
+#[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm)]
 async fn activate_codes(set: Input) -> UiResult {
     let (context, service) = context::<RecoveryCodeService>()?;
     service.activate(&context.visit, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;

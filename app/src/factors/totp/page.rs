@@ -48,7 +48,7 @@ impl OathPage for Setting {
 }
 
 /// Starts a TOTP enrolment. `app` is the name for an additional authenticator app.
-#[server(prefix = "/forms", endpoint = "totp/begin")]
+#[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
 pub(super) async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
     let (context, service) = context::<TotpService>()?;
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;

@@ -43,7 +43,7 @@ async fn load_page() -> UiResult {
     Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/register")]
+#[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
 async fn register(name: Input, answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     let holders = expect_context::<Holders>();
@@ -58,7 +58,7 @@ async fn register(name: Input, answer: Input) -> UiResult {
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/authenticate")]
+#[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm)]
 async fn authenticate(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
@@ -66,14 +66,14 @@ async fn authenticate(answer: Input) -> UiResult {
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/rename")]
+#[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm)]
 async fn rename(key: Input, name: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     keys.rename(&context.visit, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/remove")]
+#[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]
 async fn remove(key: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     let id = parse_id(key.text())?;

@@ -54,7 +54,7 @@ impl DealForm {
 /// The current TOTP code and the seconds until it expires.
 type Preview = (Secret<String>, u64);
 
-#[server(prefix = "", endpoint = "quorum")]
+#[server(prefix = "", endpoint = "quorum", protocol = HtmlForm)]
 async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     if form.check.is_some() {

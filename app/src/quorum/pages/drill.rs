@@ -38,7 +38,7 @@ async fn load_page() -> UiResult {
     Ok(reply(id, None).await?.clear_public_flash(&path(id)))
 }
 
-#[server(prefix = "/quorum", endpoint = "drills")]
+#[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm)]
 pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     match quorum.create_drill(network, prefix.text().into(), parse_number(&threshold), &parse_lines(&custodians)).await
@@ -52,7 +52,7 @@ pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) ->
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "drills/{id}")]
+#[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm)]
 async fn restart_drill() -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
@@ -62,7 +62,7 @@ async fn restart_drill() -> UiResult {
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "drills/{id}/answers")]
+#[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm)]
 async fn answer_drill(public_key: Input, signature: Input) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };

@@ -41,7 +41,7 @@ impl RequestForm {
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "ask")]
+#[server(prefix = "/quorum", endpoint = "ask", protocol = HtmlForm)]
 async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     Ok(match quorum.begin_session(network, form.session()).await {
@@ -50,7 +50,7 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "redeal")]
+#[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm)]
 async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let (threshold, recipients) = (parse_number(&form.threshold), parse_lines(&form.ages));

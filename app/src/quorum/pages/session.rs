@@ -109,7 +109,7 @@ async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/shares")]
+#[server(prefix = "/quorum", endpoint = "{id}/shares", protocol = HtmlForm)]
 async fn submit_share(share: Input) -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
@@ -126,7 +126,7 @@ async fn submit_share(share: Input) -> UiResult {
     })
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/redeal")]
+#[server(prefix = "/quorum", endpoint = "{id}/redeal", protocol = HtmlForm)]
 async fn replace_shares() -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
@@ -137,7 +137,7 @@ async fn replace_shares() -> UiResult {
     }
 }
 
-#[server(prefix = "/quorum", endpoint = "{id}/end")]
+#[server(prefix = "/quorum", endpoint = "{id}/end", protocol = HtmlForm)]
 async fn end_session() -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };

@@ -144,7 +144,7 @@ impl FactorModule for Sms {
     }
 }
 
-#[server(prefix = "/forms", endpoint = "sms/enrol")]
+#[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
 async fn enrol(number: Input) -> UiResult {
     let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
     let code = sms.next_code();
@@ -154,7 +154,7 @@ async fn enrol(number: Input) -> UiResult {
     Ok(Reply::redirect(Page::Account))
 }
 
-#[server(prefix = "/forms", endpoint = "sms/confirm")]
+#[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
 async fn confirm(code: Input) -> UiResult {
     let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
     sms.verify_answer(&holders, (&context.visit).into(), code.required()?).await?;
