@@ -9,16 +9,16 @@ use axum::Json;
 use axum::extract::State;
 use axum::routing::options;
 use http::{HeaderName, StatusCode, header};
+use postern_app::api::ApiRouter;
 use postern_app::api::refusals::{ErrorResponses, MonitoringRoute};
 use postern_app::api::schemas::ServiceStatus;
 use postern_app::api::tag;
 use postern_app::maintenance::{Maintenance, NotReady};
+use postern_app::routes;
 use serde::Serialize;
 use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
-use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::mail::MailHealth;
 use crate::store::OpenStore;
@@ -97,8 +97,8 @@ impl StoreHealth {
     }
 }
 
-pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> OpenApiRouter<S> {
-    let router = OpenApiRouter::new().routes(routes!(alive)).routes(routes!(ready)).with_state(health);
+pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> ApiRouter<S> {
+    let router = routes!(alive).merge(routes!(ready)).with_state(health);
     PATHS.into_iter().fold(router, |router, path| router.route(path, options(allowed_methods)))
 }
 

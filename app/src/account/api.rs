@@ -8,8 +8,8 @@ use crate::api::schemas::FactorKind;
 use crate::holders::Holders;
 use crate::session::StartSession;
 
-pub(super) fn routes() -> OpenApiRouter<Holders> {
-    OpenApiRouter::new().routes(routes!(show, end))
+pub(super) fn routes() -> ApiRouter<Holders> {
+    routes!(show, end)
 }
 
 /// The state of a session.

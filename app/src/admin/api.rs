@@ -56,14 +56,12 @@ pub struct StoreStatus {
     pub is_up: bool,
 }
 
-pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> OpenApiRouter<S> {
-    let routes = OpenApiRouter::new()
-        .routes(routes!(server))
-        .routes(routes!(database))
-        .routes(routes!(logging, set_log_filter))
-        .route_layer(from_fn_with_state(operators.clone(), authenticate))
-        .with_state(operators);
-    OpenApiRouter::with_openapi(description()).nest("/api/v1/admin", routes)
+pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
+    let routes = routes!(server)
+        .merge(routes!(database))
+        .merge(routes!(logging, set_log_filter))
+        .map(|routes| routes.route_layer(from_fn_with_state(operators.clone(), authenticate)));
+    routes.with_prefix("/api/v1/admin").with_state(operators).describe(description)
 }
 
 /// The status of the server.

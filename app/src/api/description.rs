@@ -11,9 +11,9 @@ use utoipa::openapi::request_body::RequestBody;
 use utoipa::openapi::schema::{Object, Schema, SchemaType, Type};
 use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder};
-use utoipa_axum::router::OpenApiRouter;
 
 use super::problem::Body;
+use super::router::{ApiRouter, Describe, merge};
 use super::{problem_kind, tag};
 
 type Schemas = BTreeMap<String, RefOr<Schema>>;
@@ -40,13 +40,19 @@ The key of the gateway through which API keys are requested. Needed only if the 
 
 /// Builder for the OpenAPI document.
 pub struct Description {
-    document: OpenApi,
+    origin: String,
+    parts: Vec<Describe>,
     /// The configured maximum number of shares per quorum group.
     max_shares: u8,
 }
 
 impl Description {
     pub fn new(origin: &str, max_shares: u8) -> Self {
+        Self { origin: origin.to_owned(), parts: Vec::new(), max_shares }
+    }
+
+    /// Returns the document without any routes.
+    fn outline(origin: &str) -> OpenApi {
         let licence = LicenseBuilder::new().name(LICENCE).identifier(Some(LICENCE)).build();
         let info = InfoBuilder::new()
             .title("Postern")
@@ -69,26 +75,25 @@ impl Description {
             )
             .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET_DESCRIPTION))
             .security_scheme("gateway", header_scheme("x-api-key", GATEWAY_KEY_DESCRIPTION));
-        let document = OpenApiBuilder::new()
+        OpenApiBuilder::new()
             .info(info.build())
             .servers(Some([server.build()]))
             .tags(Some(tags))
             .components(Some(components.build()))
-            .build();
-        Self { document, max_shares }
+            .build()
     }
 
-    /// Merges the router's OpenAPI paths into the document and returns the plain axum router.
-    pub fn register<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
-        let (routes, document) = router.split_for_parts();
-        debug_assert_eq!(conflicting_schema(&self.document, &document), None, "two schemas have one name");
-        self.document.merge(document);
-        routes
+    /// Keeps the router's description for the document, and returns the plain axum router.
+    pub fn register<S>(&mut self, routes: ApiRouter<S>) -> Router<S> {
+        self.parts.extend(routes.parts);
+        routes.router
     }
 
     /// Returns the complete document. Call it after all routers were added.
     pub fn finish(self) -> OpenApi {
-        let Self { mut document, max_shares } = self;
+        let Self { origin, parts, max_shares } = self;
+        let mut document = Self::outline(&origin);
+        document.merge(merge(parts));
         if let Some(components) = &mut document.components {
             limit_shares(&mut components.schemas, max_shares);
         }
@@ -135,16 +140,6 @@ fn cookie_scheme(cookie: &str) -> SecurityScheme {
 
 fn header_scheme(name: &str, description: &str) -> SecurityScheme {
     SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, description)))
-}
-
-/// Returns the name of the first schema in `added` that differs from the schema of the same name in `current`. Merging
-/// would drop it.
-fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
-    let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
-    let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| {
-        current.schemas.get(*name).is_some_and(|existing| existing != *schema)
-    };
-    added.schemas.iter().find(conflicts).map(|(name, _)| name.clone())
 }
 
 fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {

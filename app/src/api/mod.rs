@@ -9,6 +9,7 @@ pub mod media_type;
 mod problem;
 pub mod problem_kind;
 pub mod refusals;
+mod router;
 pub mod schemas;
 pub mod tag;
 
@@ -16,6 +17,7 @@ pub use description::Description;
 pub use input::Json;
 pub use internal_error::{InternalErrorKind, InternalErrorReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
+pub use router::ApiRouter;
 
 /// Common imports for API handlers.
 pub mod prelude {
@@ -24,12 +26,11 @@ pub mod prelude {
     pub use http::StatusCode;
     pub use serde::{Deserialize, Serialize};
     pub use utoipa::{IntoParams, ToSchema};
-    pub use utoipa_axum::router::OpenApiRouter;
-    pub use utoipa_axum::routes;
 
     pub(crate) use super::input::{JsonOrText, optional_integer, required_integer};
     pub use super::refusals::*;
-    pub use super::{Json, Problem, ToProblem, problem_kind, tag};
+    pub use super::{ApiRouter, Json, Problem, ToProblem, problem_kind, tag};
+    pub use crate::routes;
     pub use crate::session::ActiveSession;
 
     pub type ApiResult<T> = Result<T, Problem>;

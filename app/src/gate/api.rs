@@ -108,8 +108,8 @@ impl ProxyFamily {
 }
 
 /// Returns the forward auth routes.
-pub fn routes() -> OpenApiRouter<Arc<ForwardAuth>> {
-    OpenApiRouter::new().routes(routes!(forward_auth)).routes(routes!(auth_request))
+pub fn routes() -> ApiRouter<Arc<ForwardAuth>> {
+    routes!(forward_auth).merge(routes!(auth_request))
 }
 
 /// Authorize a request for Caddy, Traefik or HAProxy

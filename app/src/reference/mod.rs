@@ -29,7 +29,7 @@ struct Reference {
 
 /// Returns the API reference routes. Call after registering all other routers with `description`.
 pub fn routes(mut description: Description) -> Router<Site> {
-    let router = description.register(OpenApiRouter::new().routes(routes!(openapi)));
+    let router = description.register(routes!(openapi));
     let serialize = move || description.finish().to_json().unwrap_or_default().into();
     let reference = Reference { json: LazyLock::new(Box::new(serialize)), html: OnceLock::new() };
     router.route(API_REFERENCE, get(docs)).layer(Extension(Arc::new(reference)))

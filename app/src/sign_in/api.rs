@@ -15,7 +15,7 @@ pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
 pub fn routes(keys: SecurityKeys) -> Routes {
     Routes::new()
-        .api(OpenApiRouter::new().routes(routes!(begin, finish)).with_state(keys.clone()))
+        .api(routes!(begin, finish).with_state(keys.clone()))
         .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
 }
 

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
 
+use crate::api::ApiRouter;
 use axum::body::Bytes;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Redirect, Response};
@@ -24,7 +25,6 @@ use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
 use serde::de::DeserializeOwned;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
-use utoipa_axum::router::OpenApiRouter;
 
 use super::context::{RequestContext, Site, provide_request, request};
 use super::error_page::{ErrorPage, error_reply};
@@ -70,7 +70,7 @@ impl<F: ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + Deseria
 pub struct Routes {
     pages: Vec<Endpoint<PageHandler>>,
     forms: Vec<Endpoint<FormHandler>>,
-    router: OpenApiRouter<Site>,
+    router: ApiRouter<Site>,
 }
 
 struct Endpoint<H> {
@@ -162,7 +162,7 @@ impl Routes {
     }
 
     /// Adds routes with their OpenAPI description. Handlers that need a session extract an [`ActiveSession`].
-    pub fn api(self, router: OpenApiRouter<Site>) -> Self {
+    pub fn api(self, router: ApiRouter<Site>) -> Self {
         Self { router: self.router.merge(router), ..self }
     }
 
@@ -204,7 +204,7 @@ impl Routes {
         self
     }
 
-    pub fn into_router(mut self) -> OpenApiRouter<Site> {
+    pub fn into_router(mut self) -> ApiRouter<Site> {
         let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
         for page in std::mem::take(&mut self.pages) {
             self = self.route(&page.path.clone(), page.into_route());

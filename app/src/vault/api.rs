@@ -10,11 +10,8 @@ use super::error::{Result, VaultRefusal};
 use super::service::Vaults;
 use crate::api::prelude::*;
 
-pub fn routes() -> OpenApiRouter<Vaults> {
-    OpenApiRouter::new()
-        .routes(routes!(status))
-        .routes(routes!(status_with_slash))
-        .routes(routes!(list, add, replace, remove))
+pub fn routes() -> ApiRouter<Vaults> {
+    routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, replace, remove))
 }
 
 #[derive(IntoParams)]

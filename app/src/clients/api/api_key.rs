@@ -15,13 +15,12 @@ use crate::clients::records::Caller;
 use crate::clients::rotation::Rotation;
 use crate::clients::service::{ApiCredentials, Clients};
 
-pub fn routes() -> OpenApiRouter<Clients> {
-    OpenApiRouter::new()
-        .routes(routes!(request_key))
-        .routes(routes!(activate))
-        .routes(routes!(rotate))
-        .routes(routes!(status))
-        .routes(routes!(options, change_options))
+pub fn routes() -> ApiRouter<Clients> {
+    routes!(request_key)
+        .merge(routes!(activate))
+        .merge(routes!(rotate))
+        .merge(routes!(status))
+        .merge(routes!(options, change_options))
 }
 
 /// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.

@@ -8,11 +8,11 @@ mod u2f;
 mod webauthn;
 mod webauthn_params;
 
-use utoipa_axum::router::OpenApiRouter;
+use crate::api::ApiRouter;
 
 use crate::clients::service::Clients;
 
-pub fn routes() -> OpenApiRouter<Clients> {
+pub fn routes() -> ApiRouter<Clients> {
     let routes = api_key::routes().merge(totp::routes()).merge(webauthn::routes()).merge(u2f::routes());
-    OpenApiRouter::new().nest("/api/v1/mfa", routes)
+    routes.with_prefix("/api/v1/mfa")
 }

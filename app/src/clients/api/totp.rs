@@ -10,9 +10,9 @@ use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 use crate::factors::oath::api::{Algorithm, code, reject_secret};
 
-pub fn routes() -> OpenApiRouter<Clients> {
-    let router = OpenApiRouter::new().routes(routes!(begin)).routes(routes!(remove));
-    router.routes(routes!(validate)).routes(routes!(waiting)).routes(routes!(unblock))
+pub fn routes() -> ApiRouter<Clients> {
+    let router = routes!(begin).merge(routes!(remove));
+    router.merge(routes!(validate)).merge(routes!(waiting)).merge(routes!(unblock))
 }
 
 /// TOTP parameters (RFC 6238) and the labels shown in the authenticator app. Some apps ignore non-default parameters.

@@ -10,8 +10,8 @@ use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 
-pub fn routes() -> OpenApiRouter<Clients> {
-    OpenApiRouter::new().routes(routes!(begin)).routes(routes!(finish, remove)).routes(routes!(begin_auth, finish_auth))
+pub fn routes() -> ApiRouter<Clients> {
+    routes!(begin).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth))
 }
 
 /// The U2F AppID of a new key.

@@ -17,13 +17,12 @@ use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 use crate::factors::webauthn::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
 
-pub fn routes() -> OpenApiRouter<Clients> {
-    OpenApiRouter::new()
-        .routes(routes!(begin_registration, finish_registration))
-        .routes(routes!(begin_login, finish_login))
-        .routes(routes!(list_credentials))
-        .routes(routes!(remove_user))
-        .routes(routes!(remove_credential))
+pub fn routes() -> ApiRouter<Clients> {
+    routes!(begin_registration, finish_registration)
+        .merge(routes!(begin_login, finish_login))
+        .merge(routes!(list_credentials))
+        .merge(routes!(remove_user))
+        .merge(routes!(remove_credential))
 }
 
 #[derive(Serialize)]

@@ -8,8 +8,8 @@ use crate::email::CodeForm;
 use crate::factors::oath::api::{Otp, Status, is_correct};
 use postern_core::engine::UseCaseError;
 
-pub(super) fn routes() -> OpenApiRouter<EmailCodes> {
-    OpenApiRouter::new().routes(routes!(send)).routes(routes!(verify))
+pub(super) fn routes() -> ApiRouter<EmailCodes> {
+    routes!(send).merge(routes!(verify))
 }
 
 /// The email address to verify.

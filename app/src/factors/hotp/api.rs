@@ -9,8 +9,8 @@ use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_corr
 use crate::holders::Passed;
 use postern_core::engine::Result;
 
-pub fn routes() -> OpenApiRouter<HotpService> {
-    OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
+pub fn routes() -> ApiRouter<HotpService> {
+    routes!(begin, remove).merge(routes!(verify)).merge(routes!(resync))
 }
 
 /// HOTP parameters (RFC 4226). Some authenticator apps ignore everything but the counter.

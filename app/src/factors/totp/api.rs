@@ -6,8 +6,8 @@ use super::service::TotpService;
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct, reject_secret};
 
-pub fn routes() -> OpenApiRouter<TotpService> {
-    OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
+pub fn routes() -> ApiRouter<TotpService> {
+    routes!(begin, remove).merge(routes!(verify))
 }
 
 /// TOTP parameters (RFC 6238). Some authenticator apps ignore them and use the defaults.

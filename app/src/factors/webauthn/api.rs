@@ -6,12 +6,11 @@ use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationRe
 use super::service::{KeyAdded, SecurityKeys, parse_id};
 use crate::api::prelude::*;
 
-pub(super) fn routes() -> OpenApiRouter<SecurityKeys> {
-    OpenApiRouter::new()
-        .routes(routes!(begin_registration, finish_registration))
-        .routes(routes!(begin_authentication, finish_authentication))
-        .routes(routes!(rename, remove))
-        .routes(routes!(list_vault_keys, store_vault_id))
+pub(super) fn routes() -> ApiRouter<SecurityKeys> {
+    routes!(begin_registration, finish_registration)
+        .merge(routes!(begin_authentication, finish_authentication))
+        .merge(routes!(rename, remove))
+        .merge(routes!(list_vault_keys, store_vault_id))
 }
 
 /// The name of the new key.

@@ -13,18 +13,17 @@ use super::error::QuorumRefusal;
 use super::service::{Code, Quorum, SessionRequest, ShareStatus, SubmittedShare};
 use crate::api::prelude::*;
 
-pub(super) fn routes() -> OpenApiRouter<Quorum> {
-    let routes = OpenApiRouter::new()
-        .routes(routes!(deal))
-        .routes(routes!(create_drill))
-        .routes(routes!(get_drill))
-        .routes(routes!(restart_drill))
-        .routes(routes!(answer_drill))
-        .routes(routes!(start_session))
-        .routes(routes!(get_session, end_session))
-        .routes(routes!(submit_share))
-        .routes(routes!(create_code));
-    OpenApiRouter::new().nest("/api/v1/quorum", routes)
+pub(super) fn routes() -> ApiRouter<Quorum> {
+    let routes = routes!(deal)
+        .merge(routes!(create_drill))
+        .merge(routes!(get_drill))
+        .merge(routes!(restart_drill))
+        .merge(routes!(answer_drill))
+        .merge(routes!(start_session))
+        .merge(routes!(get_session, end_session))
+        .merge(routes!(submit_share))
+        .merge(routes!(create_code));
+    routes.with_prefix("/api/v1/quorum")
 }
 
 /// A request to split a secret into shares. For farMFA compatibility, `totp_secret_key` and `encryption_keys` are

@@ -1,0 +1,105 @@
+//! A router whose routes are registered together with their OpenAPI description.
+//!
+//! It differs from `utoipa_axum`'s in building the description only on request, because that takes about 18 MB.
+
+use axum::Router;
+use axum::handler::Handler;
+use axum::routing::MethodRouter;
+use utoipa::openapi::{HttpMethod, OpenApi, RefOr, Schema};
+use utoipa_axum::PathItemExt as _;
+use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
+
+/// Builds a part of the OpenAPI document.
+pub(super) type Describe = Box<dyn FnOnce() -> OpenApi + Send>;
+
+/// Collects `#[utoipa::path]` handlers for [`ApiRouter::merge`].
+#[macro_export]
+macro_rules! routes {
+    ($($handler:ident),+) => {
+        utoipa_axum::paste! {
+            $crate::api::ApiRouter::described_by(|| utoipa_axum::routes!($($handler),+))
+                $(.operation::<[<__path_ $handler>], _>($handler))+
+        }
+    };
+}
+
+/// Routes that need the state `S`, and their description.
+#[must_use]
+pub struct ApiRouter<S> {
+    pub(super) router: Router<S>,
+    pub(super) parts: Vec<Describe>,
+}
+
+impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
+    pub fn new() -> Self {
+        Self { router: Router::new(), parts: Vec::new() }
+    }
+
+    /// Adds something other than routes to the description.
+    pub fn describe(mut self, part: impl FnOnce() -> OpenApi + Send + 'static) -> Self {
+        self.parts.push(Box::new(part));
+        self
+    }
+
+    #[doc(hidden)]
+    pub fn described_by(routes: fn() -> UtoipaMethodRouter<S>) -> Self {
+        Self::new().describe(move || OpenApiRouter::new().routes(routes()).into_openapi())
+    }
+
+    #[doc(hidden)]
+    pub fn operation<P: utoipa::Path, T: 'static>(self, handler: impl Handler<T, S>) -> Self {
+        let add = |routes: MethodRouter<S>, method: HttpMethod| routes.on(method.to_method_filter(), handler.clone());
+        self.route(&P::path(), P::methods().into_iter().fold(MethodRouter::new(), add))
+    }
+
+    /// Adds the routes of another router, such as the result of `routes!`.
+    pub fn merge(mut self, other: Self) -> Self {
+        self.parts.extend(other.parts);
+        self.map(|router| router.merge(other.router))
+    }
+
+    /// Adds a route that is not part of the API.
+    pub fn route(self, path: &str, handler: MethodRouter<S>) -> Self {
+        self.map(|router| router.route(path, handler))
+    }
+
+    /// Moves all routes below `prefix`.
+    pub fn with_prefix(self, prefix: &'static str) -> Self {
+        let nest = move || OpenApi::default().nest(prefix, merge(self.parts));
+        Self { router: Router::new().nest(prefix, self.router), parts: vec![Box::new(nest)] }
+    }
+
+    pub fn with_state<T>(self, state: S) -> ApiRouter<T> {
+        self.map(|router| router.with_state(state))
+    }
+
+    /// Changes the axum router, for example to add a layer.
+    pub fn map<T>(self, change: impl FnOnce(Router<S>) -> Router<T>) -> ApiRouter<T> {
+        ApiRouter { router: change(self.router), parts: self.parts }
+    }
+}
+
+/// Builds and merges parts of the document.
+pub(super) fn merge(parts: Vec<Describe>) -> OpenApi {
+    parts.into_iter().map(|part| part()).fold(OpenApi::default(), |mut document, part| {
+        debug_assert_eq!(conflicting_schema(&document, &part), None, "two schemas have one name");
+        document.merge(part);
+        document
+    })
+}
+
+/// Returns the name of the first schema in `added` that differs from the schema of the same name in `current`. Merging
+/// would drop it.
+fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
+    let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
+    let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| {
+        current.schemas.get(*name).is_some_and(|existing| existing != *schema)
+    };
+    added.schemas.iter().find(conflicts).map(|(name, _)| name.clone())
+}
