@@ -14,9 +14,12 @@ const MAX_BYTES: usize = 4096;
 
 /// A direct-mapped cache of decrypted records: keys that hash to the same slot evict each other.
 pub(crate) struct RecordCache<T> {
-    slots: Box<[Mutex<Option<Entry<T>>>]>,
+    slots: Box<[Mutex<Slot<T>>]>,
     hasher: RandomState,
 }
+
+/// Boxed, so that an empty cache takes little memory.
+type Slot<T> = Option<Box<Entry<T>>>;
 
 struct Entry<T> {
     key: Key,
@@ -43,7 +46,7 @@ impl<T: Clone> RecordCache<T> {
     pub fn insert(&self, key: &Key, ciphertext: Vec<u8>, content: &T) {
         if ciphertext.len() <= MAX_BYTES {
             let entry = Entry { key: key.clone(), ciphertext, content: content.clone() };
-            self.with_slot(key, |slot| *slot = Some(entry));
+            self.with_slot(key, |slot| *slot = Some(Box::new(entry)));
         }
     }
 
@@ -52,7 +55,7 @@ impl<T: Clone> RecordCache<T> {
         self.with_slot(key, |slot| slot.take_if(|entry| entry.key == *key).is_some());
     }
 
-    fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Option<Entry<T>>) -> R) -> R {
+    fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Slot<T>) -> R) -> R {
         let index = self.hasher.hash_one(key) % SLOTS as u64;
         let slot = usize::try_from(index).ok().and_then(|index| self.slots.get(index));
         slot.map_or_else(R::default, |slot| access(&mut slot.lock().unwrap_or_else(PoisonError::into_inner)))

@@ -33,7 +33,7 @@ macro_rules! countdown {
 mod locale;
 pub(crate) mod time;
 
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
@@ -46,10 +46,11 @@ pub use locale::{Locale, current, page, scope, with_language};
 #[folder = "i18n"]
 struct TranslationFiles;
 
-/// Returns the Fluent loader for the current language.
+/// Returns the Fluent loader for the current language. Each takes over 1 MB, so it is built on its first use.
 pub(crate) fn loader() -> &'static FluentLanguageLoader {
-    static LOADERS: LazyLock<[FluentLanguageLoader; Language::ALL.len()]> = LazyLock::new(|| Language::ALL.map(load));
-    &LOADERS[current() as usize]
+    static LOADERS: [OnceLock<FluentLanguageLoader>; Language::ALL.len()] = [const { OnceLock::new() }; _];
+    let language = current();
+    LOADERS[language as usize].get_or_init(|| load(language))
 }
 
 /// Loads one language. There is no fallback: a test ensures that every language has every message.
