@@ -1,6 +1,6 @@
 //! The session extractor. The session is loaded when a handler first asks for it, and saved after the handler.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::extract::FromRequestParts;
 use axum::response::Response;
@@ -22,12 +22,12 @@ pub struct LazySession(Arc<Inner>);
 struct Inner {
     sessions: Arc<Sessions>,
     network: Network,
-    loaded: OnceLock<CurrentSession>,
+    loaded: Mutex<Option<CurrentSession>>,
 }
 
 impl LazySession {
     pub fn new(sessions: Arc<Sessions>, network: Network) -> Self {
-        Self(Arc::new(Inner { sessions, network, loaded: OnceLock::new() }))
+        Self(Arc::new(Inner { sessions, network, loaded: Mutex::default() }))
     }
 
     pub(crate) fn of(request: &Parts) -> Result<&Self, InternalError> {
@@ -38,14 +38,23 @@ impl LazySession {
         &self.0.sessions
     }
 
-    /// Saves the session, if it was loaded, and sets its cookies. After a server error, no cookie is set. Further calls
-    /// do nothing.
+    /// Makes the next use load the session again. It must not have been changed.
+    pub(crate) fn forget(&self) {
+        self.loaded().take();
+    }
+
+    fn loaded(&self) -> MutexGuard<'_, Option<CurrentSession>> {
+        self.0.loaded.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Saves the session and sets its cookies, or removes all cookies from a server error. Does nothing unless the
+    /// session was loaded since the last call.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn commit(&self, method: &Method, response: &mut Response) -> Result<(), InternalError> {
-        let Some(session) = self.0.loaded.get() else { return Ok(()) };
+        let Some(session) = self.loaded().take() else { return Ok(()) };
         if response.status().is_server_error() {
             response.headers_mut().remove(header::SET_COOKIE);
             return Ok(());
@@ -57,12 +66,12 @@ impl LazySession {
 impl CurrentSession {
     /// Returns the session of a request, which is loaded only once.
     pub(crate) async fn of(request: &Parts) -> Result<Self, InternalError> {
-        let Inner { sessions, network, loaded } = &*LazySession::of(request)?.0;
-        if let Some(session) = loaded.get() {
-            return Ok(session.clone());
+        let lazy = LazySession::of(request)?;
+        if let Some(session) = lazy.loaded().clone() {
+            return Ok(session);
         }
-        let session = Arc::clone(sessions).load(&request.headers, *network).await?;
-        Ok(loaded.get_or_init(|| session).clone())
+        let session = Arc::clone(&lazy.0.sessions).load(&request.headers, lazy.0.network).await?;
+        Ok(lazy.loaded().get_or_insert(session).clone())
     }
 }
 

@@ -294,7 +294,7 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the store is unavailable. No cookie is set then.
-    pub async fn commit(&self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
+    pub async fn commit(self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
         let State { session, cookies } = std::mem::take(&mut *self.state());
         let new_id = match session {
             Some(session) => self.save(&session, method).await?,

@@ -33,7 +33,8 @@ pub(super) async fn submit_once(
     is_per_session: bool,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
-    let sessions = LazySession::of(request)?.sessions();
+    let session = LazySession::of(request)?;
+    let sessions = session.sessions();
     let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
     let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
     let submitter = match SubmissionToken::from_form(body) {
@@ -47,7 +48,11 @@ pub(super) async fn submit_once(
     let submission = sessions.submissions.identify(submitter, request.uri.path(), body);
     for _ in 0..MAX_POLLS {
         match sessions.submissions.begin(&submission).await? {
-            SubmissionState::Running => tokio::time::sleep(POLL_INTERVAL).await,
+            SubmissionState::Running => {
+                // The session may end or get a new id meanwhile.
+                session.forget();
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
             SubmissionState::Unprotected => return run.await,
             SubmissionState::First(lease) => {
                 let response =

@@ -1,6 +1,12 @@
 //! Idempotent forms: a duplicate submission (double click, reload, Back, lost connection) gets the first response.
 
+use std::sync::Arc;
+
 use futures::future::join_all;
+use http::{HeaderMap, header};
+use postern_app::session::{EncryptedSessionStore, Sessions, SubmissionState, Submitter};
+use postern_core::model::Network;
+use postern_core::testing::MemoryStore;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
@@ -15,6 +21,7 @@ use crate::http::clients_page::{request_key, verified_visitor};
 use crate::http::helpers::begin_totp;
 use crate::http::helpers::forms::CHECK_TOTP;
 use crate::http::quorum::URI;
+use crate::http::test_portal::TestPortal;
 
 const ALREADY_SUBMITTED: &str = "You have already submitted this form";
 
@@ -252,4 +259,33 @@ async fn duplicate_submissions_to_two_processes_get_the_same_response() {
     let responses: Vec<TestResponse> = first_batch.into_iter().chain(second_batch).collect();
     assert_identical(&responses, 303);
     assert!(is_signed_in(&browser, &issued_session_id(&responses[0]).expect("a session")).await);
+}
+
+#[tokio::test]
+async fn duplicate_that_waited_does_not_use_a_session_that_ended_meanwhile() {
+    const ACTION: &str = "/forms/totp/begin";
+    let TestPortal { router, portal, .. } = TestPortal::new(Arc::new(MemoryStore::default()), false).await;
+    let router = Arc::new(router);
+    let mut browser = Browser::new(([127, 0, 0, 1], 0).into(), "http://localhost:3000").in_process(&router);
+    browser.get("/").await;
+    let id = browser.session_id().to_owned();
+    let store = || EncryptedSessionStore::new(portal.backend.clone());
+    let cookie = HeaderMap::from_iter([(header::COOKIE, format!("postern={id}").parse().expect("a header"))]);
+    let session = Arc::new(Sessions::new(store(), portal.holders.clone(), false)).load(&cookie, Network::LOCAL).await;
+    let handle = session.expect("a store").visit().expect("a session").session.handle;
+
+    let token = portal.submissions.new_token();
+    let body = format!("submission={}", token.as_str());
+    let submission = portal.submissions.identify(Submitter::Session(handle), ACTION, body.as_bytes());
+    let Ok(SubmissionState::First(lease)) = portal.submissions.begin(&submission).await else { panic!("no lease") };
+    let fields = [("submission", token.as_str())];
+    let mut duplicate = Box::pin(browser.post_form(ACTION, &fields));
+    // The store never blocks, so this runs the request until it waits for the lease.
+    for _ in 0..100 {
+        assert!(futures::poll!(&mut duplicate).is_pending());
+        tokio::task::yield_now().await;
+    }
+    assert!(store().remove(&id.parse().expect("an id")).await.expect("a store"));
+    portal.submissions.release(&submission, lease).await.expect("a store");
+    assert_eq!(duplicate.await.status, 401);
 }
