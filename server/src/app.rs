@@ -105,7 +105,7 @@ impl Tasks {
 
 /// A portal that is ready to serve.
 pub struct App {
-    /// All routes with their middleware. Can be called without a listener.
+    /// All routes behind the edge service. Can be called without a listener.
     pub router: Router,
     pub metrics_address: Option<SocketAddr>,
     pub(crate) services: Arc<Services>,

@@ -105,7 +105,7 @@ impl ToProblem for InternalError {
 #[derive(Clone, Copy, Debug)]
 struct RetryAt(Timestamp);
 
-/// Adds `Retry-After`, at least one second, to the response of a [`Problem::retry_at`]. Middleware calls this for every
+/// Adds `Retry-After`, at least one second, to the response of a [`Problem::retry_at`]. The edge service calls this for every
 /// response, so that handlers need no clock.
 pub fn set_retry_after(response: &mut Response, now: Timestamp) {
     if let Some(RetryAt(at)) = response.extensions_mut().remove() {

@@ -25,9 +25,9 @@ pub struct TrustedProxies(Arc<[IpNet]>);
 pub struct Client {
     pub address: IpAddr,
     /// Whether the connection came from a trusted proxy.
-    pub is_proxied: bool,
+    pub via_trusted_proxy: bool,
     /// Whether `address` is itself that of a trusted proxy.
-    pub is_proxy: bool,
+    pub is_trusted_proxy: bool,
     /// Set if `X-Forwarded-For` was unusable, in which case `address` is the proxy's address.
     pub header_error: Option<ForwardedForError>,
 }
@@ -63,18 +63,19 @@ impl TrustedProxies {
 
     /// Resolves the client address: the peer or the rightmost `X-Forwarded-For` entry that is not a trusted proxy.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> Client {
-        let is_proxied = self.contains(peer);
-        let header_error = is_proxied.then_some(ForwardedForError::Missing);
-        let mut client = Client { address: peer, is_proxied, is_proxy: is_proxied, header_error };
+        let via_trusted_proxy = self.contains(peer);
+        let header_error = via_trusted_proxy.then_some(ForwardedForError::Missing);
+        let mut client = Client { address: peer, via_trusted_proxy, is_trusted_proxy: via_trusted_proxy, header_error };
         let lines = headers.get_all(FORWARDED_FOR).iter().rev();
         let mut hops = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
-        while client.is_proxy
+        while client.is_trusted_proxy
             && let Some(hop) = hops.next()
         {
             let Some(address) = parse_hop(hop) else {
                 return Client { header_error: Some(ForwardedForError::Unreadable), ..client };
             };
-            client = Client { address, is_proxied, is_proxy: self.contains(address), header_error: None };
+            client =
+                Client { address, via_trusted_proxy, is_trusted_proxy: self.contains(address), header_error: None };
         }
         client
     }
@@ -85,7 +86,7 @@ impl Client {
     /// auth requests. Clients cannot stall those, and limiting them would let one client block every application for
     /// its whole network.
     pub fn limited_network(self, is_forward_auth: bool) -> Option<Network> {
-        let is_exempt = self.is_proxy || self.is_proxied && is_forward_auth;
+        let is_exempt = self.is_trusted_proxy || self.via_trusted_proxy && is_forward_auth;
         (!is_exempt).then(|| self.address.into())
     }
 }
@@ -230,7 +231,7 @@ mod tests {
             }
             let headers = lines.iter().map(|line| (FORWARDED_FOR, line.parse().expect("a header"))).collect();
             let client = proxies.client("192.0.2.1".parse().expect("an address"), &headers);
-            prop_assert_eq!(client, Client { address, is_proxied: true, is_proxy: false, header_error: None });
+            prop_assert_eq!(client, Client { address, via_trusted_proxy: true, is_trusted_proxy: false, header_error: None });
         }
     }
 }

@@ -13,7 +13,10 @@ use super::errors::ErrorFormat;
 use crate::listener::IPV6_48_MULTIPLIER;
 use crate::telemetry::RateLimit;
 
-/// The process is overloaded if this many handlers are running, and tasks wait this long for a CPU.
+/// An IPv4 address or IPv6 /48 with more requests in flight than this is a heavy user.
+const MAX_LIGHT_REQUESTS: usize = 4;
+
+/// Requests are shed if this many handlers of their class are running, and tasks wait this long for a CPU.
 const OVERLOAD: Overload = Overload { handlers: 256, delay: Duration::from_millis(2) };
 
 struct Overload {
@@ -28,13 +31,25 @@ pub enum Rejection {
     Overload,
 }
 
+/// Counts running handlers, each of which holds a clone.
+#[derive(Clone, Default)]
+pub struct Handlers(Arc<()>);
+
+pub struct Admitted<'a> {
+    /// To be held until the response is sent.
+    pub permit: Permit,
+    /// To be cloned while the handler runs. `None` for requests that are exempt from load shedding.
+    pub handlers: Option<&'a Handlers>,
+}
+
 pub struct Admission {
     /// Connection limits do not limit requests: HTTP/2 multiplexes them, and a proxy's clients share its connections.
     quota: Quota,
     per_network: usize,
     overload: Overload,
-    /// Cloned for every running handler, in order to count them.
-    handlers: Arc<()>,
+    /// Handlers for heavy users are counted apart, so that a few networks cannot get the requests of all others shed.
+    light: Handlers,
+    heavy: Handlers,
     limit_log: RateLimit,
     overload_log: RateLimit,
 }
@@ -45,38 +60,38 @@ impl Admission {
             quota: Quota::new(usize::MAX, per_network).with_site_factor(IPV6_48_MULTIPLIER),
             per_network,
             overload: OVERLOAD,
-            handlers: Arc::default(),
+            light: Handlers::default(),
+            heavy: Handlers::default(),
             limit_log: RateLimit::default(),
             overload_log: RateLimit::default(),
         }
     }
 
-    /// Returns a permit, to be held until the response is sent. Requests without a network have no per-network limit.
-    pub async fn admit(&self, network: Option<Network>, may_shed: bool) -> Result<Permit, Rejection> {
-        if may_shed && self.is_overloaded().await {
+    /// Admits or rejects a request. Without a network, it has no per-network limit.
+    pub async fn admit(&self, network: Option<Network>, may_shed: bool) -> Result<Admitted<'_>, Rejection> {
+        let Ok(permit) = self.quota.acquire(network) else {
+            if let Some((network, suppressed)) = network.zip(self.limit_log.permit()) {
+                let limit = self.per_network;
+                tracing::warn!(%network, limit, suppressed, "request rejected: network has too many in flight");
+            }
+            return Err(Rejection::NetworkLimit);
+        };
+        let class = || if permit.units_of_site() > MAX_LIGHT_REQUESTS { &self.heavy } else { &self.light };
+        let handlers = may_shed.then(class);
+        if let Some(handlers) = handlers
+            && self.is_overloaded(handlers).await
+        {
             if let Some(suppressed) = self.overload_log.permit() {
                 tracing::warn!(suppressed, "request rejected: the process is overloaded");
             }
             return Err(Rejection::Overload);
         }
-        self.quota.acquire(network).map_err(|_| {
-            if let Some((network, suppressed)) = network.zip(self.limit_log.permit()) {
-                let limit = self.per_network;
-                tracing::warn!(%network, limit, suppressed, "request rejected: network has too many in flight");
-            }
-            Rejection::NetworkLimit
-        })
+        Ok(Admitted { permit, handlers })
     }
 
-    /// Counts a handler as running until the result is dropped.
-    pub fn begin_handler(&self) -> Arc<()> {
-        Arc::clone(&self.handlers)
-    }
-
-    /// The number of handlers alone does not decide, because they may only be waiting. Otherwise a few networks could
-    /// lock out all others with slow requests.
-    async fn is_overloaded(&self) -> bool {
-        if Arc::strong_count(&self.handlers) <= self.overload.handlers {
+    /// The number of handlers alone does not decide, because they may only be waiting, for a distant Redis for example.
+    async fn is_overloaded(&self, Handlers(handlers): &Handlers) -> bool {
+        if Arc::strong_count(handlers) <= self.overload.handlers {
             return false;
         }
         let queued_at = Instant::now();
@@ -109,7 +124,12 @@ mod tests {
     use super::*;
 
     fn admit(admission: &Admission, network: Option<Network>) -> Option<Permit> {
-        admission.admit(network, true).now_or_never().expect("no handler is running").ok()
+        admission
+            .admit(network, true)
+            .now_or_never()
+            .expect("no handler is running")
+            .ok()
+            .map(|admitted| admitted.permit)
     }
 
     #[test]
@@ -134,20 +154,37 @@ mod tests {
         assert!(begin(1, 8).is_some());
     }
 
+    fn with_overload_at_two_handlers(delay: Duration) -> Admission {
+        Admission { overload: Overload { handlers: 2, delay }, ..Admission::new(100) }
+    }
+
+    async fn run(admission: &Admission, address: IpAddr) -> Result<(Permit, Option<Handlers>), Rejection> {
+        let Admitted { permit, handlers } = admission.admit(Some(address.into()), true).await?;
+        Ok((permit, handlers.cloned()))
+    }
+
     #[tokio::test]
     async fn load_is_shed_only_if_many_handlers_run_and_tasks_are_delayed() {
-        let with_delay = |delay| Admission { overload: Overload { handlers: 2, delay }, ..Admission::new(8) };
-        let delayed = with_delay(Duration::ZERO);
-        let first = delayed.begin_handler();
-        assert!(delayed.admit(None, true).await.is_ok());
-        let _second = delayed.begin_handler();
-        assert_eq!(delayed.admit(None, true).await.err(), Some(Rejection::Overload));
-        assert!(delayed.admit(None, false).await.is_ok(), "probes are exempt");
-        drop(first);
-        assert!(delayed.admit(None, true).await.is_ok());
+        let address = |last_octet| IpAddr::from([192, 0, 2, last_octet]);
+        let delayed = with_overload_at_two_handlers(Duration::ZERO);
+        let running = [run(&delayed, address(1)).await, run(&delayed, address(2)).await];
+        assert_eq!(run(&delayed, address(3)).await.err(), Some(Rejection::Overload));
+        assert!(delayed.admit(None, false).await.is_ok_and(|probe| probe.handlers.is_none()), "probes are exempt");
+        assert!(running.into_iter().all(|request| request.is_ok()));
+        assert!(run(&delayed, address(3)).await.is_ok());
 
-        let idle = with_delay(Duration::MAX);
-        let _waiting = [idle.begin_handler(), idle.begin_handler(), idle.begin_handler()];
-        assert!(idle.admit(None, true).await.is_ok());
+        let idle = with_overload_at_two_handlers(Duration::MAX);
+        let waiting = [run(&idle, address(1)).await, run(&idle, address(2)).await, run(&idle, address(3)).await];
+        assert!(waiting.iter().all(Result::is_ok));
+    }
+
+    #[tokio::test]
+    async fn heavy_user_does_not_get_other_networks_shed() {
+        let admission = with_overload_at_two_handlers(Duration::ZERO);
+        let attacker = |subnet| IpAddr::from([0x2001, 0xdb8, 1, subnet, 0, 0, 0, 1]);
+        let _uploads: Vec<_> = (0..4).map(|subnet| admit(&admission, Some(attacker(subnet).into()))).collect();
+        let _running = [run(&admission, attacker(4)).await, run(&admission, attacker(5)).await];
+        assert_eq!(run(&admission, attacker(6)).await.err(), Some(Rejection::Overload));
+        assert!(run(&admission, IpAddr::from([192, 0, 2, 1])).await.is_ok());
     }
 }

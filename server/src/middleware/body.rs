@@ -36,17 +36,22 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 pub struct RequestBody {
     /// `None` once the body has ended.
     stream: Option<BodyDataStream>,
+    /// The time for the whole body. `None` if it is ignored.
     timeout: Option<Duration>,
     /// Whether the client can be expected to send the rest of the body.
     can_drain: bool,
 }
 
 impl RequestBody {
-    /// `timeout` is the time for the whole body. Without one, the body is never read and counts as empty.
-    pub fn new(body: Body, headers: &HeaderMap, timeout: Option<Duration>) -> Self {
+    pub fn new(body: Body, headers: &HeaderMap, timeout: Duration) -> Self {
         // With `Expect: 100-continue`, the client sends no body until we start reading it (RFC 9110 §10.1.1).
-        let can_drain = timeout.is_some() && !headers.contains_key(header::EXPECT);
-        Self { stream: (!body.is_end_stream()).then(|| body.into_data_stream()), timeout, can_drain }
+        let can_drain = !headers.contains_key(header::EXPECT);
+        Self { stream: (!body.is_end_stream()).then(|| body.into_data_stream()), timeout: Some(timeout), can_drain }
+    }
+
+    /// Treats the body as empty, and never waits for it.
+    pub const fn ignore(&mut self) {
+        (self.timeout, self.can_drain) = (None, false);
     }
 
     /// Reads the body into memory, without trusting `Content-Length`. `reserve` is called with the new length before
@@ -180,7 +185,7 @@ mod tests {
 
     use super::*;
 
-    const TIMEOUT: Option<Duration> = Some(Duration::from_millis(10));
+    const TIMEOUT: Duration = Duration::from_millis(10);
 
     /// Allows one concurrent request, and two maximum-size requests and responses per network.
     fn test_limiter() -> LargeBodyLimiter {
@@ -220,7 +225,8 @@ mod tests {
 
     #[tokio::test]
     async fn ignored_body_is_not_waited_for_and_ends_the_connection() {
-        let mut body = RequestBody::new(stalled_body(b"a"), &HeaderMap::new(), None);
+        let mut body = RequestBody::new(stalled_body(b"a"), &HeaderMap::new(), TIMEOUT);
+        body.ignore();
         assert_eq!(body.read(10, |_| true).await.expect("no rejection"), "");
         assert_eq!(futures::poll!(Box::pin(body.drain())), std::task::Poll::Ready(false));
     }

@@ -1,7 +1,8 @@
-//! The steps before and after a handler, in one function.
+//! Runs the steps before and after a handler.
 
 use std::convert::Infallible;
 use std::panic::AssertUnwindSafe;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -22,7 +23,7 @@ use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
 use tracing::Instrument as _;
 
-use super::admission::Admission;
+use super::admission::{Admission, Admitted, Handlers, Rejection};
 use super::body::{LargeBodyLimiter, MAX_BODY_BYTES, RequestBody};
 use super::errors::{self, ErrorFormat};
 use super::guard::Guard;
@@ -102,43 +103,53 @@ impl Edge {
             format: ErrorFormat::for_path(path),
             is_forward_auth: FORWARD_AUTH_PATHS.contains(&path),
         };
-        let limited_network = client.limited_network(summary.is_forward_auth);
-        let may_shed = !(summary.is_forward_auth || health::PATHS.contains(&path));
-        let permit = match self.admission.admit(limited_network, may_shed).await {
-            Ok(permit) => permit,
-            Err(rejection) => return self.finish(&summary, rejection.into_response(summary.format)),
-        };
         let in_flight = parts.extensions.remove::<Arc<InFlight>>();
-        if let Some(in_flight) = &in_flight {
-            in_flight.admit(limited_network, permit);
-        }
-
+        let mut body = RequestBody::new(body, &parts.headers, self.limits.body);
+        let is_from_proxy = client.via_trusted_proxy && summary.is_forward_auth;
+        let limited_network = client.limited_network(summary.is_forward_auth);
+        let may_shed = !(is_from_proxy || health::PATHS.contains(&parts.uri.path()));
+        let admission = self.admission.admit(limited_network, may_shed).await;
         // Some proxies announce the body of the original request in a forward auth request, but do not send it.
-        let timeout = if client.is_proxied && summary.is_forward_auth { None } else { Some(self.limits.body) };
-        let mut body = RequestBody::new(body, &parts.headers, timeout);
-        let (id, locale) = (RequestId::next(), language::locale(&parts, self.site.is_https()));
-        // The span has the highest level, so that no filter drops it and every log line has the request id.
-        let span = tracing::error_span!(target: "postern::http", "request", request_id = id.as_str());
-        let handle = async {
-            let response = AssertUnwindSafe(self.dispatch(&summary, parts, &mut body, route)).catch_unwind().await;
-            let response = match response {
-                Ok(Ok(response) | Err(response)) => response,
-                Err(panic) => errors::handle_panic(&*panic),
-            };
-            if summary.is_allowed_by_gate(&response) {
-                return response;
+        if is_from_proxy || matches!(admission, Err(Rejection::NetworkLimit)) {
+            body.ignore();
+        }
+        let mut response = match admission {
+            Ok(Admitted { permit, handlers }) => {
+                if let Some(in_flight) = &in_flight {
+                    in_flight.admit(limited_network, permit);
+                }
+                let locale = language::locale(&parts, self.site.is_https());
+                let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
+                i18n::scope(locale, self.observe(&summary, dispatch)).await
             }
-            let mut response = errors::render(response, &self.site, &summary.uri, summary.format);
-            set_retry_after(&mut response, self.site.now());
-            response.headers_mut().insert(request_id::HEADER, id.into_header());
-            summary.log(&response);
-            response
+            Err(rejection) => rejection.into_response(summary.format),
         };
-        let mut response = self.finish(&summary, i18n::scope(locale, handle).instrument(span).await);
+        self.finish(&summary, &mut response);
         if !body.drain().await {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             in_flight.inspect(|in_flight| in_flight.request_linger());
         }
+        response
+    }
+
+    /// Runs a request under its id, renders its error or panic, and writes the access log.
+    async fn observe(&self, summary: &Summary, dispatch: impl Future<Output = Result<Response, Response>>) -> Response {
+        let id = RequestId::next();
+        // The span has the highest level, so that no filter drops it and every log line has the request id.
+        let span = tracing::error_span!(target: "postern::http", "request", request_id = id.as_str());
+        let result = AssertUnwindSafe(dispatch).catch_unwind().instrument(span.clone()).await;
+        let _entered = span.enter();
+        let response = match result {
+            Ok(Ok(response) | Err(response)) => response,
+            Err(panic) => errors::handle_panic(&*panic),
+        };
+        if summary.is_allowed_by_gate(&response) {
+            return response;
+        }
+        let mut response = errors::render(response, &self.site, &summary.uri, summary.format);
+        set_retry_after(&mut response, self.site.now());
+        response.headers_mut().insert(request_id::HEADER, id.into_header());
+        summary.log(&response);
         response
     }
 
@@ -149,6 +160,7 @@ impl Edge {
         mut parts: Parts,
         body: &mut RequestBody,
         route: &Route,
+        handlers: Option<&Handlers>,
     ) -> Result<Response, Response> {
         if let Some(rejection) = self.guard.check(&parts, summary.format) {
             return Err(rejection);
@@ -157,7 +169,7 @@ impl Edge {
         parts.extensions.insert(summary.network);
         parts.extensions.insert(session.clone());
         let handle = |request: Request| async move {
-            let _running = self.admission.begin_handler();
+            let _running = handlers.cloned();
             let Ok(response) = route.clone().oneshot(request).await;
             response
         };
@@ -174,8 +186,8 @@ impl Edge {
     }
 
     /// Adds the security headers and records the metrics of a request.
-    fn finish(&self, summary: &Summary, mut response: Response) -> Response {
-        if !summary.is_allowed_by_gate(&response) {
+    fn finish(&self, summary: &Summary, response: &mut Response) {
+        if !summary.is_allowed_by_gate(response) {
             headers::add(response.headers_mut(), summary.uri.path(), self.site.is_https());
         }
         if self.has_metrics {
@@ -183,7 +195,6 @@ impl Edge {
             counter!(REQUESTS, "method" => summary.method(), "route" => route.clone(), "status" => status).increment(1);
             histogram!(REQUEST_DURATION, "route" => route).record(summary.start.elapsed());
         }
-        response
     }
 }
 

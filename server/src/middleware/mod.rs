@@ -9,8 +9,9 @@
 //! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
 //! | `body` | Buffers the request body within limits |
 //! | | The handler runs. If it has loaded the session, that is saved or rotated |
-//! | `errors` | Renders errors as pages or problem documents |
-//! | `headers` | Sets the security headers |
+//! | `errors` | Renders errors as pages or problem documents; the access log follows |
+//! | `headers` | Sets the security headers; the metrics follow |
+//! | `body` | Drains what was not read of the request body |
 
 mod admission;
 mod body;

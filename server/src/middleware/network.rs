@@ -51,7 +51,7 @@ impl Proxies {
 
     fn report(&self, client: Client, request: &Parts) {
         let (headers, peer) = (&request.headers, client.address);
-        if !client.is_proxied
+        if !client.via_trusted_proxy
             && headers.contains_key(FORWARDED_FOR)
             && let Some(suppressed) = self.logs.untrusted.permit()
         {

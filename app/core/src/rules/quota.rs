@@ -101,6 +101,15 @@ impl Quota {
 }
 
 impl Permit {
+    /// Returns the units that all permits of this permit's IPv4 address or IPv6 /48 hold, or 0 if it has no network.
+    pub fn units_of_site(&self) -> usize {
+        let usage = self.quota.usage.lock().unwrap_or_else(PoisonError::into_inner);
+        self.network.map_or(0, |network| match network.site() {
+            Some(site) => usage.sites.get(&site),
+            None => usage.networks.get(&network),
+        })
+    }
+
     /// Changes the number of units held. Shrinking always succeeds.
     ///
     /// # Errors
