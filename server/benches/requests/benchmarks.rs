@@ -46,21 +46,33 @@ enum Scenario {
     Gate,
 }
 
+pub const WRONG_CODE: Benchmark = Benchmark {
+    name: "POST /api/v1/totp/verify, wrong",
+    round_trips: 2,
+    signatures: 0,
+    bytes: 20,
+    scenario: Scenario::WrongCode,
+};
+
+pub const RIGHT_CODE: Benchmark = Benchmark {
+    name: "POST /api/v1/hotp/verify, right",
+    round_trips: 3,
+    signatures: 0,
+    bytes: 30,
+    scenario: Scenario::ValidCode,
+};
+
+pub const PAGE: Benchmark = Benchmark {
+    name: "GET / of a visitor",
+    round_trips: 1,
+    signatures: 0,
+    bytes: 6_000,
+    scenario: Scenario::Page("/"),
+};
+
 pub const BENCHMARKS: &[Benchmark] = &[
-    Benchmark {
-        name: "POST /api/v1/totp/verify, wrong",
-        round_trips: 2,
-        signatures: 0,
-        bytes: 20,
-        scenario: Scenario::WrongCode,
-    },
-    Benchmark {
-        name: "POST /api/v1/hotp/verify, right",
-        round_trips: 3,
-        signatures: 0,
-        bytes: 30,
-        scenario: Scenario::ValidCode,
-    },
+    WRONG_CODE,
+    RIGHT_CODE,
     Benchmark {
         name: "POST /api/v1/mfa/totp/{id}/validate, wrong",
         round_trips: 3,
@@ -82,13 +94,7 @@ pub const BENCHMARKS: &[Benchmark] = &[
         bytes: 6_000,
         scenario: Scenario::FirstVisit,
     },
-    Benchmark {
-        name: "GET / of a visitor",
-        round_trips: 1,
-        signatures: 0,
-        bytes: 6_000,
-        scenario: Scenario::Page("/"),
-    },
+    PAGE,
     Benchmark {
         name: "GET /totp of a visitor",
         round_trips: 3,
@@ -118,7 +124,7 @@ const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
 const FREE_ATTEMPTS: usize = 5;
 
 /// A wrong code. It is correct for about one in 300,000 secrets, which does not affect the results.
-const WRONG_CODE: &str = "000000";
+const WRONG_DIGITS: &str = "000000";
 
 /// Low enough to stay within the per-network rate limits on creating sessions and vaults.
 const SESSIONS_PER_NETWORK: usize = 10;
@@ -139,19 +145,26 @@ impl Benchmark {
         let (sessions, requests) = match self.scenario {
             Scenario::ClientWrongCode => return client_user_requests(postern, mail, round).await,
             Scenario::Gate => return vec![vec![forward_auth_request(postern, mail, round).await; 500]; 32],
-            Scenario::WrongCode => (400, FREE_ATTEMPTS),
+            Scenario::WrongCode => (1_000, FREE_ATTEMPTS),
             Scenario::SecurityKey => (400, 5),
             Scenario::ValidCode => (200, 20),
             Scenario::FirstVisit => (8_000, 1),
-            Scenario::Page(_) => (64, 125),
+            Scenario::Page(_) => (200, 40),
             Scenario::VaultPull => (32, 60),
         };
         let mut sequences = Vec::with_capacity(sessions);
+        let browser = Browser::api_client(postern.address, &postern.origin());
         for number in 0..sessions {
-            let client = Client::new(postern, round * sessions + number);
+            let client = Client::new(browser.clone(), round * sessions + number);
             sequences.push(self.sequence(client, requests).await);
         }
         sequences
+    }
+
+    /// Returns the request with which a new browser opens the front page.
+    pub fn first_visit(postern: &Process) -> RequestSequence {
+        let browser = Browser::api_client(postern.address, &postern.origin());
+        vec![Client::new(browser, 0).request(Method::GET, "/", &Value::Null)]
     }
 
     async fn sequence(&self, mut client: Client, requests: usize) -> RequestSequence {
@@ -162,7 +175,7 @@ impl Benchmark {
                 // diagnose them.
                 let first = phone.code_at(SystemClock.now().unix_secs());
                 client.send(Method::POST, "/api/v1/totp/verify", &json!({ "otp": first })).await.expect(200);
-                let wrong = json!({ "otp": WRONG_CODE });
+                let wrong = json!({ "otp": WRONG_DIGITS });
                 vec![client.request(Method::POST, "/api/v1/totp/verify", &wrong); requests]
             }
             Scenario::ValidCode => {
@@ -199,7 +212,7 @@ async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize
             .header("x-mfa-apikey", &service.key)
             .header("x-mfa-apisecret", &service.secret)
             .header(CONTENT_TYPE, "application/json")
-            .body(Bytes::from(json!({ "code": WRONG_CODE }).to_string()));
+            .body(Bytes::from(json!({ "code": WRONG_DIGITS }).to_string()));
         sequences.push(vec![request.expect("a request"); FREE_ATTEMPTS]);
     }
     sequences
@@ -245,10 +258,10 @@ struct Client {
 }
 
 impl Client {
-    fn new(postern: &Process, number: usize) -> Self {
+    fn new(browser: Browser, number: usize) -> Self {
         let network = u32::try_from(number / SESSIONS_PER_NETWORK * 256).expect("fits in u32");
         Self {
-            browser: Browser::api_client(postern.address, &postern.origin()),
+            browser,
             network: Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + network),
             vault: format!("vault-{number}"),
         }

@@ -1,142 +1,191 @@
-//! Starts a server in its own process and sends it requests over several connections.
+//! Starts a server in its own processes and sends it requests over several connections.
 
 use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::body::{Body, Bytes, to_bytes};
-use http::{Request, StatusCode};
+use http::{Request, Response, StatusCode};
 use hyper::client::conn::http1::{SendRequest, handshake};
 use hyper_util::rt::TokioIo;
+use nix::time::ClockId;
+use nix::unistd::Pid;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep, sleep_until};
 
 /// Requests that must be sent in this order, as they belong to one session.
 pub type RequestSequence = Vec<Request<Bytes>>;
 
-/// The unit of CPU times in `/proc/<pid>/stat`: one hundredth of a second on Linux (`CLK_TCK`).
-const TICK: Duration = Duration::from_millis(10);
+/// The number of connections at a fixed arrival rate. It stays below the usual limit of 1,024 file descriptors.
+const OPEN_LOOP_CONNECTIONS: u32 = 960;
+const OPEN_LOOP_DURATION: Duration = Duration::from_secs(5);
 
+/// One or more instances. Connections are spread evenly over them.
+#[derive(Default)]
 pub struct Server {
-    child: Child,
-    address: SocketAddr,
+    instances: Vec<(Child, SocketAddr)>,
+    /// The Redis processes, whose CPU time is measured too.
+    pub redis_pids: Vec<u32>,
 }
 
 impl Server {
-    /// Starts the server and returns when it accepts connections.
     pub async fn start(command: &mut Command, address: SocketAddr) -> Self {
-        let child = command.stdout(Stdio::null()).spawn().expect("the program starts");
+        let mut server = Self::default();
+        server.add_instance(command, address).await;
+        server
+    }
+
+    /// Starts an instance and returns when it accepts connections.
+    pub async fn add_instance(&mut self, command: &mut Command, address: SocketAddr) {
+        self.instances.push((command.stdout(Stdio::null()).spawn().expect("the program starts"), address));
         while TcpStream::connect(address).await.is_err() {
-            tokio::time::sleep(Duration::from_millis(1)).await;
+            sleep(Duration::from_millis(1)).await;
         }
-        Self { child, address }
     }
 
-    fn read_proc_file(&self, file: &str) -> String {
-        std::fs::read_to_string(format!("/proc/{}/{file}", self.child.id())).expect("the program runs")
-    }
-
-    /// Returns the user and system time of all threads of the server.
-    fn cpu_time(&self) -> Duration {
-        let stat = self.read_proc_file("stat");
-        let after_name = stat.rsplit_once(") ").map_or("", |(_, rest)| rest);
-        let ticks = after_name.split(' ').skip(11).take(2).map(|ticks| ticks.parse::<u32>().expect("a number"));
-        TICK * ticks.sum()
-    }
-
-    /// Returns the resident memory of the server, in MiB.
-    pub fn resident_mib(&self) -> f64 {
-        let status = self.read_proc_file("status");
+    /// Returns the resident memory of the first instance, in megabytes.
+    pub fn resident_mb(&self) -> f64 {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.instances[0].0.id())).expect("it runs");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
-        line.trim().trim_end_matches(" kB").parse::<f64>().expect("a number") / 1024.0
+        line.trim().trim_end_matches(" kB").parse::<f64>().expect("a number") * 1024.0 / 1e6
     }
 
-    /// Sends all request sequences over the given number of connections and measures the responses.
-    pub async fn run_load(&self, sequences: Vec<RequestSequence>, connections: usize) -> Measurement {
-        let count = sequences.iter().map(Vec::len).sum::<usize>();
-        let pending = Arc::new(Mutex::new(sequences));
-        let mut senders = Vec::new();
-        for _ in 0..connections {
-            senders.push(connect(self.address).await);
+    pub fn address(&self) -> SocketAddr {
+        self.instances[0].1
+    }
+
+    pub async fn connect(&self, count: usize) -> Vec<Connection> {
+        let addresses = self.instances.iter().map(|(_, address)| *address).cycle().take(count);
+        let mut connections = Vec::new();
+        for address in addresses {
+            connections.push(Connection::open(address).await);
         }
-        let (started_at, cpu) = (Instant::now(), self.cpu_time());
-        let mut running: JoinSet<Vec<Duration>> = JoinSet::new();
-        for mut connection in senders {
+        connections
+    }
+
+    /// Closed-loop load: each connection sends its next request after it has received a response.
+    pub async fn run_load(&self, sequences: Vec<RequestSequence>, connections: usize) -> Measurement {
+        let pending = Arc::new(Mutex::new(sequences));
+        let client = |mut connection: Connection| {
             let pending = Arc::clone(&pending);
-            running.spawn(async move {
+            async move {
                 let next = || pending.lock().unwrap_or_else(PoisonError::into_inner).pop();
                 let mut latencies = Vec::new();
                 while let Some(sequence) = next() {
                     for request in sequence {
-                        let sent = Instant::now();
-                        send(&mut connection, request).await;
-                        latencies.push(sent.elapsed());
+                        let (sent_at, response) = (Instant::now(), connection.send(request).await);
+                        latencies.push(Some(sent_at.elapsed()));
+                        // The MFA API answers a wrong code with 401.
+                        assert!(matches!(response.status(), StatusCode::OK | StatusCode::UNAUTHORIZED), "{response:?}");
                     }
                 }
                 latencies
-            });
-        }
-        let mut latencies = running.join_all().await.concat();
-        let (elapsed, cpu) = (started_at.elapsed(), self.cpu_time().saturating_sub(cpu));
+            }
+        };
+        self.measure(self.connect(connections).await.into_iter().map(client)).await
+    }
+
+    /// Open-loop load: repeats `requests` at a fixed rate. Latency counts from the time at which a request was due, so
+    /// that a slow server cannot hide its backlog (coordinated omission).
+    pub async fn run_at_rate(&self, requests: &[Request<Bytes>], per_second: f64) -> Measurement {
+        let connections = self.connect(OPEN_LOOP_CONNECTIONS as usize).await;
+        let (start, interval) = (Instant::now(), Duration::from_secs_f64(1.0 / per_second));
+        let schedule = (0..).map(move |number| start + interval * number);
+        let schedule = Arc::new(Mutex::new(schedule.take_while(move |due| *due < start + OPEN_LOOP_DURATION)));
+        let client = |(mut connection, request): (Connection, Request<Bytes>)| {
+            let schedule = Arc::clone(&schedule);
+            async move {
+                let next = || schedule.lock().unwrap_or_else(PoisonError::into_inner).next();
+                let mut latencies = Vec::new();
+                while let Some(due) = next() {
+                    sleep_until(due).await;
+                    let status = connection.send(request.clone()).await.status();
+                    assert!(matches!(status, StatusCode::OK | StatusCode::SERVICE_UNAVAILABLE), "{status}");
+                    latencies.push(status.is_success().then(|| due.elapsed()));
+                }
+                latencies
+            }
+        };
+        self.measure(connections.into_iter().zip(requests.iter().cloned().cycle()).map(client)).await
+    }
+
+    /// Runs clients in parallel. Each returns the latencies of its requests, and `None` for those that were rejected.
+    pub async fn measure<F>(&self, clients: impl Iterator<Item = F>) -> Measurement
+    where
+        F: Future<Output = Vec<Option<Duration>>> + Send + 'static,
+    {
+        let own_pids: Vec<_> = self.instances.iter().map(|(child, _)| child.id()).collect();
+        let (start, cpu, redis_cpu) = (Instant::now(), cpu_time(&own_pids), cpu_time(&self.redis_pids));
+        let results = clients.collect::<JoinSet<_>>().join_all().await.concat();
+        let (elapsed, cpu) = (start.elapsed().as_secs_f64(), cpu_time(&own_pids).saturating_sub(cpu));
+        let redis_cpu = cpu_time(&self.redis_pids).saturating_sub(redis_cpu);
+        let mut latencies: Vec<_> = results.iter().flatten().collect();
         latencies.sort_unstable();
-        let percentile = |percent: usize| latencies[(latencies.len() - 1) * percent / 100];
-        let count = f64::from(u32::try_from(count).expect("fits in u32"));
+        let percentile = |percent: usize| latencies[(latencies.len() - 1) * percent / 100].as_secs_f64() * 1e3;
+        let [served, sent] =
+            [latencies.len(), results.len()].map(|count| f64::from(u32::try_from(count).expect("few")));
         Measurement {
-            per_second: count / elapsed.as_secs_f64(),
-            p50: percentile(50).as_secs_f64() * 1e3,
-            p99: percentile(99).as_secs_f64() * 1e3,
-            max_latency: percentile(100).as_secs_f64() * 1e3,
-            cpu: cpu.as_secs_f64() * 1e6 / count,
+            per_second: served / elapsed,
+            rejected_per_second: (sent - served) / elapsed,
+            p50: percentile(50),
+            p99: percentile(99),
+            max_latency: percentile(100),
+            cpu: cpu.as_secs_f64() * 1e6 / served,
+            redis_cpu: redis_cpu.as_secs_f64() * 1e6 / served,
         }
     }
 }
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // The process may have exited already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        for (child, _) in &mut self.instances {
+            // The process may have exited already.
+            let _ = child.kill();
+            let _ = child.wait();
+        }
     }
 }
 
-async fn connect(address: SocketAddr) -> SendRequest<Body> {
-    let stream = TcpStream::connect(address).await.expect("a connection");
-    stream.set_nodelay(true).expect("an open socket");
-    let (sender, connection) = handshake(TokioIo::new(stream)).await.expect("HTTP/1.1");
-    tokio::spawn(connection);
-    sender
+/// Returns the user and system time of processes.
+fn cpu_time(pids: &[u32]) -> Duration {
+    let time = |pid: &u32| ClockId::pid_cpu_clock_id(Pid::from_raw(pid.cast_signed()))?.now();
+    pids.iter().map(|pid| Duration::from(time(pid).expect("the process runs"))).sum()
 }
 
-/// Sends one request and reads the whole response. Panics unless the status is 200 or 401 (wrong code).
-async fn send(connection: &mut SendRequest<Body>, request: Request<Bytes>) {
-    connection.ready().await.expect("the connection stays open");
-    let (path, request) = (request.uri().clone(), request.map(Body::from));
-    let response = connection.send_request(request).await.expect("a response");
-    let status = response.status();
-    let body = to_bytes(Body::new(response.into_body()), usize::MAX).await.expect("a whole response");
-    let is_expected = matches!(status, StatusCode::OK | StatusCode::UNAUTHORIZED);
-    assert!(is_expected, "{path}: {status}: {}", String::from_utf8_lossy(&body));
+/// An HTTP/1.1 connection.
+pub struct Connection(SendRequest<Body>);
+
+impl Connection {
+    async fn open(address: SocketAddr) -> Self {
+        let stream = TcpStream::connect(address).await.expect("a connection");
+        stream.set_nodelay(true).expect("an open socket");
+        let (sender, connection) = handshake(TokioIo::new(stream)).await.expect("HTTP/1.1");
+        tokio::spawn(connection);
+        Self(sender)
+    }
+
+    pub async fn send(&mut self, request: Request<Bytes>) -> Response<Bytes> {
+        self.0.ready().await.expect("the connection stays open");
+        let (head, body) = self.0.send_request(request.map(Body::from)).await.expect("a response").into_parts();
+        Response::from_parts(head, to_bytes(Body::new(body), usize::MAX).await.expect("a whole response"))
+    }
 }
 
-/// The results of one round.
+/// The results of one round. Latencies are in milliseconds, and CPU times in microseconds per request.
 #[derive(Clone, Copy, Debug)]
 pub struct Measurement {
-    /// Responses per second.
-    per_second: f64,
-    /// Median latency in milliseconds.
-    p50: f64,
+    pub per_second: f64,
+    pub rejected_per_second: f64,
+    pub p50: f64,
     pub p99: f64,
-    /// Maximum latency in milliseconds.
     pub max_latency: f64,
-    /// CPU time of the server per request, in microseconds.
     pub cpu: f64,
+    pub redis_cpu: f64,
 }
 
 impl Measurement {
-    pub const HEADINGS: &str = "| What | per second | floor | ratio | p50 | p99 | CPU per request | floor | factor | memory |\n\
-                                |---|---|---|---|---|---|---|---|---|---|";
-
     /// Returns the median of each metric.
     pub fn median(rounds: &[Self]) -> Self {
         let median = |metric: fn(&Self) -> f64| {
@@ -146,21 +195,12 @@ impl Measurement {
         };
         Self {
             per_second: median(|round| round.per_second),
+            rejected_per_second: median(|round| round.rejected_per_second),
             p50: median(|round| round.p50),
             p99: median(|round| round.p99),
             max_latency: median(|round| round.max_latency),
             cpu: median(|round| round.cpu),
+            redis_cpu: median(|round| round.redis_cpu),
         }
-    }
-
-    /// Formats a row of the results table.
-    pub fn line(&self, title: &str, floor: &Self, resident_mib: f64) -> String {
-        let Self { per_second, p50, p99, cpu, .. } = self;
-        let (ratio, factor) = (per_second / floor.per_second, cpu / floor.cpu);
-        format!(
-            "| {title} | {per_second:.0} | {:.0} | {ratio:.2} | {p50:.1} ms | {p99:.1} ms | {cpu:.0} µs | {:.0} µs | \
-             {factor:.1} | {resident_mib:.0} MiB |",
-            floor.per_second, floor.cpu
-        )
     }
 }

@@ -1,27 +1,27 @@
-//! Measures throughput, latency and CPU time per request, and compares them with a floor: a bare axum handler that
-//! sends as many commands to Redis and responds with as many bytes. `make bench` prints the table. Arguments select the
-//! rows whose names contain them. `make bench-scale` prints another table, for stores with many accounts.
+//! Measures throughput, latency and CPU time per request, and prints Markdown tables. Arguments select the rows whose
+//! names contain them. `make bench-scale` prints other tables, for stores with many accounts.
 //!
-//! Closed-loop load: each connection sends its next request after it has received a response. Server, Redis and load
-//! generator share the machine, so throughput depends on all three. CPU time per request counts the server's process
-//! only.
+//! Server, Redis and load generator share the machine, so throughput depends on all three. CPU time is per process.
 
 mod benchmarks;
 mod floor;
 mod load;
+mod portal;
 mod scale;
+mod sign_in;
+mod vault;
 
-use benchmarks::{BENCHMARKS, Benchmark};
-use load::{Measurement, Server};
-use testkit::process::{MASTER_KEY, Process};
-use testkit::redis::RedisServer;
-use testkit::smtp::SmtpServer;
+use benchmarks::{BENCHMARKS, Benchmark, PAGE, RIGHT_CODE, WRONG_CODE};
+use load::{Measurement, RequestSequence, Server};
+use portal::{Portal, StoreKind};
 
 /// The number of parallel connections.
 const CONNECTIONS: usize = 16;
 
-/// Rounds per benchmark. The table reports the median.
+/// Rounds per benchmark, after one for warming up. The tables report the median.
 const ROUNDS: usize = 5;
+
+const STORES: [StoreKind; 2] = [StoreKind::Redis, StoreKind::Embedded];
 
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).filter(|arg| arg != "--bench").collect();
@@ -29,47 +29,119 @@ fn main() {
     match &args[..] {
         [role, address, redis] if role == floor::ROLE => tokio.block_on(floor::serve(address, redis)),
         [mode, sizes @ ..] if mode == scale::MODE => tokio.block_on(scale::measure(sizes)),
-        names => tokio.block_on(measure(names)),
+        names => tokio.block_on(measure(|title| names.is_empty() || names.iter().any(|name| title.contains(name)))),
     }
 }
 
-async fn measure(names: &[String]) {
-    println!("{}", Measurement::HEADINGS);
-    for store in ["Redis", "embedded"] {
-        for benchmark in BENCHMARKS {
-            let title = format!("{}, {store}", benchmark.name);
-            if names.is_empty() || names.iter().any(|name| title.contains(name)) {
-                compare(&title, benchmark, store == "Redis").await;
-            }
+async fn measure(is_selected: impl Fn(&str) -> bool) {
+    print_headings("Request | Per second | Baseline | Ratio | p50 | p99 | CPU time | Baseline | Memory");
+    for (store, benchmark) in STORES.iter().flat_map(|store| BENCHMARKS.iter().map(move |row| (*store, row))) {
+        let title = format!("{}, {store}", benchmark.name);
+        if is_selected(&title) {
+            let portal = Portal::start(store, 1, Some(benchmark)).await;
+            let floor = floor::start(&portal.redis[0].url()).await;
+            compare(&title, &portal, benchmark, &floor, async |requests| floor::retarget(requests, benchmark)).await;
+        }
+    }
+    let title = format!("{}, Redis, against Vault", WRONG_CODE.name);
+    if is_selected(&title)
+        && let Some(vault) = vault::start().await
+    {
+        let portal = Portal::start(StoreKind::Redis, 1, None).await;
+        compare(&title, &portal, &WRONG_CODE, &vault, async |requests| vault::prepare(&vault, requests).await).await;
+    }
+    if is_selected("sign-in") {
+        print_headings("Complete sign-in | Per second | p50 | p99 | CPU time | Redis CPU time");
+        for store in STORES {
+            let Measurement { per_second, p50, p99, cpu, redis_cpu, .. } =
+                sign_in::measure(&Portal::start(store, 1, None).await).await;
+            println!("| {store} | {per_second:.0} | {p50:.0} ms | {p99:.0} ms | {cpu:.0} µs | {redis_cpu:.0} µs |");
+        }
+    }
+    if is_selected("arrival rate") {
+        measure_arrival_rates().await;
+    }
+    if is_selected("Cluster") {
+        measure_cluster().await;
+    }
+    if is_selected("idle memory") {
+        print_headings("Store | Idle memory");
+        for store in STORES {
+            let portal = Portal::start(store, 1, None).await;
+            portal.server.run_load(vec![Benchmark::first_visit(&portal.process)], 1).await;
+            println!("| {store} | {:.1} MB |", portal.server.resident_mb());
         }
     }
 }
 
-/// Measures one benchmark and prints its row.
-async fn compare(title: &str, benchmark: &Benchmark, on_redis: bool) {
-    let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
-    let mut postern = Process::new(&[
-        ("POSTERN_MASTER_KEY", MASTER_KEY),
-        ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
-        ("POSTERN_REDIS_URL", if on_redis { redis.url() } else { String::new() }.as_str()),
-        ("POSTERN_SMTP_URL", &mail.url()),
-        ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
-        ("POSTERN_PORTAL_FRONT", "walkthrough"),
-    ]);
-    benchmark.configure(&mut postern);
-    let server = Server::start(&mut postern.command(&[]), postern.address).await;
-    let floor = floor::start(&redis.url()).await;
-    let (mut measured, mut floors) = (Vec::new(), Vec::new());
+fn print_headings(headings: &str) {
+    println!("\n| {headings} |\n|{}", "---|".repeat(headings.split('|').count()));
+}
+
+/// Measures a benchmark and a baseline in alternating rounds, and prints their row.
+async fn compare(
+    title: &str,
+    portal: &Portal,
+    benchmark: &Benchmark,
+    baseline: &Server,
+    equivalent: impl AsyncFn(&[RequestSequence]) -> Vec<RequestSequence>,
+) {
+    let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for round in 0..=ROUNDS {
-        let sequences = benchmark.prepare(&postern, &mail, round).await;
-        let floor_sequences = floor::retarget(&sequences, benchmark);
-        let result = server.run_load(sequences, CONNECTIONS).await;
-        let floor_result = floor.run_load(floor_sequences, CONNECTIONS).await;
-        // Round 0 is for warming up.
-        if round > 0 {
-            measured.push(result);
-            floors.push(floor_result);
-        }
+        let requests = benchmark.prepare(&portal.process, &portal.mail, round).await;
+        let baseline_requests = equivalent(&requests).await;
+        ours.push(portal.server.run_load(requests, CONNECTIONS).await);
+        theirs.push(baseline.run_load(baseline_requests, CONNECTIONS).await);
     }
-    println!("{}", Measurement::median(&measured).line(title, &Measurement::median(&floors), server.resident_mib()));
+    let (Measurement { per_second, p50, p99, cpu, .. }, theirs) =
+        (Measurement::median(&ours[1..]), Measurement::median(&theirs[1..]));
+    let (ratio, memory) = (per_second / theirs.per_second, portal.server.resident_mb());
+    println!(
+        "| {title} | {per_second:.0} | {:.0} | {ratio:.2} | {p50:.1} ms | {p99:.1} ms | {cpu:.0} µs | {:.0} µs | \
+         {memory:.0} MB |",
+        theirs.per_second, theirs.cpu
+    );
+}
+
+async fn measure_rounds(portal: &Portal, benchmark: &Benchmark) -> Measurement {
+    let mut rounds = Vec::new();
+    for round in 0..=ROUNDS {
+        let requests = benchmark.prepare(&portal.process, &portal.mail, round).await;
+        rounds.push(portal.server.run_load(requests, CONNECTIONS).await);
+    }
+    Measurement::median(&rounds[1..])
+}
+
+/// Requests the front page at fixed rates below and above the closed-loop throughput.
+async fn measure_arrival_rates() {
+    print_headings("Arrival rate | Sent per second | Served | Rejected with 503 | p50 | p99 | Memory");
+    let portal = Portal::start(StoreKind::Redis, 1, None).await;
+    let capacity = measure_rounds(&portal, &PAGE).await.per_second;
+    let sequences = PAGE.prepare(&portal.process, &portal.mail, ROUNDS + 1).await;
+    let requests: Vec<_> = sequences.into_iter().filter_map(|mut sequence| sequence.pop()).collect();
+    for factor in [0.5, 0.8, 2.0] {
+        let rate = factor * capacity;
+        let Measurement { per_second, rejected_per_second, p50, p99, .. } =
+            portal.server.run_at_rate(&requests, rate).await;
+        println!(
+            "| {factor} × {capacity:.0} | {rate:.0} | {per_second:.0} | {rejected_per_second:.0} | {p50:.1} ms | \
+             {p99:.1} ms | {:.0} MB |",
+            portal.server.resident_mb()
+        );
+    }
+}
+
+/// Prints the CPU time of all instances and of all Redis nodes per request.
+async fn measure_cluster() {
+    print_headings("On Redis Cluster | Instances | Per second | CPU time | Redis CPU time");
+    let print = |name: &str, instances, Measurement { per_second, cpu, redis_cpu, .. }| {
+        println!("| {name} | {instances} | {per_second:.0} | {cpu:.0} µs | {redis_cpu:.0} µs |");
+    };
+    for instances in [1, 2, 4] {
+        let start = || Portal::start(StoreKind::Cluster, instances, None);
+        for benchmark in [&WRONG_CODE, &RIGHT_CODE] {
+            print(benchmark.name, instances, measure_rounds(&start().await, benchmark).await);
+        }
+        print("Complete sign-in", instances, sign_in::measure(&start().await).await);
+    }
 }

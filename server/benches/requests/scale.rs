@@ -14,7 +14,7 @@ use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
 use crate::CONNECTIONS;
-use crate::benchmarks::BENCHMARKS;
+use crate::benchmarks::{BENCHMARKS, WRONG_CODE};
 use crate::load::{Measurement, Server};
 
 /// The command-line argument that selects these benchmarks, followed by the account counts.
@@ -107,7 +107,7 @@ async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     let mut rotate_keys =
         rotate_keys.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
     while rotate_keys.try_wait().expect("the program runs").is_none() {
-        let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, rounds.len()).await;
+        let sequences = WRONG_CODE.prepare(&postern.process, &mail, rounds.len()).await;
         rounds.push(server.run_load(sequences, CONNECTIONS).await);
     }
     let rotation = started_at.elapsed().as_secs_f64();
@@ -129,7 +129,7 @@ async fn measure_row(postern: &Postern, accounts: usize) {
     let mail = SmtpServer::start().await;
     let mut rounds = Vec::new();
     for round in 0..3 {
-        let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, round).await;
+        let sequences = WRONG_CODE.prepare(&postern.process, &mail, round).await;
         rounds.push(server.run_load(sequences, CONNECTIONS).await);
     }
     let started_at = Instant::now();

@@ -197,8 +197,12 @@ impl RedisServer {
         std::fs::read(self.dir.path().join("dump.rdb")).expect("a dump")
     }
 
+    pub fn pid(&self) -> u32 {
+        self.running.as_ref().expect("redis-server is running").server.id()
+    }
+
     fn signal(&self, signal: &str) {
-        let pid = self.running.as_ref().expect("redis-server is running").server.id().to_string();
+        let pid = self.pid().to_string();
         let status = Command::new("kill").args([signal, &pid]).status().expect("kill is installed");
         assert!(status.success(), "kill {signal}");
     }

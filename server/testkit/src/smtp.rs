@@ -51,6 +51,28 @@ pub struct ReceivedEmail {
     pub html: String,
 }
 
+/// The emails to one address.
+pub struct Inbox {
+    address: String,
+    all: watch::Receiver<Vec<ReceivedEmail>>,
+    /// The index of the next email to look at.
+    position: usize,
+}
+
+impl Inbox {
+    /// Waits for the next email.
+    pub async fn next(&mut self) -> ReceivedEmail {
+        let has_arrived = |all: &Vec<ReceivedEmail>| {
+            self.position += all[self.position..].iter().take_while(|email| !email.to.contains(&self.address)).count();
+            self.position < all.len()
+        };
+        let all = tokio::time::timeout(TIMEOUT, self.all.wait_for(has_arrived)).await;
+        let email = all.expect("no timeout").expect("the server runs")[self.position].clone();
+        self.position += 1;
+        email
+    }
+}
+
 pub const USER: &str = "postern@example.org";
 pub const PASSWORD: &str = "p/ss wörd";
 
@@ -154,6 +176,11 @@ impl SmtpServer {
     /// Returns all emails so far, oldest first.
     pub fn received(&self) -> Vec<ReceivedEmail> {
         self.received.borrow().clone()
+    }
+
+    /// Returns a reader for the emails that arrive for `address` from now on.
+    pub fn inbox(&self, address: &str) -> Inbox {
+        Inbox { address: address.to_owned(), position: self.received.borrow().len(), all: self.received.subscribe() }
     }
 
     /// Waits until `count` emails in total have arrived, and returns them.
