@@ -104,10 +104,13 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build --locked --release --bin postern
+MAX_BINARY_BYTES := 26000000
 BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
 release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
-	$(call step,release,$(BUILD_RELEASE); deploy/package/build $(RELEASE) target/package)
+	$(call step,release binary,$(BUILD_RELEASE))
+	$(call step,size budget,bytes=$$(wc -c <$(RELEASE)); echo "$$bytes of at most $(MAX_BINARY_BYTES) bytes"; test $$bytes -le $(MAX_BINARY_BYTES))
+	$(call step,packages,deploy/package/build $(RELEASE) target/package)
 
 image: ## Builds the container image target/postern.tar; needs buildah
 	$(call step,image,$(BUILD_RELEASE); deploy/image/build $(RELEASE) target/postern.tar)
@@ -125,7 +128,7 @@ test-deploy: setup-test-deploy ## Tests package, image, compose files and monito
 test-cloud: setup-test-cloud ## Checks the files for AWS and Kubernetes; needs terraform and kubectl
 	$(call step,cloud,deploy/test/cloud)
 
-bench: ## Benchmarks requests against a baseline server; filter with WHAT='GET /'
+bench: ## Benchmarks requests against a baseline, and against Vault if it is installed; filter with WHAT='GET /'
 	$(call step,bench,cargo bench --locked --package postern --bench requests -- $(if $(WHAT),'$(WHAT)'))
 
 ACCOUNTS := 1000 10000 100000 1000000
