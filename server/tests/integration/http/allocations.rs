@@ -18,10 +18,10 @@ use crate::http::test_portal::TestPortal;
 
 /// Requests, and the maximum number of allocations for each.
 const BUDGET: [(&str, u64); 5] = [
-    ("GET /robots.txt", 60),
-    ("GET /healthz", 60),
-    ("POST /api/v1/totp/verify", 185),
-    ("GET /", 940),
+    ("GET /robots.txt", 27),
+    ("GET /healthz", 30),
+    ("POST /api/v1/totp/verify", 105),
+    ("GET /", 840),
     ("GET /totp", 1_800),
 ];
 
