@@ -3,7 +3,7 @@
 use async_trait::async_trait;
 
 use super::store::{
-    Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan, Scope, Store,
+    Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan, Scope, Store,
     StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use crate::model::Timestamp;
@@ -53,6 +53,7 @@ macro_rules! forwarded {
 forwarded! {
     load(key: &Key, now: Timestamp) -> Option<LoadedRecord>;
     load_each(keys: &[Key], now: Timestamp) -> Vec<Option<LoadedRecord>>;
+    range(range: &IndexRange, now: Timestamp) -> Vec<(String, LoadedRecord)>;
     write(write: Write, now: Timestamp) -> WriteOutcome;
     delete(key: &Key, expect: Expect, now: Timestamp) -> bool;
     take(key: &Key, now: Timestamp) -> Option<Vec<u8>>;

@@ -6,6 +6,8 @@
 //!
 //! Besides records there are four kinds of value: attempt counts ([`Store::attempt`]), windows ([`Store::count`]), sums
 //! ([`Store::tally`]) and logs ([`Store::append`]). They never share a key with a record, even under the same name.
+//!
+//! Records with an [ordered key](Key::ordered) can also be read in the order of their positions, with [`Store::range`].
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -16,6 +18,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
+
+/// Separates the index from the position in the name of an ordered key.
+const POSITION_SEPARATOR: &str = "/#";
 
 /// A store key. Keys with the same `slot` (the hash tag on Redis Cluster) are co-located and can be updated atomically.
 /// `name` identifies the value within the slot.
@@ -29,6 +34,16 @@ impl Key {
     /// Builds a key from its two parts.
     pub fn new(slot: impl fmt::Display, name: impl fmt::Display) -> Self {
         Self { slot: slot.to_string(), name: name.to_string() }
+    }
+
+    /// Builds the key of a record in an ordered index. Positions are compared bytewise.
+    pub fn ordered(slot: impl fmt::Display, index: impl fmt::Display, position: impl fmt::Display) -> Self {
+        Self::new(slot, format_args!("{index}{POSITION_SEPARATOR}{position}"))
+    }
+
+    /// Returns the index and the position of an [ordered key](Self::ordered).
+    pub fn index_position(&self) -> Option<(&str, &str)> {
+        self.name.split_once(POSITION_SEPARATOR)
     }
 
     /// Returns the slot, which is the partition key.
@@ -62,6 +77,37 @@ pub struct LoadedRecord {
     pub value: Vec<u8>,
     /// The version that was read, for a conditional write.
     pub revision: Revision,
+}
+
+/// The direction in which an ordered index is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// The lowest position first.
+    Ascending,
+    /// The highest position first.
+    Descending,
+}
+
+/// A page of an ordered index.
+#[derive(Clone, Debug)]
+pub struct IndexRange {
+    /// The slot of the index.
+    pub slot: String,
+    /// The name of the index.
+    pub index: String,
+    /// The direction of reading.
+    pub order: Order,
+    /// The page begins after this position, in the direction of reading. It need not exist.
+    pub after: Option<String>,
+    /// The maximum number of records.
+    pub limit: usize,
+}
+
+impl IndexRange {
+    /// Returns the key of the record at `position`.
+    pub fn key(&self, position: &str) -> Key {
+        Key::ordered(&self.slot, &self.index, position)
+    }
 }
 
 /// The precondition for a write or delete.
@@ -296,8 +342,21 @@ pub fn is_long_lived(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
 pub enum Scope {
     /// The records with this name, in every slot.
     Named(String),
+    /// The records whose names begin with this text, in every slot.
+    Prefix(String),
     /// Everything except rate limit windows and queued jobs.
     Everything,
+}
+
+impl Scope {
+    /// Returns whether the scope includes the record at `key`.
+    pub fn includes(&self, key: &Key) -> bool {
+        match self {
+            Self::Named(name) => key.name() == name,
+            Self::Prefix(prefix) => key.name().starts_with(prefix),
+            Self::Everything => true,
+        }
+    }
 }
 
 /// A key-value pair that can be imported into another store.
@@ -384,6 +443,10 @@ pub trait Store: Send + Sync + 'static {
 
     /// Loads the records at `keys`, in order. All keys must share a slot.
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>>;
+
+    /// Returns the live records of a page of an ordered index, with their positions. A page is shorter than its limit
+    /// only at the end of the index. The cost does not depend on the size of the index.
+    async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>>;
 
     /// Writes a record with its side effects, if the condition holds.
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome>;

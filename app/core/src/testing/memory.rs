@@ -8,8 +8,8 @@ use async_trait::async_trait;
 
 use crate::model::Timestamp;
 use crate::port::{
-    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
-    Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
+    Order, Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -159,8 +159,8 @@ impl Rows {
         let value = |(key, content): (&Key, Content)| StoredValue { key: key.clone(), content };
         let records = self.records.iter().filter(|(_, (_, expires_at))| is_live(*expires_at, now));
         let records = records.map(|(key, (record, expires_at))| (key, Content::Record(record.clone(), *expires_at)));
-        if let Scope::Named(name) = scope {
-            return records.filter(|(key, _)| key.name() == name).map(value).collect();
+        if *scope != Scope::Everything {
+            return records.filter(|(key, _)| scope.includes(key)).map(value).collect();
         }
         let counts = self.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now);
         let counts = counts.map(|(key, (state, expires_at))| (key, Content::Attempts(*state, *expires_at)));
@@ -269,6 +269,22 @@ impl Store for MemoryStore {
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
         let rows = self.rows()?;
         Ok(keys.iter().map(|key| rows.live(key, now).cloned()).collect())
+    }
+
+    async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let rows = self.rows()?;
+        let compare = |a: &str, b: &str| if range.order == Order::Ascending { a.cmp(b) } else { b.cmp(a) };
+        let in_slot = rows.records.keys().filter(|key| key.slot() == range.slot);
+        let mut page: Vec<_> = in_slot
+            .filter_map(|key| {
+                let (_, position) = key.index_position().filter(|(index, _)| *index == range.index)?;
+                Some((position.to_owned(), rows.live(key, now)?.clone()))
+            })
+            .filter(|(position, _)| range.after.as_ref().is_none_or(|after| compare(position, after).is_gt()))
+            .collect();
+        page.sort_by(|(a, _), (b, _)| compare(a, b));
+        page.truncate(range.limit);
+        Ok(page)
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {

@@ -16,8 +16,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan, Scope, Store,
-    StoredValue, Tally, Window, Write, WriteOutcome,
+    Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan, Scope,
+    Store, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use redb::ReadTransaction;
@@ -219,6 +219,11 @@ impl Store for EmbeddedStore {
             keys.iter().map(|key| rows.live(key, now)).collect()
         })
         .await
+    }
+
+    async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let range = range.clone();
+        self.read(move |transaction| transaction.open_table(ROWS)?.page(&range, now)).await
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {

@@ -60,7 +60,7 @@ impl EmbeddedScan {
 
     /// Decodes a row, unless it has expired or is out of scope.
     fn read_content(&self, tag: u8, key: &Key, row: &[u8]) -> Result<Option<Content>> {
-        if matches!(&self.scope, Scope::Named(name) if tag != LoadedRecord::TAG || name != key.name()) {
+        if self.scope != Scope::Everything && (tag != LoadedRecord::TAG || !self.scope.includes(key)) {
             return Ok(None);
         }
         Ok(match tag {

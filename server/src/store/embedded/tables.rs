@@ -1,10 +1,10 @@
 //! The tables of the embedded store, and the encoding of their rows.
 
 use std::io::ErrorKind;
-use std::ops::{Range, RangeInclusive};
+use std::ops::{Bound, Range, RangeInclusive};
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT};
+use postern_core::port::{IndexRange, Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT, Order};
 use postern_core::rules::throttle::ThrottleState;
 use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
 use serde::de::DeserializeOwned;
@@ -162,6 +162,29 @@ pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
     /// Returns the value of a row that has not expired.
     fn live<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
         Ok(self.row(key)?.and_then(|row| row.live(now)).map(|row| row.value))
+    }
+
+    /// Returns a page of an ordered index. Its row keys have a common prefix, so they are adjacent and in order.
+    fn page(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let row_at = |position| row_key::<LoadedRecord>(&range.key(position));
+        let (first, after) = (row_at(""), range.after.as_deref().map(row_at));
+        // No UTF-8 text contains this byte.
+        let end = [&first[..], &[0xff]].concat();
+        let (start, end) = (Bound::Included(&first[..]), Bound::Excluded(&end[..]));
+        let after = after.as_deref().map(Bound::Excluded);
+        let mut rows = self.range::<&[u8]>(match range.order {
+            Order::Ascending => (after.unwrap_or(start), end),
+            Order::Descending => (start, after.unwrap_or(end)),
+        })?;
+        let mut page = Vec::new();
+        while page.len() < range.limit
+            && let Some(entry) = if range.order == Order::Ascending { rows.next() } else { rows.next_back() }
+        {
+            let (key, row) = entry?;
+            let position = || String::from_utf8_lossy(&key.value()[first.len()..]).into_owned();
+            page.extend(Row::decode(row.value())?.live(now).map(|row| (position(), row.value)));
+        }
+        Ok(page)
     }
 }
 

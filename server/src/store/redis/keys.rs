@@ -36,7 +36,17 @@ impl KeyNames {
         format!("{}{{{}}}:{}:{}", self.0, hash_tag(key.slot()), char::from(kind as u8), key.name())
     }
 
-    /// Parses a key name. Returns `None` for keys of the job queue and of other applications.
+    /// Returns the name of the sorted set that holds the positions of an ordered index.
+    pub(super) fn index(&self, slot: &str, index: &str) -> String {
+        format!("{}{{{}}}:i:{index}", self.0, hash_tag(slot))
+    }
+
+    /// Returns the name of the sorted set that lists `key`, if it is an ordered key.
+    pub(super) fn index_of(&self, key: &Key) -> Option<String> {
+        key.index_position().map(|(index, _)| self.index(key.slot(), index))
+    }
+
+    /// Parses a key name. Returns `None` for keys of indexes, of the job queue and of other applications.
     pub(super) fn parse(&self, name: &[u8]) -> Option<(Kind, Key)> {
         let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.0)?;
         let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;

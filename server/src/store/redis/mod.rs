@@ -18,6 +18,7 @@ mod sessions;
 mod standalone;
 mod tls;
 
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
@@ -29,8 +30,8 @@ use fred::util::redis_keyslot;
 use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
-    Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
+    Order, Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -140,8 +141,25 @@ impl RedisStore {
         self.send(key, Ack::Primary, |client| async move { client.get(key).await }).await.map_err(to_store_error)
     }
 
+    /// Returns up to `limit` positions of an index that come after `after`.
+    async fn positions(&self, range: &IndexRange, after: Option<&str>, limit: usize) -> Result<Vec<String>> {
+        let name = &self.names.index(&range.slot, &range.index);
+        let limit = Some((0, i64::try_from(limit).unwrap_or(i64::MAX)));
+        let start = |end: &str| after.map_or_else(|| end.to_owned(), |after| format!("({after}"));
+        let read = |client: Client| async move {
+            match range.order {
+                Order::Ascending => client.zrangebylex(name, start("-"), "+", limit).await,
+                Order::Descending => client.zrevrangebylex(name, start("+"), "-", limit).await,
+            }
+        };
+        self.send(name, Ack::Primary, read).await.map_err(to_store_error)
+    }
+
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
         let (kind, bytes, expires_at) = match content {
+            Content::Record(record, expires_at) if key.index_position().is_some() => {
+                return self.write(Write::new(key, Expect::Anything, record.value, expires_at), now).await.map(drop);
+            }
             Content::Record(record, expires_at) => {
                 (Kind::Record, codec::encode_record(Revision(random()?), expires_at, &record.value), expires_at)
             }
@@ -252,6 +270,26 @@ impl Store for RedisStore {
         replies.into_iter().map(|reply| codec::decode_record(reply, now)).collect()
     }
 
+    async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let (mut page, mut after) = (Vec::new(), range.after.clone());
+        while let missing @ 1.. = range.limit - page.len() {
+            let positions = self.positions(range, after.as_deref(), missing).await?;
+            let keys: Vec<Key> = positions.iter().map(|position| range.key(position)).collect();
+            after = positions.last().cloned();
+            for (position, record) in positions.into_iter().zip(self.load_each(&keys, now).await?) {
+                match record {
+                    Some(record) => page.push((position, record)),
+                    // The record has expired or was taken. This deletes nothing but its position.
+                    None => _ = self.delete(&range.key(&position), Expect::Absent, now).await?,
+                }
+            }
+            if keys.len() < missing {
+                break;
+            }
+        }
+        Ok(page)
+    }
+
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
         let revision = Revision(random()?);
         let SideEffects { reset, event, records } = write.effects;
@@ -271,17 +309,21 @@ impl Store for RedisStore {
             arg(u8::from(reset.is_some())),
         ];
         args.extend(event.as_ref().map_or([arg(""), arg(""), arg("")], |event| entry_args(event, now)));
+        let mut indexes = BTreeSet::from_iter(self.names.index_of(&write.key));
         for (key, value) in records {
+            indexes.extend(self.names.index_of(&key));
             keys.push(self.names.name(Kind::Record, &key));
             args.push(value.map_or_else(|| arg(""), |value| codec::encode_record(revision, None, &value)));
         }
+        keys.extend(indexes);
         let is_written = self.run_replicated(&scripts::WRITE, keys, args).await?;
         Ok(if is_written { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
         let args = vec![time_arg(now), codec::encode_condition(expect)];
-        self.run_replicated(&scripts::DELETE, vec![self.names.name(Kind::Record, key)], args).await
+        let keys = std::iter::once(self.names.name(Kind::Record, key)).chain(self.names.index_of(key));
+        self.run_replicated(&scripts::DELETE, keys.collect(), args).await
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {

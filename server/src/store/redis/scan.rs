@@ -36,7 +36,7 @@ impl RedisScan {
     /// Returns the value of a key; `None` if it is out of scope, expired, deleted or corrupt.
     async fn read(&self, name: Vec<u8>) -> Result<Option<StoredValue>> {
         let Some((kind, key)) = self.names.parse(&name) else { return Ok(None) };
-        if matches!(&self.scope, Scope::Named(name) if name != key.name()) {
+        if !self.scope.includes(&key) {
             return Ok(None);
         }
         let name = name.as_slice();
@@ -73,6 +73,7 @@ impl Scan for RedisScan {
         let pool = shard.pool.get().map_err(to_store_error)?;
         let pattern = match &self.scope {
             Scope::Named(name) => self.names.record_pattern(name),
+            Scope::Prefix(prefix) => self.names.record_pattern(prefix) + "*",
             Scope::Everything => self.names.pattern(),
         };
         let page = pool.next().scan_page(self.cursor.clone(), pattern, Some(PAGE_SIZE), None).await;

@@ -14,6 +14,7 @@ pub mod attempts;
 pub mod jobs;
 pub mod keys;
 pub mod logs;
+pub mod ordered;
 pub mod records;
 pub mod side_effects;
 pub mod slots;
@@ -63,6 +64,14 @@ macro_rules! store_suite {
                 one_of_fifty_concurrent_takes_gets_the_record,
                 one_of_concurrent_takes_and_deletes_succeeds,
                 ping_succeeds,
+            }
+            ordered {
+                index_is_paged_in_both_directions,
+                indexes_and_slots_are_separate,
+                page_skips_expired_deleted_and_taken_records,
+                side_effects_update_an_index_atomically,
+                imported_record_is_indexed,
+                prefix_scan_returns_matching_records_of_all_slots,
             }
             attempts {
                 attempts_follow_the_policy,
@@ -253,6 +262,7 @@ mod tests {
             include_str!("jobs.rs"),
             include_str!("keys.rs"),
             include_str!("logs.rs"),
+            include_str!("ordered.rs"),
             include_str!("records.rs"),
             include_str!("slots.rs"),
             include_str!("side_effects.rs"),

@@ -1,0 +1,94 @@
+//! Conformance tests for ordered indexes.
+
+use super::{MINUTE, NOW, SharedStore, write, write_ok};
+use crate::model::Timestamp;
+use crate::port::Order::{Ascending, Descending};
+use crate::port::{
+    Content, Expect, IndexRange, Key, LoadedRecord, Order, Revision, Scope, SideEffects, StoredValue, Write,
+};
+
+fn key(position: &str) -> Key {
+    Key::ordered("holder", "index", position)
+}
+
+async fn insert(store: &SharedStore, key: Key, expires_at: Option<Timestamp>) {
+    let value = key.index_position().map_or("", |(_, position)| position).into();
+    write_ok(store, Write::new(key, Expect::Absent, value, expires_at), NOW).await;
+}
+
+/// Returns the positions of a page, a minute after [`NOW`]. Each record must contain its position.
+async fn page(store: &SharedStore, order: Order, after: Option<&str>, limit: usize) -> Vec<String> {
+    let range = IndexRange { slot: "holder".into(), index: "index".into(), order, after: after.map(Into::into), limit };
+    let records = store.range(&range, NOW + MINUTE).await.expect("store call");
+    assert!(records.iter().all(|(position, record)| record.value == position.as_bytes()));
+    records.into_iter().map(|(position, _)| position).collect()
+}
+
+pub async fn index_is_paged_in_both_directions(store: SharedStore) {
+    assert!(page(&store, Ascending, None, 9).await.is_empty());
+    for position in ["b", "a/#b", "\u{e9}", "(", "a", "+", "Z"] {
+        insert(&store, key(position), None).await;
+    }
+    assert_eq!(page(&store, Ascending, None, 9).await, ["(", "+", "Z", "a", "a/#b", "b", "\u{e9}"]);
+    assert_eq!(page(&store, Ascending, Some("+"), 2).await, ["Z", "a"]);
+    assert_eq!(page(&store, Ascending, Some("aa"), 1).await, ["b"]);
+    assert_eq!(page(&store, Descending, None, 2).await, ["\u{e9}", "b"]);
+    assert_eq!(page(&store, Descending, Some("a"), 9).await, ["Z", "+", "("]);
+    for (order, after, limit) in [(Descending, "", 9), (Ascending, "\u{e9}", 9), (Ascending, "", 0)] {
+        assert!(page(&store, order, Some(after), limit).await.is_empty());
+    }
+}
+
+pub async fn indexes_and_slots_are_separate(store: SharedStore) {
+    let others = [("holder", "inde"), ("holder", "index2"), ("holder", "index/x"), ("other", "index")];
+    for (slot, index) in others {
+        insert(&store, Key::ordered(slot, index, "other"), None).await;
+    }
+    insert(&store, Key::new("holder", "index"), None).await;
+    insert(&store, key("own"), None).await;
+    assert_eq!(page(&store, Ascending, None, 9).await, ["own"]);
+    assert_eq!(page(&store, Descending, None, 9).await, ["own"]);
+}
+
+pub async fn page_skips_expired_deleted_and_taken_records(store: SharedStore) {
+    insert(&store, key("a"), Some(NOW + MINUTE)).await;
+    for position in ["b", "c", "d", "e", "f"] {
+        insert(&store, key(position), None).await;
+    }
+    assert!(store.delete(&key("b"), Expect::Anything, NOW).await.expect("store call"));
+    assert!(store.take(&key("c"), NOW).await.expect("store call").is_some());
+    assert!(!store.delete(&key("d"), Expect::Absent, NOW).await.expect("store call"));
+    assert_eq!(page(&store, Ascending, None, 2).await, ["d", "e"]);
+    insert(&store, key("c"), None).await;
+    assert_eq!(page(&store, Ascending, None, 2).await, ["c", "d"]);
+}
+
+pub async fn side_effects_update_an_index_atomically(store: SharedStore) {
+    insert(&store, key("a"), None).await;
+    let replace = |old, new: &str| {
+        let records = vec![(key(old), None), (key(new), Some(new.into()))];
+        write("head", Expect::Absent, b"").effects(SideEffects { records, ..SideEffects::default() })
+    };
+    write_ok(&store, replace("a", "b"), NOW).await;
+    store.write(replace("b", "c"), NOW).await.expect("store call");
+    assert_eq!(page(&store, Ascending, None, 9).await, ["b"], "the second write conflicts");
+}
+
+pub async fn imported_record_is_indexed(store: SharedStore) {
+    let content = Content::Record(LoadedRecord { value: b"a".to_vec(), revision: Revision(1) }, None);
+    store.import(vec![StoredValue { key: key("a"), content }], NOW).await.expect("store call");
+    assert_eq!(page(&store, Ascending, None, 9).await, ["a"]);
+}
+
+pub async fn prefix_scan_returns_matching_records_of_all_slots(store: SharedStore) {
+    let matching = [Key::new("a", "outbox/1"), Key::new("b", "outbox/2")];
+    for key in [Key::new("a", "outbox"), Key::new("outbox/", "x")].iter().chain(&matching) {
+        insert(&store, key.clone(), None).await;
+    }
+    let (mut scan, mut keys) = (store.scan(Scope::Prefix("outbox/".into()), NOW).await.expect("store call"), vec![]);
+    while let Some(values) = scan.next().await.expect("store call") {
+        keys.extend(values.into_iter().map(|value| value.key));
+    }
+    keys.sort();
+    assert_eq!(keys, matching);
+}
