@@ -3,10 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::branding::Branding;
 use postern_core::engine::{InternalError, Records};
 use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
+use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::LookupKey;
@@ -38,6 +40,7 @@ pub struct Adapters {
 }
 
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent settings")]
 pub struct Settings {
     /// The portal's name in emails and authenticator apps.
     pub name: String,
@@ -50,6 +53,14 @@ pub struct Settings {
     /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
     pub is_store_shared: bool,
     pub sign_up: SignUp,
+    pub features: Features,
+    pub branding: Branding,
+    /// Whether owners may change their address themselves.
+    pub allow_address_change: bool,
+    /// Whether owners may delete their account themselves.
+    pub allow_deletion: bool,
+    /// How long audit events are kept.
+    pub audit_retention: Duration,
     /// Whether accounts must enrol a second factor before doing anything else.
     pub require_second_factor: bool,
     pub session_timeouts: SessionTimeouts,
@@ -76,6 +87,11 @@ impl Default for Settings {
             is_demo: false,
             is_store_shared: false,
             sign_up: SignUp::Open,
+            features: Features::default(),
+            branding: Branding::default(),
+            allow_address_change: true,
+            allow_deletion: true,
+            audit_retention: Duration::from_hours(400 * 24),
             require_second_factor: false,
             session_timeouts: SessionTimeouts::default(),
             browser_trust: Some(Duration::from_hours(30 * 24)),
@@ -187,6 +203,13 @@ impl Backend {
         let limit = window.limit.saturating_mul(IPV6_SITE_MULTIPLIER);
         let per_site = network.site().map(|site| (key(&site), Window { limit, ..window }));
         std::iter::once(per_network).chain(per_site)
+    }
+
+    /// Returns a keyed hash of 96 bits, which names an index without revealing what it lists.
+    pub(crate) fn search_term(&self, purpose: &str, text: &str) -> String {
+        let mut term = self.lookup.name(purpose, text);
+        term.truncate(16);
+        term
     }
 
     pub fn now(&self) -> Timestamp {

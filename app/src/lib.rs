@@ -6,7 +6,11 @@
 //! | shared module | contents |
 //! |---|---|
 //! | [`i18n`] | the current language, and the texts in `app/i18n` |
+//! | [`branding`] | the operator's logo and accent colour |
 //! | [`backend`] | store, clock, randomness, settings, rate limits per network |
+//! | [`partitions`] | ordered indexes that span several hash slots |
+//! | [`import`] | reading CSV files, and naming their bad rows |
+//! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
 //! | [`holders`] | loading, updating, verifying and notifying visitors and accounts |
 //! | [`session`] | browser sessions, id rotation, cookies, submission tokens |
@@ -20,13 +24,14 @@
 //! |---|---|
 //! | [`factors`] | email codes, TOTP, HOTP, WebAuthn and recovery codes, one folder each |
 //! | [`sign_in`] | signing in and out, step-up, recovery links |
-//! | [`account`] | account self-service |
 //! | [`gate`] | forward auth for other applications, app passwords |
 //! | [`clients`] | the MFA API for services that verify their own users |
 //! | [`vault`] | authenticator entries that people encrypt in their browser |
 //! | [`quorum`] | a TOTP secret that is shared among custodians |
+//! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
+//! | [`account`] | account self-service |
 //! | [`walkthrough`] | the front page, the walkthrough and the demo |
-//! | [`admin`] | operator use cases and the admin API |
+//! | [`admin`] | operator use cases, roles, the admin console and the admin API |
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
 //! | [`mod@reference`] | the API reference page |
 
@@ -41,15 +46,20 @@ pub mod i18n;
 pub mod account;
 pub mod admin;
 pub mod api;
+pub mod audit;
 pub mod backend;
+pub mod branding;
 pub mod clients;
 pub mod email;
 pub mod factors;
 pub mod gate;
+pub mod hardware_tokens;
 pub mod holders;
+pub mod import;
 pub mod maintenance;
 #[cfg(test)]
 mod page_tests;
+pub mod partitions;
 pub mod quorum;
 pub mod reference;
 mod services;

@@ -7,6 +7,7 @@ use postern_core::model::Language;
 fn all_pages() -> Vec<(String, String)> {
     let mut samples = crate::ui::samples::Samples::default();
     crate::account::samples(&mut samples);
+    crate::admin::samples(&mut samples);
     crate::clients::samples(&mut samples);
     crate::factors::email::samples(&mut samples);
     crate::factors::hotp::samples(&mut samples);
@@ -14,6 +15,7 @@ fn all_pages() -> Vec<(String, String)> {
     crate::factors::totp::samples(&mut samples);
     crate::factors::webauthn::samples(&mut samples);
     crate::gate::samples(&mut samples);
+    crate::hardware_tokens::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
@@ -154,12 +156,18 @@ fn otp_secret_appears_only_in_otpauth_uri_and_manual_entry_box() {
 }
 
 #[test]
-fn every_form_uses_post_and_has_submit_button() {
+fn every_form_but_filters_uses_post_and_has_submit_button() {
     for (name, html) in all_pages() {
         let forms: Vec<_> = html.split("<form").skip(1).collect();
         for form in forms {
             let form = form.split("</form>").next().unwrap_or_default();
-            let method = if name.starts_with("vault") { "dialog" } else { "post" };
+            let method = if name.starts_with("vault") {
+                "dialog"
+            } else if form.contains("class=\"filters\"") {
+                "get"
+            } else {
+                "post"
+            };
             assert!(form.contains(&format!("method=\"{method}\"")), "{name}: {form}");
             assert!(form.contains("<button type=\"submit\""), "{name}: {form}");
         }
@@ -168,11 +176,16 @@ fn every_form_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 18] = [
+const REPEATABLE_FORMS: [&str; 23] = [
+    "/admin/account",
+    "/admin/accounts",
+    "/admin/audit",
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-session",
     "/forms/account/export",
+    "/forms/admin/audit/verify",
+    "/forms/admin/demo",
     "/forms/clients/another",
     "/forms/clients/options",
     "/forms/email-code/another",

@@ -12,6 +12,8 @@ use crate::factors::hotp::HotpService;
 use crate::factors::recovery::RecoveryCodeService;
 use crate::factors::totp::TotpService;
 use crate::factors::webauthn::SecurityKeys;
+use crate::gate::{Gate, GateSettings};
+use crate::hardware_tokens::HardwareTokens;
 use crate::holders::{FactorMethod, Holders};
 use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
 use crate::session::{Notes, Submissions};
@@ -41,6 +43,9 @@ pub struct Services {
     pub maintenance: Maintenance,
     pub certificates: Certificates,
     pub clients: Clients,
+    /// Has no rules until the server [replaces its settings](Gate::replace_settings).
+    pub gate: Gate,
+    pub hardware_tokens: HardwareTokens,
 }
 
 impl Services {
@@ -65,6 +70,8 @@ impl Services {
         let holders = Holders::new(backend.clone(), factors, emails.clone());
         let notes = Notes::new(backend.clone());
         let email_codes = EmailCodes::new(holders.clone());
+        let clients = Clients::new(holders.clone(), emails.clone());
+        let gate = Gate::new(holders.clone(), GateSettings::default());
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(holders.clone()),
@@ -75,10 +82,12 @@ impl Services {
             accounts: Accounts::new(holders.clone(), email_codes.clone()),
             reports: Reports::new(holders.clone()),
             demo: Demo::new(holders.clone()),
-            admin: AdminService::new(holders.clone(), emails.clone(), email_codes.clone()),
+            admin: AdminService::new(holders.clone(), email_codes.clone(), clients.clone(), gate.clone()),
+            hardware_tokens: HardwareTokens::new(holders.clone()),
             maintenance: Maintenance::new(holders.clone(), emails.clone(), Arc::new(identity)),
             certificates: Certificates::new(backend.clone()),
-            clients: Clients::new(holders.clone(), emails.clone()),
+            clients,
+            gate,
             backend,
             emails,
             holders,

@@ -89,7 +89,7 @@ export class Server {
     // Browsers from before 2022 do not support this signal and use their own timeout.
     const signal = AbortSignal.timeout?.(TIMEOUT * 1000) ?? null;
     try {
-      const response = await this.#fetch(`${this.#base}/totps`, { ...request, signal, credentials: "omit", cache: "no-store", redirect: "error" });
+      const response = await this.#fetch(`${this.#base}/totps`, { ...request, signal, credentials: "same-origin", cache: "no-store", redirect: "error" });
       this.#clock.sample(response.headers.get("date"), sent, Date.now());
       return response;
     } catch {

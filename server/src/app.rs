@@ -12,11 +12,10 @@ use axum::response::Response;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use postern_app::Services;
-use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
+use postern_app::admin::status_api::{AdminState, Operators, Process, StoreStatus};
 use postern_app::admin::{AdminAuthenticator, AdminService};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{self, FactorModule};
-use postern_app::gate::Gate;
 use postern_app::maintenance::{self, OpenError, StoreState};
 use postern_app::quorum::Streams;
 use postern_app::session::Sessions;
@@ -34,9 +33,10 @@ use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use crate::backup::BackupSchedule;
 use crate::config::{CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
+use crate::indexing;
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
-use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
+use crate::mail::{MailHealth, Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
 use crate::middleware::headers;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
@@ -108,11 +108,10 @@ pub struct App {
     /// All routes behind the edge service. Can be called without a listener.
     pub router: Router,
     pub metrics_address: Option<SocketAddr>,
-    pub(crate) services: Arc<Services>,
+    pub services: Arc<Services>,
     pub(crate) store: OpenStore,
     pub(crate) health: Health,
     pub(crate) mail: Arc<ReloadableTransport>,
-    pub(crate) gate: Gate,
     listener: Listener,
     tasks: Tasks,
 }
@@ -165,9 +164,8 @@ impl App {
             tls: set_up_tls(config, certificate, &services, &mut tasks).await?,
             is_main: true,
         };
-        let gate = Gate::new(services.holders.clone(), config.gate.clone());
         let (router, metrics_address) = (Router::new(), None);
-        let mut app = Self { router, metrics_address, services, store, health, mail, gate, listener, tasks };
+        let mut app = Self { router, metrics_address, services, store, health, mail, listener, tasks };
         app.set_up_routes(config, &platform);
         app.set_up_store_tasks(config, &platform).await?;
         if let Some(address) = config.metrics_address {
@@ -177,7 +175,12 @@ impl App {
     }
 
     fn set_up_routes(&mut self, config: &Config, platform: &Platform) {
-        let operators = self.set_up_admin_api(config, platform);
+        let process = Arc::new(RunningProcess {
+            store: self.store.clone(),
+            mail: Arc::clone(&self.health.mail),
+            logger: platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log)),
+        });
+        let operators = self.set_up_status_api(config, platform, process.clone());
         let services = &self.services;
         let vaults = Vaults::new(services.backend.clone())
             .with_max_bytes(config.vault_max_bytes)
@@ -192,24 +195,28 @@ impl App {
             services,
             factors: factor_modules(config, platform),
             sessions: Arc::new(Sessions::new(session_store, services.holders.clone(), config.public_origin.is_https())),
-            gate: self.gate.clone(),
             vaults,
             streams,
             health: self.health.clone(),
+            process,
             operators,
             requests_per_network: self.listener.caps.per_network,
         });
     }
 
-    fn set_up_admin_api(&mut self, config: &Config, platform: &Platform) -> Option<Operators> {
+    fn set_up_status_api(
+        &mut self,
+        config: &Config,
+        platform: &Platform,
+        process: Arc<dyn Process>,
+    ) -> Option<Operators> {
         let admin = config.admin.clone()?;
         if let Some(logger) = platform.logger.clone().filter(|_| store::is_shared(config)) {
             self.tasks.add(follow_log_filter(self.services.admin.clone(), logger, platform.clock.now()));
         }
-        let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
         Some(Operators(Arc::new(AdminState {
             authenticator: AdminAuthenticator::new(self.services.backend.clone(), admin),
-            process: Box::new(RunningProcess { store: self.store.clone(), logger }),
+            process,
             service: self.services.admin.clone(),
             clock: Arc::clone(&platform.clock),
             started_at: platform.clock.now(),
@@ -224,6 +231,8 @@ impl App {
             services.maintenance.add_checkpoint(last_commit).await;
         }
         tasks.add(backups.run());
+        tasks.add(indexing::follow_changes(services.holders.clone()));
+        tasks.add(indexing::run_upkeep(services.holders.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
     }
@@ -263,6 +272,7 @@ impl App {
             reason = self.health.store.watch() => bail!("store data loss detected: {reason}"),
         }
         while tasks.join_next().await.is_some() {}
+        indexing::flush(&self.services.holders).await;
         Ok(())
     }
 }
@@ -321,6 +331,11 @@ async fn open_services(
         origin: config.public_origin.as_str().to_owned(),
         support: config.support_contact.clone(),
         sign_up: config.sign_up.clone(),
+        features: config.features,
+        branding: config.branding.clone(),
+        allow_address_change: config.allow_address_change,
+        allow_deletion: config.allow_deletion,
+        audit_retention: config.audit_retention,
         require_second_factor: config.require_second_factor,
         session_timeouts: config.session_timeouts,
         browser_trust: config.browser_trust,
@@ -331,7 +346,10 @@ async fn open_services(
         emails_per_hour: config.emails_per_hour,
     };
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
-        Ok(services) => Ok(Arc::new(services)),
+        Ok(services) => {
+            services.gate.replace_settings(config.gate.clone());
+            Ok(Arc::new(services))
+        }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {
             let marker = store::marker_path(&config.data_dir);
             Err(anyhow!("{error}. To start with an empty store, remove {}", marker.display()))
@@ -383,9 +401,10 @@ async fn follow_log_filter(admin: AdminService, logger: Logger, mut since: Times
     }
 }
 
-/// Exposes the store status and the log filter to the admin API.
+/// Exposes the health of this process and its log filter to the console and the admin API.
 struct RunningProcess {
     store: OpenStore,
+    mail: Arc<MailHealth>,
     logger: Logger,
 }
 
@@ -393,6 +412,10 @@ struct RunningProcess {
 impl Process for RunningProcess {
     async fn store_status(&self) -> StoreStatus {
         self.store.status().await
+    }
+
+    fn is_mail_up(&self) -> bool {
+        self.mail.is_up()
     }
 
     fn log_filter(&self) -> String {

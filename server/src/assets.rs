@@ -5,11 +5,13 @@ use std::io::Read as _;
 use std::sync::{LazyLock, OnceLock};
 
 use axum::Router;
+use axum::body::Bytes;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use data_encoding::HEXLOWER;
 use flate2::read::GzDecoder;
-use http::{HeaderMap, HeaderValue, header};
+use http::{HeaderMap, HeaderName, HeaderValue, header};
+use postern_app::branding::{Accent, Branding};
 use postern_app::ui::{Assets, Script};
 use sha2::{Digest, Sha256};
 
@@ -29,6 +31,7 @@ include!(concat!(env!("OUT_DIR"), "/assets.rs"));
 /// URL path prefix for static assets.
 pub const PREFIX: &str = "/assets/";
 
+const CSS: &str = "text/css; charset=utf-8";
 pub const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
 
 /// `Cache-Control` value for fingerprinted assets: one year, without revalidation (RFC 8246).
@@ -62,7 +65,7 @@ impl Source {
 
     fn content_type(&self) -> &'static str {
         match self.name.rsplit_once('.') {
-            Some((_, "css")) => "text/css; charset=utf-8",
+            Some((_, "css")) => CSS,
             Some((_, "js")) => JAVASCRIPT,
             Some((_, "svg")) => "image/svg+xml",
             Some((_, "png")) => "image/png",
@@ -145,19 +148,35 @@ pub fn text(name: &str) -> &'static str {
 }
 
 /// Returns the asset router and the asset URLs that pages link to.
-pub fn routes<S: Clone + Send + Sync + 'static>() -> (Router<S>, Assets) {
+pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<S>, Assets) {
     let scripts = FILES.iter().filter(|(source, _)| source.content_type() == JAVASCRIPT);
+    let accent = branding.accent.map(Accent::stylesheet);
     let assets = Assets {
+        accent: accent.as_ref().map(|(path, _)| path.clone()),
+        logo: branding.logo.as_ref().map(|logo| logo.path.clone()),
         stylesheet: path("postern.css").to_owned(),
         icon: path("favicon.svg").to_owned(),
         touch_icon: path("touch-icon.png").to_owned(),
         social_card: path("social-card.png").to_owned(),
         scripts: scripts.map(|(source, path)| source.script(path)).collect(),
     };
-    let routes = FILES.iter().fold(Router::new(), |router, (source, path)| {
+    let mut routes = FILES.iter().fold(Router::new(), |router, (source, path)| {
         router.route(path, get(async move |headers: HeaderMap| source.respond(&headers)))
     });
+    if let Some((path, css)) = accent {
+        routes = routes.route(&path, get(async move || (immutable(CSS), css.clone())));
+    }
+    if let Some(logo) = &branding.logo {
+        // Webmail shows the logo on another site.
+        let headers = (immutable(logo.media_type), [("cross-origin-resource-policy", "cross-origin")]);
+        let content = Bytes::from_owner(logo.content.clone());
+        routes = routes.route(&logo.path, get(async move || (headers.0.clone(), headers.1, content.clone())));
+    }
     (routes, assets)
+}
+
+const fn immutable(content_type: &'static str) -> [(HeaderName, &'static str); 2] {
+    [(header::CONTENT_TYPE, content_type), (header::CACHE_CONTROL, CACHE_CONTROL_IMMUTABLE)]
 }
 
 #[cfg(test)]

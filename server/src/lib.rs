@@ -26,6 +26,7 @@ pub mod backup;
 pub mod cli;
 pub mod config;
 pub mod health;
+mod indexing;
 mod listener;
 pub mod mail;
 pub mod middleware;

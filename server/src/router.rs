@@ -5,16 +5,17 @@ use std::sync::Arc;
 use axum::response::Redirect;
 use axum::routing::get;
 use axum::{Json, Router};
-use postern_app::admin::api::Operators;
+use postern_app::admin::status_api::{Operators, Process};
 use postern_app::api::Description;
-use postern_app::gate::{self, Gate, api::ForwardAuth};
+use postern_app::gate::{self, api::ForwardAuth};
 use postern_app::quorum::{self, Quorum, Streams};
 use postern_app::session::Sessions;
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::ui::path::Page;
 use postern_app::ui::{Routes, Site, SiteData};
 use postern_app::vault::{self, Vaults};
-use postern_app::{Services, account, admin, clients, reference, sign_in, walkthrough};
+use postern_app::{Services, account, admin, clients, hardware_tokens, reference, sign_in, walkthrough};
+use postern_core::rules::features::Availability;
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
@@ -33,32 +34,33 @@ pub struct RouterConfig<'a> {
     pub services: &'a Services,
     pub factors: FactorCatalog,
     pub sessions: Arc<Sessions>,
-    pub gate: Gate,
     pub vaults: Vaults,
     pub streams: Streams,
     pub health: health::Health,
-    /// `None` disables the admin API.
+    pub process: Arc<dyn Process>,
+    /// `None` disables the status routes of the admin API.
     pub operators: Option<Operators>,
     /// The maximum number of requests that one client network may have in flight.
     pub requests_per_network: usize,
 }
 
-/// Returns the routes of all features.
+/// Returns the routes of all features that are not turned off.
 fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let RouterConfig { config, services, factors, .. } = dependencies;
-    let gate = dependencies.gate.clone();
-    let quorum = Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares);
+    let clients = services.clients.clone().with_gateway_key(config.gateway_key.clone());
+    let quorum = Quorum::new(services.backend.clone(), services.holders.audit.clone());
+    let quorum = quorum.with_max_shares(config.quorum_max_shares);
+    let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
         factors.routes(&services.holders),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        account::routes(&services.accounts, move || gate.has_applications()),
-        gate::routes(dependencies.gate.clone()),
-        clients::routes(
-            services.clients.clone().with_gateway_key(config.gateway_key.clone()),
-            services.email_codes.clone(),
-        ),
-        vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js")),
-        quorum::routes(quorum, dependencies.streams.clone()),
+        account::routes(&services.accounts, services.gate.clone()),
+        hardware_tokens::routes(services.hardware_tokens.clone()),
+        gate::routes(services.gate.clone()),
+        admin::routes(&services.admin, Arc::clone(&dependencies.process)),
+        unless_off(config.features.clients, clients::routes(clients, services.email_codes.clone())),
+        unless_off(config.features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
+        unless_off(config.features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
         walkthrough::routes(services.holders.clone()),
     ]);
     if services.backend.settings.is_demo { services.demo.attach(routes) } else { routes }.provide(factors.clone())
@@ -67,18 +69,21 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
 /// Returns all routes behind the edge service.
 pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let features = features(&dependencies);
-    let RouterConfig { config, services, sessions, gate, vaults, health, operators, requests_per_network, .. } =
-        dependencies;
-    let (asset_routes, assets) = assets::routes();
-    let site = SiteData::new(&services.holders, assets, config.is_demo() || config.front == FrontPage::Walkthrough);
+    let RouterConfig { config, services, sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
+    let (asset_routes, assets) = assets::routes(&config.branding);
+    let is_walkthrough_public = config.features.walkthrough == Availability::Everyone;
+    let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
+    let (site, gate) = (SiteData::new(&services.holders, assets, walkthrough_is_home), services.gate.clone());
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
-    let routes = openapi
-        .register(vault::api::routes().with_state(vaults))
+    let vault_api = (config.features.vault != Availability::Off).then(|| vault::api::routes().with_state(vaults));
+    let routes = vault_api
+        .map(|routes| openapi.register(routes))
+        .unwrap_or_default()
         .merge(openapi.register(gate::api::routes().with_state(forward_auth)))
         .merge(openapi.register(features.into_router()))
-        .merge(operators.map(|operators| openapi.register(admin::api::routes(operators))).unwrap_or_default())
+        .merge(operators.map(|operators| openapi.register(admin::status_api::routes(operators))).unwrap_or_default())
         .merge(openapi.register(health::routes(health)))
         .merge(asset_routes)
         .merge(well_known(&site.origin))

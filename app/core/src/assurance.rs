@@ -7,7 +7,8 @@
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Refusal, SessionHandle, Timestamp,
+    ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Proof, Refusal, SessionHandle,
+    Timestamp,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -256,8 +257,8 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
     }
 }
 
-/// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers and app
-/// passwords.
+/// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
+/// passwords and admin tokens.
 pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
     holder.sessions.retain(|session| Some(session.handle) == actor);
     holder
@@ -267,7 +268,32 @@ pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
         account.end_sign_ins();
         account.trusted_browsers.clear();
         account.app_passwords.clear();
+        account.role.iter_mut().for_each(|grant| grant.tokens.clear());
     }
+}
+
+/// Disables an account: revokes all access and the recovery link. Its factors and history are kept.
+pub fn disable(holder: &mut Holder, now: Timestamp) {
+    revoke_access(holder, None);
+    if let Some(account) = &mut holder.account {
+        account.disabled_at.get_or_insert(now);
+        account.recovery_link = None;
+    }
+}
+
+/// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.
+pub fn is_confirmed_for_role(holder: &Holder, key: FactorId) -> bool {
+    !holder.is_disabled()
+        && holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
+        && holder.factor(key).is_some_and(|factor| grade(factor) == Grade::Key)
+}
+
+/// Returns the session's latest proof that lets it use the account's role.
+pub fn role_proof(holder: &Holder, session: SessionHandle) -> Option<&Proof> {
+    let proofs = holder.proofs(session).iter().filter(|_| level(holder, session).number() == Grade::Key.level());
+    proofs
+        .filter(|proof| proof.grade == Grade::Key && is_confirmed_for_role(holder, proof.factor))
+        .max_by_key(|proof| proof.at)
 }
 
 /// Returns whether the "This wasn't me" link for change `since` would suspend `factor`.

@@ -16,6 +16,8 @@ use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, T
 pub struct Export {
     pub exported_at: String,
     pub address: String,
+    pub user_name: String,
+    pub display_name: Option<String>,
     pub created_at: String,
     pub groups: Vec<GroupName>,
     pub factors: Vec<ExportedFactor>,
@@ -81,7 +83,8 @@ impl Accounts {
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, visit: &Visit) -> Result<Export> {
         let state = self.holders.load_visit_state(visit).await?;
-        let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;
+        let Account { user_name, display_name, created_at, groups, app_passwords, .. } =
+            state.account().ok_or(Refusal::NoSession)?;
         self.holders
             .update(visit, |holder, tx| {
                 self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
@@ -109,6 +112,8 @@ impl Accounts {
         Ok(Export {
             exported_at: state.now.rfc3339(),
             address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
+            user_name: user_name.to_string(),
+            display_name: display_name.clone(),
             created_at: created_at.rfc3339(),
             groups: groups.clone(),
             factors: factors.collect(),

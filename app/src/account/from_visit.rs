@@ -55,8 +55,7 @@ impl Accounts {
         if self.holders.index.find_by_address(&address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        self.holders.index.check_sign_up(&address, now).await?;
-        self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
+        let account = self.holders.prepare_account(visit.session.holder, &address, visit.browser.language, now).await?;
         let mut new_holder = holder;
         new_holder.factors.retain(|factor| selected.contains(&factor.id));
         for credential in credentials(&new_holder)? {
@@ -71,12 +70,12 @@ impl Accounts {
                 if current.normalized() != address.normalized() {
                     return Err(Refusal::NotRecentlyVerified.into());
                 }
-                convert_to_account(holder, &signed_in_visit, device, selected, tx.now);
+                convert_to_account(holder, account.clone(), &signed_in_visit, device, selected, tx.now);
                 tx.record(holder, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
         self.holders.index.protect_addresses(&signed_in_visit).await;
-        self.holders.index.accept_invitation(&address, now).await;
+        self.holders.invitations.accept(&address).await;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
@@ -101,6 +100,7 @@ fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Times
 /// Converts an anonymous user's record into a signed-in account, dropping unselected factors.
 fn convert_to_account(
     holder: &mut Holder,
+    mut account: Account,
     signed_in_visit: &Visit,
     device: DeviceId,
     selected: &[FactorId],
@@ -115,7 +115,6 @@ fn convert_to_account(
     }
     let proofs = holder.proofs(handle).to_vec();
     holder.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_visit)) });
-    let mut account = Account::new(signed_in_visit.browser.language, now);
     account.renew_device(&signed_in_visit.browser.devices, device);
     holder.account = Some(account);
     assurance::record_addition(holder, selected, now);

@@ -10,6 +10,7 @@ mod service;
 use std::sync::Arc;
 
 use crate::factors::webauthn::SecurityKeys;
+use crate::gate::Gate;
 use crate::session::Notes;
 use crate::ui::Routes;
 
@@ -20,11 +21,11 @@ pub(crate) use pages::samples::samples;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 
-/// Returns the account pages and `/api/v1/session`. App passwords are shown only while `has_applications` returns true.
-pub fn routes(accounts: &Accounts, has_applications: impl Fn() -> bool + Send + Sync + 'static) -> Routes {
+/// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate`.
+pub fn routes(accounts: &Accounts, gate: Gate) -> Routes {
     let holders = &accounts.holders;
     pages::overview::routes()
-        .provide(pages::overview::HasApplications(Arc::new(has_applications)))
+        .provide(gate)
         .provide(SecurityKeys::new(holders.clone()))
         .merge(pages::save_visit::routes())
         .merge(pages::remove_factor::routes())

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::audit::{Action, Actor};
 use crate::backend::Backend;
 use crate::email::{AccountChange, ReportEffects};
 use crate::holders::{Holders, ReportTicket, UniqueKey, report_ticket_key, restore_address};
@@ -83,6 +84,8 @@ impl Reports {
             assurance::report(holder, ticket.scope.address, ticket.first_reportable_change(holder), tx.now);
             let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
             tx.effects.event = Some(event);
+            let event = self.holders.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(visit.network));
+            tx.audit.push(event.about(id, holder));
             tx.notify(holder, &reporter, &AccountChange::Reported(effects.clone()))?;
             if let Some((former, mut copy)) =
                 ticket.former_address(holder, tx.now).zip(tx.notifications.first().cloned())
@@ -141,7 +144,7 @@ impl Reports {
                     return Err(Refusal::LinkExpired.into());
                 }
                 restore_address(holder, former, &owner, tx)?;
-                tx.log(&owner, &EMAIL, EventKind::AddressRestored)?;
+                tx.log(holder, &owner, &EMAIL, EventKind::AddressRestored)?;
                 Ok(None)
             })
             .await

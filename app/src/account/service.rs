@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use crate::audit::Action;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::holders::{
-    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_session, deletion_notifications, has_address, keys,
-    log, log_result, set_address,
+    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_session, checked_display_name, deletion_notifications,
+    has_address, keys, log, log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
@@ -172,6 +173,22 @@ impl Accounts {
             .await
     }
 
+    /// Sets the name by which applications address the owner. A blank name removes it.
+    ///
+    /// # Errors
+    /// Fails if the name is invalid, or the session has ended or needs a step-up.
+    pub async fn set_display_name(&self, visit: &Visit, name: &str) -> Result<()> {
+        let name = checked_display_name(name)?;
+        self.holders
+            .update(visit, |holder, tx| {
+                holder.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
+                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
+                tx.audit.push(self.holders.session_event(Action::AccountRenamed, holder, visit));
+                Ok(())
+            })
+            .await
+    }
+
     /// Deletes the account and ends all its sessions. `confirmation` must be the account's email address. If the
     /// account has a second factor, the address stays reserved unless `releases_address` is set.
     ///
@@ -190,7 +207,8 @@ impl Accounts {
             let notifications = deletion_notifications(&holder, notification, now)?;
             // Compare-and-delete, because the session may have ended or the email address changed since the checks
             // above.
-            if update.delete().await? {
+            let event = self.holders.session_event(Action::AccountDeleted, &holder, visit).address(&address);
+            if self.holders.delete_record(&update, event).await? {
                 if releases_address {
                     metrics::best_effort(
                         "address reservation",
@@ -234,12 +252,13 @@ impl Accounts {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Result<()> {
         self.holders
-            .update(visit, |holder, _| {
+            .update(visit, |holder, tx| {
                 if let Some(account) = &mut holder.account {
                     match session {
                         Some(session) => account.trusted_browsers.remove(session),
                         None => account.trusted_browsers.clear(),
                     }
+                    tx.audit.push(self.holders.session_event(Action::TrustRevoked, holder, visit));
                 }
                 Ok(())
             })

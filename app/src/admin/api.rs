@@ -1,233 +1,516 @@
-//! `/api/v1/admin`: the status of the process and its store, and the log level. Operators authenticate with a name and
-//! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
+//! The routes of `/api/v1/admin` that take an admin token.
 
-use std::sync::Arc;
-
-use axum::extract::Request;
-use axum::middleware::{Next, from_fn_with_state};
-use http::{HeaderValue, header};
-use postern_core::model::{Network, Timestamp};
-use postern_core::port::Clock;
+use axum::body::Body;
+use axum::extract::{FromRequestParts, Query};
+use http::header;
+use http::request::Parts;
+use postern_core::model::{Language, Network, Secret};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
-use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
-use super::auth::{AdminAuthenticator, Login};
+use super::access::Authorizer;
+use super::audit::{AuditQuery, ExportFormat};
+use super::error::{AdminRefusal, Result};
+use super::inspect::AccountQuery;
+use super::invitations::{InviteeFields, parse_groups};
+use super::operation::{AccountOperation, parse};
 use super::service::AdminService;
-use crate::api::header::basic_credentials;
+use super::views::{
+    AccountSummary, AccountView, Diagnosis, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink,
+    TokenImportReport,
+};
+use crate::api::header::bearer_token;
 use crate::api::prelude::*;
-use crate::api::schemas::ServiceStatus;
+use crate::audit::{AuditRecord, Verification};
+use crate::gate::AccessVerdict;
+use crate::partitions::Paged;
 
-/// The maximum length of a log filter, in bytes.
-const MAX_FILTER_BYTES: usize = 1_000;
-
-/// The state of the operator routes. Cheap to clone.
-#[derive(Clone)]
-pub struct Operators(pub Arc<AdminState>);
-
-pub struct AdminState {
-    pub authenticator: AdminAuthenticator,
-    pub process: Box<dyn Process>,
-    pub service: AdminService,
-    pub clock: Arc<dyn Clock>,
-    pub started_at: Timestamp,
+pub fn routes() -> ApiRouter<Authorizer> {
+    routes!(list_accounts)
+        .merge(routes!(get_account))
+        .merge(routes!(diagnose))
+        .merge(routes!(check_access))
+        .merge(routes!(change_account))
+        .merge(routes!(release_address))
+        .merge(routes!(list_invitations, invite))
+        .merge(routes!(import_invitations))
+        .merge(routes!(revoke_invitation))
+        .merge(routes!(list_tokens))
+        .merge(routes!(import_tokens))
+        .merge(routes!(unassign_token))
+        .merge(routes!(list_events))
+        .merge(routes!(export_events))
+        .merge(routes!(verify_events))
+        .with_prefix("/api/v1/admin")
+        .describe(description)
 }
 
-/// Runtime status and controls exposed to the admin API.
-#[async_trait::async_trait]
-pub trait Process: Send + Sync {
-    async fn store_status(&self) -> StoreStatus;
-
-    fn log_filter(&self) -> String;
-
-    /// Applies a log filter and returns it in its normalized form.
-    ///
-    /// # Errors
-    ///
-    /// Returns a hint for the operator if the filter is invalid.
-    fn set_log_filter(&self, filter: &str) -> Result<String, String>;
+fn description() -> OpenApi {
+    let text = "A token from `/admin/api-tokens`. Each route names the scope that it needs.";
+    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(text)).build();
+    let components = ComponentsBuilder::new().security_scheme("adminToken", SecurityScheme::Http(bearer)).build();
+    OpenApiBuilder::new().components(Some(components)).build()
 }
 
-pub struct StoreStatus {
-    /// Whether several processes can use the store at the same time, as with Redis.
-    pub is_shared: bool,
-    /// The version of redb or Redis, if it responds.
-    pub version: Option<String>,
-    pub is_up: bool,
+impl FromRequestParts<Authorizer> for AdminService {
+    type Rejection = Response;
+
+    async fn from_request_parts(request: &mut Parts, authorizer: &Authorizer) -> Result<Self, Response> {
+        let network = request.extensions.get().copied().unwrap_or(Network::LOCAL);
+        let admin = match bearer_token(&request.headers) {
+            Some(token) => authorizer.for_token(token, network).await,
+            None => Err(AdminRefusal::InvalidToken.into()),
+        };
+        admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())
+    }
 }
 
-pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
-    let routes = routes!(server)
-        .merge(routes!(database))
-        .merge(routes!(logging, set_log_filter))
-        .map(|routes| routes.route_layer(from_fn_with_state(operators.clone(), authenticate)));
-    routes.with_prefix("/api/v1/admin").with_state(operators).describe(description)
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+struct Cursor {
+    /// The `next` of the previous page.
+    cursor: Option<String>,
 }
 
-/// The status of the server.
+#[derive(Deserialize, IntoParams)]
+struct AccountPath {
+    /// An id, a user name, or a current or former address.
+    #[param(example = "ada@example.org")]
+    account: String,
+}
+
+#[derive(Deserialize, IntoParams)]
+struct AddressPath {
+    /// An email address.
+    #[param(example = "ada@example.org")]
+    address: String,
+}
+
+/// A page of accounts.
 #[derive(Serialize, ToSchema)]
-struct Server {
-    /// Always `up`.
-    status: ServiceStatus,
-    /// The version of Postern.
-    #[schema(example = "0.1.0")]
-    version: &'static str,
-    /// The time on the server.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    datetime: String,
-    /// Seconds since the start of the process.
-    #[schema(minimum = 0, example = 86_400)]
-    uptime: u64,
+struct AccountList {
+    /// The accounts. A page may be empty and still have a successor.
+    items: Vec<AccountSummary>,
+    /// The `cursor` of the next page, or null at the end.
+    next: Option<String>,
 }
 
-/// Get the status of the server
-#[utoipa::path(
-    get,
-    path = "/server",
-    operation_id = "aboutServer",
-    tag = tag::OPERATORS.0,
-    security(("operator" = [])),
-    responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
-)]
-async fn server(State(Operators(state)): State<Operators>) -> Json<Server> {
-    let now = state.clock.now();
-    Json(Server {
-        status: ServiceStatus::Up,
-        version: env!("CARGO_PKG_VERSION"),
-        datetime: now.rfc3339(),
-        uptime: state.started_at.secs_until(now),
-    })
-}
-
-/// The status of the database.
-#[derive(Serialize, ToSchema)]
-struct Database {
-    /// Whether the database responds.
-    status: ServiceStatus,
-    kind: Kind,
-    /// The version of the embedded database or of Redis, or null if Redis does not respond.
-    #[schema(example = "7.0.15")]
-    version: Option<String>,
-    /// The time on the server.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    datetime: String,
-}
-
-/// The storage backend. `embedded` is a local database file.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = StoreKind)]
-enum Kind {
-    Embedded,
-    Redis,
-}
-
-/// Get the status of the database
+/// List accounts
 ///
-/// While the database is down, failed sign-ins are rate limited per process instead of per network.
+/// Returns up to 50 accounts, newest first.
 #[utoipa::path(
     get,
-    path = "/database",
-    operation_id = "aboutDatabase",
-    tag = tag::OPERATORS.0,
-    security(("operator" = [])),
-    responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
-)]
-async fn database(State(Operators(state)): State<Operators>) -> Json<Database> {
-    let StoreStatus { is_shared, version, is_up } = state.process.store_status().await;
-    let kind = if is_shared { Kind::Redis } else { Kind::Embedded };
-    Json(Database { status: is_up.into(), kind, version, datetime: state.clock.now().rfc3339() })
-}
-
-/// The log level.
-#[derive(Serialize, Deserialize, ToSchema)]
-struct Logging {
-    /// `error`, `warn`, `info`, `debug`, `trace` or `off`, or a comma-separated list of `target=level`. `CRITICAL`,
-    /// `ERROR`, `WARNING`, `INFO` and `DEBUG` are accepted too.
-    #[schema(max_length = 1_000, example = "info,postern=debug")]
-    level: String,
-}
-
-/// Get the log level
-#[utoipa::path(
-    get,
-    path = "/logging",
-    operation_id = "logging",
-    tag = tag::OPERATORS.0,
-    security(("operator" = [])),
-    responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
-)]
-async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
-    Json(Logging { level: state.process.log_filter() })
-}
-
-/// Change the log level
-///
-/// Applies to all instances, within seconds, until they restart.
-#[utoipa::path(
-    put,
-    path = "/logging",
-    operation_id = "setLogging",
-    tag = tag::OPERATORS.0,
-    security(("operator" = [])),
-    request_body(content = Logging, description = "The new log level."),
+    path = "/accounts",
+    operation_id = "listAccounts",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountQuery, Cursor),
     responses(
-        (status = OK, description = "The new log level.", body = Logging),
-        ErrorResponses<(AdminRoute, StateChange, JsonBody, BoundedInput)>,
+        (status = OK, description = "A page of accounts.", body = AccountList),
+        ErrorResponses<TokenRoute>,
     ),
 )]
-async fn set_log_filter(
-    State(Operators(state)): State<Operators>,
-    Json(Logging { level }): Json<Logging>,
-) -> Result<Json<Logging>, Problem> {
-    let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("Invalid level: {hint}."));
-    if level.len() > MAX_FILTER_BYTES {
-        return Err(invalid("too long"));
-    }
-    let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
-    tracing::warn!(filter = level, "an operator changed the log filter");
-    if let Err(error) = state.service.save_log_filter(&level).await {
-        tracing::error!(?error, "failed to propagate the log filter to other instances");
-    }
-    Ok(Json(Logging { level }))
+async fn list_accounts(
+    admin: AdminService,
+    Query(query): Query<AccountQuery>,
+    Query(Cursor { cursor }): Query<Cursor>,
+) -> ApiResult<Json<AccountList>> {
+    let Paged { items, next } = admin.accounts(&query, cursor).await?;
+    Ok(Json(AccountList { items, next }))
 }
 
-/// The name of the security scheme in the OpenAPI document.
-const SCHEME: &str = "operator";
-
-const SCHEME_DESCRIPTION: &str =
-    "The admin username and password. A network is rate limited after five consecutive failures.";
-
-const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
-
-async fn authenticate(
-    State(Operators(state)): State<Operators>,
-    Extension(network): Extension<Network>,
-    request: Request,
-    next: Next,
-) -> Response {
-    // A request without credentials is not an attempt and is not counted.
-    let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
-    match state.authenticator.authenticate(network, Login { user, password }).await {
-        Ok(true) => next.run(request).await,
-        Ok(false) => unauthorized(),
-        Err(error) => error.to_problem().into_response(),
-    }
+/// Get an account
+#[utoipa::path(
+    get,
+    path = "/accounts/{account}",
+    operation_id = "getAccount",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountPath),
+    responses(
+        (status = OK, description = "The account.", body = AccountView),
+        ErrorResponses<(TokenRoute, AdminObject)>,
+    ),
+)]
+async fn get_account(admin: AdminService, Path(path): Path<AccountPath>) -> ApiResult<Json<AccountView>> {
+    Ok(Json(admin.account(&path.account).await?))
 }
 
-fn unauthorized() -> Response {
-    let problem =
-        Problem::new(problem_kind::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
-    let mut response = problem.into_response();
-    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
-    response
+/// Explain why somebody cannot sign in
+///
+/// Also works for an address that has no account.
+#[utoipa::path(
+    get,
+    path = "/accounts/{account}/diagnosis",
+    operation_id = "diagnoseAccount",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountPath),
+    responses(
+        (status = OK, description = "The diagnosis.", body = Diagnosis),
+        ErrorResponses<(TokenRoute, AdminObject)>,
+    ),
+)]
+async fn diagnose(admin: AdminService, Path(path): Path<AccountPath>) -> ApiResult<Json<Diagnosis>> {
+    Ok(Json(admin.diagnose(&path.account, None).await?))
 }
 
-/// Describes the authentication of operators for the OpenAPI document.
-fn description() -> OpenApi {
-    let (name, summary) = tag::OPERATORS;
-    let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(SCHEME_DESCRIPTION)).build();
-    let components = ComponentsBuilder::new().security_scheme(SCHEME, SecurityScheme::Http(basic)).build();
-    let tag = TagBuilder::new().name(name).description(Some(summary)).build();
-    OpenApiBuilder::new().tags(Some([tag])).components(Some(components)).build()
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+struct AccessQuery {
+    /// The URL of an application behind the gate.
+    #[param(example = "https://wiki.example.org/")]
+    url: String,
+}
+
+/// Whether an account can open a URL.
+#[derive(Serialize, ToSchema)]
+struct AccessCheck {
+    /// Whether it can, with its strongest factor.
+    allowed: bool,
+    /// Why. Its `verdict` is `public`, `allowed`, `no-rule`, `disabled`, `not-listed`, `level-too-low` or
+    /// `mailbox-not-verified`.
+    #[schema(value_type = Object)]
+    access: AccessVerdict,
+}
+
+/// Check whether an account can open a URL
+#[utoipa::path(
+    get,
+    path = "/accounts/{account}/access",
+    operation_id = "checkAccess",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountPath, AccessQuery),
+    responses(
+        (status = OK, description = "The verdict of the gate.", body = AccessCheck),
+        ErrorResponses<(TokenRoute, AdminObject)>,
+    ),
+)]
+async fn check_access(
+    admin: AdminService,
+    Path(path): Path<AccountPath>,
+    Query(query): Query<AccessQuery>,
+) -> ApiResult<Json<AccessCheck>> {
+    let access = admin.check_access(&path.account, &query.url).await?;
+    Ok(Json(AccessCheck { allowed: access.is_allowed(), access }))
+}
+
+/// Change an account
+#[utoipa::path(
+    post,
+    path = "/accounts/{account}/actions",
+    operation_id = "changeAccount",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:support"])),
+    params(AccountPath),
+    request_body(content = AccountOperation, description = "The change."),
+    responses(
+        (status = OK, description = "For `recovery-link`: the link.", body = IssuedRecoveryLink),
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, AdminObject, StateChange, JsonBody)>,
+    ),
+)]
+async fn change_account(
+    admin: AdminService,
+    Path(path): Path<AccountPath>,
+    Json(operation): Json<AccountOperation>,
+) -> ApiResult<Response> {
+    let link = admin.apply(&path.account, &operation).await?;
+    Ok(link.map_or_else(|| StatusCode::NO_CONTENT.into_response(), |link| Json(link).into_response()))
+}
+
+/// Release a reserved address
+///
+/// Lets somebody sign up with the former address of an account.
+#[utoipa::path(
+    delete,
+    path = "/reserved-addresses/{address}",
+    operation_id = "releaseAddress",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:manage"])),
+    params(AddressPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
+    ),
+)]
+async fn release_address(admin: AdminService, Path(path): Path<AddressPath>) -> ApiResult<StatusCode> {
+    admin.release_address(&parse(&path.address, "address")?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A page of invitations.
+#[derive(Serialize, ToSchema)]
+struct InvitationList {
+    /// The invitations. A page may be empty and still have a successor.
+    items: Vec<Invitation>,
+    /// The `cursor` of the next page, or null at the end.
+    next: Option<String>,
+}
+
+/// List invitations
+///
+/// Includes those that expired within the last 30 days.
+#[utoipa::path(
+    get,
+    path = "/invitations",
+    operation_id = "listInvitations",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(Cursor),
+    responses(
+        (status = OK, description = "A page of invitations.", body = InvitationList),
+        ErrorResponses<TokenRoute>,
+    ),
+)]
+async fn list_invitations(admin: AdminService, Query(query): Query<Cursor>) -> ApiResult<Json<InvitationList>> {
+    let Paged { items, next } = admin.invitations(query.cursor).await?;
+    Ok(Json(InvitationList { items, next }))
+}
+
+/// Invite a person
+///
+/// Sends an invitation, or sends it again. Groups need the scope `accounts:manage` as well.
+#[utoipa::path(
+    post,
+    path = "/invitations",
+    operation_id = "invite",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:support"])),
+    request_body(content = InviteeFields, description = "The person."),
+    responses(
+        (status = OK, description = "The invitation.", body = Invitation),
+        ErrorResponses<(TokenRoute, AdminObject, StateChange, JsonBody)>,
+    ),
+)]
+async fn invite(admin: AdminService, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
+    Ok(Json(admin.invite(fields.parse(&[], Language::English).map_err(AdminRefusal::invalid)?).await?))
+}
+
+/// A list of people to invite.
+#[derive(Deserialize, ToSchema)]
+struct InvitationFile {
+    /// CSV with the columns `address`, and optionally `name`, `username`, `groups` and `language`.
+    #[schema(example = "address,name\nada@example.org,Ada Lovelace")]
+    file: String,
+    /// Groups for everybody in the file, separated by spaces.
+    #[schema(example = "staff")]
+    groups: Option<String>,
+}
+
+/// Invite the people in a file
+///
+/// Nothing is written unless all rows are valid. Repeating an interrupted import completes it.
+#[utoipa::path(
+    post,
+    path = "/invitations/import",
+    operation_id = "importInvitations",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:support"])),
+    request_body(content = InvitationFile, description = "The file. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "What was done.", body = InvitationReport),
+        ErrorResponses<(TokenRoute, StateChange, JsonBody, LargeBody, FileImport)>,
+    ),
+)]
+async fn import_invitations(
+    admin: AdminService,
+    Json(body): Json<InvitationFile>,
+) -> ApiResult<Json<InvitationReport>> {
+    let groups = parse_groups(&body.groups.unwrap_or_default(), &[]).ok_or_else(|| AdminRefusal::invalid("groups"))?;
+    Ok(Json(admin.import_invitations(&body.file, &groups, Language::English).await?))
+}
+
+/// Revoke an invitation
+#[utoipa::path(
+    delete,
+    path = "/invitations/{address}",
+    operation_id = "revokeInvitation",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:support"])),
+    params(AddressPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
+    ),
+)]
+async fn revoke_invitation(admin: AdminService, Path(path): Path<AddressPath>) -> ApiResult<StatusCode> {
+    admin.revoke_invitation(&parse(&path.address, "address")?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A page of hardware tokens.
+#[derive(Serialize, ToSchema)]
+struct HardwareTokenList {
+    /// The hardware tokens. A page may be empty and still have a successor.
+    items: Vec<HardwareTokenView>,
+    /// The `cursor` of the next page, or null at the end.
+    next: Option<String>,
+}
+
+/// List hardware tokens
+#[utoipa::path(
+    get,
+    path = "/hardware-tokens",
+    operation_id = "listHardwareTokens",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:read"])),
+    params(Cursor),
+    responses(
+        (status = OK, description = "A page of tokens, by serial number.", body = HardwareTokenList),
+        ErrorResponses<TokenRoute>,
+    ),
+)]
+async fn list_tokens(admin: AdminService, Query(query): Query<Cursor>) -> ApiResult<Json<HardwareTokenList>> {
+    let Paged { items, next } = admin.hardware_tokens(query.cursor).await?;
+    Ok(Json(HardwareTokenList { items, next }))
+}
+
+/// A vendor's key file.
+#[derive(Deserialize, ToSchema)]
+struct KeyFile {
+    /// PSKC (RFC 6030), or CSV with the columns `serial`, `seed` (hexadecimal), `type`, `digits`, `period` and `counter`.
+    #[schema(value_type = String, example = "serial,seed\nTK0001,3132333435363738393031323334353637383930")]
+    file: Secret<String>,
+    /// The password of an encrypted file, or its transport key in hexadecimal digits.
+    #[schema(value_type = Option<String>, example = "qwerty")]
+    password: Option<Secret<String>>,
+}
+
+/// Import hardware tokens
+///
+/// Nothing is written unless the whole file is valid. Known tokens keep their counters.
+#[utoipa::path(
+    post,
+    path = "/hardware-tokens/import",
+    operation_id = "importHardwareTokens",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:manage"])),
+    request_body(content = KeyFile, description = "The file. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "What was done.", body = TokenImportReport),
+        ErrorResponses<(TokenRoute, StateChange, JsonBody, LargeBody, FileImport)>,
+    ),
+)]
+async fn import_tokens(admin: AdminService, Json(body): Json<KeyFile>) -> ApiResult<Json<TokenImportReport>> {
+    Ok(Json(admin.import_tokens(body.file, body.password.unwrap_or_else(|| String::new().into())).await?))
+}
+
+#[derive(Deserialize, IntoParams)]
+struct SerialPath {
+    /// The serial number.
+    #[param(example = "TK0001")]
+    serial: String,
+}
+
+/// Take a hardware token back
+///
+/// The holder loses the factor. To assign a token, change the account with `assign-token`.
+#[utoipa::path(
+    delete,
+    path = "/hardware-tokens/{serial}/holder",
+    operation_id = "unassignHardwareToken",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["accounts:support"])),
+    params(SerialPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
+    ),
+)]
+async fn unassign_token(admin: AdminService, Path(path): Path<SerialPath>) -> ApiResult<StatusCode> {
+    admin.assign_token(&path.serial, None).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A page of audit events.
+#[derive(Serialize, ToSchema)]
+struct AuditEventList {
+    /// The audit events. A page may be empty and still have a successor.
+    items: Vec<AuditRecord>,
+    /// The `cursor` of the next page, or null at the end.
+    next: Option<String>,
+}
+
+/// List audit events
+///
+/// Returns up to 50 events, newest first.
+#[utoipa::path(
+    get,
+    path = "/audit/events",
+    operation_id = "listAuditEvents",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["audit:read"])),
+    params(AuditQuery, Cursor),
+    responses(
+        (status = OK, description = "A page of events.", body = AuditEventList),
+        ErrorResponses<(TokenRoute, AdminObject)>,
+    ),
+)]
+async fn list_events(
+    admin: AdminService,
+    Query(query): Query<AuditQuery>,
+    Query(Cursor { cursor }): Query<Cursor>,
+) -> ApiResult<Json<AuditEventList>> {
+    let Paged { items, next } = admin.audit_events(&query, cursor).await?;
+    Ok(Json(AuditEventList { items, next }))
+}
+
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub(super) struct ExportQuery {
+    /// `jsonl` (the default) or `csv`.
+    #[param(value_type = Option<String>)]
+    format: Option<ExportFormat>,
+}
+
+/// Export audit events
+///
+/// Streams all matching events, oldest first.
+#[utoipa::path(
+    get,
+    path = "/audit/export",
+    operation_id = "exportAuditEvents",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["audit:read"])),
+    params(AuditQuery, ExportQuery),
+    responses(
+        (status = OK, description = "The events.", content((String = "application/jsonl"), (String = "text/csv"))),
+        ErrorResponses<(TokenRoute, AdminObject)>,
+    ),
+)]
+async fn export_events(
+    admin: AdminService,
+    Query(query): Query<AuditQuery>,
+    Query(export): Query<ExportQuery>,
+) -> ApiResult<Response> {
+    Ok(export_response(&admin, &query, export).await?)
+}
+
+/// Returns a download. If the store fails midway, the response is aborted, so that it cannot pass for complete.
+pub(super) async fn export_response(admin: &AdminService, query: &AuditQuery, export: ExportQuery) -> Result<Response> {
+    let format = export.format.unwrap_or_default();
+    let (media_type, extension) = format.file_type();
+    let disposition = format!("attachment; filename=\"audit-log.{extension}\"");
+    let body = Body::from_stream(admin.export_audit_log(query, format).await?);
+    Ok(([(header::CONTENT_TYPE, media_type), (header::CONTENT_DISPOSITION, &disposition)], body).into_response())
+}
+
+/// Verify the audit log
+///
+/// Reads every event, and checks the hash chains and indexes.
+#[utoipa::path(
+    get,
+    path = "/audit/verification",
+    operation_id = "verifyAuditLog",
+    tag = tag::ADMINISTRATION,
+    security(("adminToken" = ["audit:read"])),
+    responses(
+        (status = OK, description = "The result.", body = Verification),
+        ErrorResponses<TokenRoute>,
+    ),
+)]
+async fn verify_events(admin: AdminService) -> ApiResult<Json<Verification>> {
+    Ok(Json(admin.verify_audit_log().await?))
 }

@@ -2,100 +2,185 @@
 
 use std::net::IpAddr;
 
-use futures::stream::{self, Stream};
+use serde::{Deserialize, Serialize};
+use utoipa::IntoParams;
 
-use super::service::AdminService;
+use super::error::{AdminRefusal, Result, UseCaseError};
+use super::operation::{non_blank, parse};
+use super::service::{AccountRef, AdminService};
 use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView};
-use crate::holders::address_of;
-use crate::holders::keys::HOLDER;
+use crate::gate::AccessVerdict;
+use crate::hardware_tokens::HardwareTokens;
+use crate::holders::{AccountFilter, AccountStatus, FoundAccount, address_of};
+use crate::partitions::Paged;
 use postern_core::assurance;
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
+use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{
-    EmailAddress, Event, FactorRecord, Grade, Holder, HolderId, Network, NextAttempt, Refusal, SessionOrigin,
-    Timestamp, summarize,
+    Account, EmailAddress, Event, FactorRecord, Grade, Holder, HolderId, Network, NextAttempt, SessionOrigin, Timestamp,
 };
-use postern_core::port::{Scope, StoredValue};
+use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
-/// The maximum number of events in the details of an account.
-const MAX_EVENTS: usize = 10;
+/// The number of accounts on a page.
+const PAGE_SIZE: usize = 50;
 
-/// Maximum number of events per kind in the account details.
-const MAX_EVENTS_PER_KIND: usize = 5;
+/// The maximum number of events in the details of an account.
+const MAX_EVENTS: usize = 30;
+
+/// Selects accounts. Blank members are ignored.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct AccountQuery {
+    /// An id, a current or former address, or the beginnings of words in a name or an address (3 characters or more).
+    pub search: Option<String>,
+    /// The name of a group.
+    pub group: Option<String>,
+    /// `not-enrolled`, `disabled` or `has-role`.
+    pub status: Option<String>,
+}
+
+impl AccountQuery {
+    fn parse(&self) -> Result<AccountFilter, AdminRefusal> {
+        let status = |name| AccountStatus::ALL.into_iter().find(|status| status.name() == name);
+        let status =
+            non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| AdminRefusal::invalid("status")));
+        let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group"));
+        Ok(AccountFilter { search: self.search.clone(), group: group.transpose()?, status: status.transpose()? })
+    }
+}
 
 impl AdminService {
-    /// Streams all accounts in unordered batches, skipping corrupt records. Scans the whole store.
+    /// Returns a page of accounts, newest first, skipping corrupt records. A page may be short or empty and still have
+    /// a successor.
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable.
-    pub async fn list_accounts(&self) -> Result<impl Stream<Item = Result<Vec<AccountSummary>>>> {
-        let now = self.backend.now();
-        let scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
-        Ok(stream::try_unfold(scan, move |mut scan| async move {
-            let Some(values) = scan.next().await? else { return Ok(None) };
-            let summaries = values.into_iter().filter_map(|value| self.summarize_value(&value, now).transpose());
-            Ok(Some((summaries.collect::<Result<_, _>>()?, scan)))
-        }))
+    /// Fails if the operator may not read accounts.
+    pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<Paged<AccountSummary>> {
+        self.require(ReadAccounts)?;
+        let filter = query.parse()?;
+        self.catch_up().await;
+        let Paged { items, next } = self.holders.directory.page(&filter, cursor, PAGE_SIZE).await?;
+        let summarize = |found| InternalError::skip_unreadable(self.summarize(found)).transpose();
+        Ok(Paged { items: items.iter().filter_map(summarize).collect::<Result<_, _>>()?, next })
     }
 
-    fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
-        let holder: Option<Holder> = self.backend.records.decrypt_scanned(value)?;
-        holder.map_or(Ok(None), |holder| {
-            InternalError::skip_unreadable(summarize_account(&holder, self.backend.settings.session_timeouts, now))
-        })
+    /// Returns the summary of an account; `None` for an anonymous user.
+    fn summarize(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<Option<AccountSummary>, InternalError> {
+        let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
+        let sessions = sessions(holder, self.backend.settings.session_timeouts, self.backend.now());
+        let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
+        Ok(Some(AccountSummary {
+            id: id.to_string(),
+            user_name: account.user_name.to_string(),
+            display_name: account.display_name.clone(),
+            address: (&address).into(),
+            created_at: account.created_at.rfc3339(),
+            last_used_at: last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
+            disabled_at: account.disabled_at.map(Timestamp::rfc3339),
+            role: holder.role().map(|grant| grant.role),
+            factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
+            sessions: sessions.len(),
+            app_passwords: account.app_passwords.len(),
+            groups: account.groups.clone(),
+        }))
     }
 
     /// Returns the details of an account.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn account(&self, address: &EmailAddress) -> Result<AccountView> {
-        let now = self.backend.now();
-        let found = self.find_account(address).await?;
-        let AccountSummary { address, created_at, last_used_at, app_passwords, .. } =
-            summarize_account(&found.holder, self.backend.settings.session_timeouts, now)?
-                .ok_or(Refusal::NotEnrolled)?;
-        let usable = second_factors(&found.holder).map(|record| factor(record, false));
-        let suspended = found.holder.suspended().map(|record| factor(record, true));
-        let factors = usable.chain(suspended).collect::<Result<_, InternalError>>()?;
-        let sessions =
-            sessions(&found.holder, self.backend.settings.session_timeouts, now).into_iter().map(session).collect();
+    /// Fails if the operator may not read accounts, or if no account or more than one matches.
+    pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
+        self.require(ReadAccounts)?;
+        let (found, now) = (self.find_account(account).await?, self.backend.now());
+        let (summary, holder) = (self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?, &found.holder);
+        let factors = second_factors(holder).chain(holder.suspended()).map(|record| factor(holder, record));
+        let factors = factors.collect::<Result<_, InternalError>>()?;
         let activity = self.holders.activity.list(found.id, now).await?;
-        let activity = summarize(&activity, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
-        Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
+        let history = holder.account.iter().flat_map(Account::address_history);
+        Ok(AccountView {
+            id: summary.id,
+            user_name: summary.user_name,
+            display_name: summary.display_name,
+            former_addresses: history.map(ToString::to_string).filter(|it| *it != summary.address.address).collect(),
+            address: summary.address,
+            created_at: summary.created_at,
+            last_used_at: summary.last_used_at,
+            disabled_at: summary.disabled_at,
+            role: summary.role,
+            groups: summary.groups,
+            factors,
+            unconfirmed_tokens: HardwareTokens::unconfirmed(holder).map(|token| token.serial.clone()).collect(),
+            sessions: sessions(holder, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
+            app_passwords: summary.app_passwords,
+            older_events: activity.len().saturating_sub(MAX_EVENTS),
+            activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
+        })
     }
 
-    /// Diagnoses why a user cannot sign in. `source` is their IP address, if known.
+    /// Diagnoses why somebody cannot sign in or open an application. `account` may be an address that has no account,
+    /// and `source` is their IP address, if known.
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the account is unreadable.
-    pub async fn diagnose(&self, address: &EmailAddress, source: Option<IpAddr>) -> Result<Diagnosis> {
+    /// As [`Self::account`].
+    pub async fn diagnose(&self, account: AccountRef<'_>, source: Option<IpAddr>) -> Result<Diagnosis> {
+        self.require(ReadAccounts)?;
         let now = self.backend.now();
-        let mut reasons = match self.holders.index.find_by_address(address, now).await? {
-            Some(found) => self.reasons_with_account(found.id, &found.holder, now).await?,
-            None => vec![self.reason_without_account(address, now).await?],
+        let (address, mut reasons, applications) = match self.find_account(account).await {
+            Ok(FoundAccount { id, holder }) => {
+                let address = address_of(&holder)?.ok_or(AdminRefusal::NoAccount)?;
+                let mut reasons = Vec::new();
+                if let Ok(given) = account.to_string().parse::<EmailAddress>()
+                    && given.normalized() != address.normalized()
+                    && self.holders.index.is_protected(&given).await?
+                {
+                    reasons.push(Reason::AddressReserved);
+                }
+                reasons.extend(self.reasons_with_account(id, &holder, now).await?);
+                (address, reasons, self.gate.applications(&holder))
+            }
+            Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
+                let address = account.to_string().parse().map_err(|_| AdminRefusal::NoAccount)?;
+                let reason = self.reason_without_account(&address).await?;
+                (address, vec![reason], Vec::new())
+            }
+            Err(error) => return Err(error),
         };
-        reasons.extend(self.reasons_for_missing_code(address, source.map(Network::from), now).await?);
-        Ok(Diagnosis { address: address.into(), reasons })
+        reasons.extend(self.reasons_for_missing_code(&address, source.map(Network::from), now).await?);
+        Ok(Diagnosis { address: (&address).into(), reasons, applications })
     }
 
-    async fn reason_without_account(&self, address: &EmailAddress, now: Timestamp) -> Result<Reason, InternalError> {
+    /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::account`], or if the URL is malformed.
+    pub async fn check_access(&self, account: AccountRef<'_>, url: &str) -> Result<AccessVerdict> {
+        self.require(ReadAccounts)?;
+        let (scheme, rest) = url.trim().split_once("://").unwrap_or(("https", url.trim()));
+        let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+        let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
+        let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::invalid("url"))?;
+        Ok(self.gate.explain(&self.find_account(account).await?.holder, &target))
+    }
+
+    async fn reason_without_account(&self, address: &EmailAddress) -> Result<Reason, InternalError> {
         if self.holders.index.is_protected(address).await? {
             return Ok(Reason::AddressReserved);
         }
-        if let Some(until) = self.holders.index.invited_until(address, now).await? {
-            return Ok(Reason::Invited { until: until.rfc3339() });
+        if let Some(invitation) = self.holders.invitations.find_valid(address).await? {
+            return Ok(Reason::Invited { until: invitation.expires_at.rfc3339() });
         }
         Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
     }
 
     async fn reasons_with_account(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Reason>> {
-        let mut reasons = Vec::new();
+        let mut reasons = Vec::from_iter(holder.is_disabled().then_some(Reason::Disabled));
         for kind in self.holders.factors.kinds() {
             if !second_factors(holder).any(|record| record.kind == kind) {
                 continue;
@@ -147,26 +232,6 @@ impl AdminService {
     }
 }
 
-/// Returns the summary of an account; `None` for an anonymous user.
-fn summarize_account(
-    holder: &Holder,
-    timeouts: SessionTimeouts,
-    now: Timestamp,
-) -> Result<Option<AccountSummary>, InternalError> {
-    let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
-    let sessions = sessions(holder, timeouts, now);
-    let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
-    Ok(Some(AccountSummary {
-        address: (&address).into(),
-        created_at: account.created_at.rfc3339(),
-        last_used_at: last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
-        factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
-        sessions: sessions.len(),
-        app_passwords: account.app_passwords.len(),
-        groups: account.groups.clone(),
-    }))
-}
-
 /// Returns the confirmed factors except the email address, including recovery codes.
 fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
     holder.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
@@ -179,7 +244,7 @@ fn sessions(holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&
     live
 }
 
-fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, InternalError> {
+fn factor(holder: &Holder, record: &FactorRecord) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
@@ -191,7 +256,8 @@ fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, Internal
         left: left.map(|codes| codes.remaining()),
         fingerprint: security_key::fingerprint(record),
         needs_approval: record.provenance.needs_approval,
-        suspended,
+        confirmed_for_role: holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&record.id)),
+        suspended: holder.factor(record.id).is_none(),
     })
 }
 

@@ -1,15 +1,52 @@
-//! Administration: account operations for the CLI, and the password-protected `/api/v1/admin` routes.
+//! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases of
+//! [`AdminService`], which checks the permissions of its operator.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `access` | who the operator is: the command line, a session with a role, or an admin token |
+//! | `service`, `roles`, `operation` | changing accounts and their roles |
+//! | `inspect`, `views` | listing and diagnosing accounts |
+//! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
+//! | `console`, `api` | pages and JSON routes |
+//! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
 
-pub mod api;
+mod access;
+mod api;
+mod audit;
 mod auth;
+mod console;
+mod error;
+mod hardware_tokens;
 mod inspect;
+mod invitations;
 mod log_filter;
+mod operation;
+mod roles;
 mod service;
+pub mod status_api;
 mod views;
 
+use std::sync::Arc;
+
+pub use access::{Authorizer, NewAdminToken};
+pub use audit::{AuditQuery, ExportFormat};
 pub use auth::{Admin, AdminAuthenticator, Login};
+#[cfg(test)]
+pub(crate) use console::samples::samples;
+pub use error::{AdminRefusal, Result, UseCaseError};
+pub use inspect::AccountQuery;
 pub use log_filter::LogFilter;
-pub use service::AdminService;
+pub use operation::{AccountOperation, OperationKind};
+pub use service::{AccountRef, AdminService};
 pub use views::{
-    AccountSummary, AccountView, Diagnosis, EventView, FactorView, Invitation, IssuedRecoveryLink, Reason, SessionView,
+    AccountSummary, AccountView, Diagnosis, EventView, FactorView, HardwareTokenView, Invitation, InvitationReport,
+    IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
 };
+
+use crate::ui::Routes;
+
+/// Returns the console and the routes of the API that take an admin token.
+pub fn routes(admin: &AdminService, process: Arc<dyn status_api::Process>) -> Routes {
+    let authorizer = Authorizer::new(admin);
+    console::routes(&authorizer).provide(process).api(api::routes().with_state(authorizer))
+}

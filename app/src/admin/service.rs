@@ -1,52 +1,93 @@
-//! Admin operations on accounts. They are unauthenticated, because only the CLI calls them and it already has store
-//! access. Owners are notified of changes, which exposes social engineering of operators.
+//! Changes to accounts by operators. Each is audited in the write that makes it. Owners are notified of changes to their
+//! factors, address and role, which exposes social engineering of operators.
 
+use std::fmt::Display;
 use std::sync::Arc;
 
-use super::views::{Invitation, IssuedRecoveryLink};
+use super::access::Operator;
+use super::error::{AdminRefusal, Result};
+use super::views::IssuedRecoveryLink;
+use crate::audit::{Action, ActorKind, AuditEvent};
 use crate::backend::Backend;
+use crate::clients::Clients;
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
+use crate::gate::Gate;
+use crate::hardware_tokens::HardwareTokens;
 use crate::holders::{
-    FoundAccount, Holders, UniqueKey, address_of, credentials, deletion_notifications, keys, set_address,
+    FoundAccount, Holders, UniqueKey, address_of, checked_display_name, credentials, deletion_notifications, keys,
+    set_address,
 };
-use crate::{email, i18n};
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, EmailAddress, EventSource, FactorId, GroupName, Holder, HolderId, Language, RecoveryLink, Refusal, Secret,
-    Timestamp,
+    Account, EmailAddress, EventSource, FactorId, GroupName, Holder, HolderId, Permission, RecoveryLink, Refusal,
+    Secret,
 };
-use postern_core::port::{Expect, Lane, Write};
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
 
 /// Maximum groups per account. Forward auth sends them all in one header.
-const MAX_GROUPS: usize = 32;
+pub(super) const MAX_GROUPS: usize = 32;
 
-/// Lets operators inspect and change accounts.
+/// Names an account: by its id, its user name, or its current or a former address.
+pub type AccountRef<'a> = &'a (dyn Display + Sync);
+
+/// The admin use cases, for one operator. Each checks that operator's permissions.
 #[derive(Clone)]
 pub struct AdminService {
     pub(super) backend: Arc<Backend>,
     pub(super) holders: Holders,
     pub(super) emails: EmailQueue,
     pub(super) email_codes: EmailCodes,
+    pub(super) hardware_tokens: HardwareTokens,
+    pub(super) gate: Gate,
+    clients: Clients,
+    pub(super) operator: Operator,
+}
+
+/// How a change to an account is recorded.
+pub(super) struct Change {
+    pub event: AuditEvent,
+    /// What the owner is told, by email and in the account's activity.
+    pub notification: Option<AccountChange>,
+}
+
+impl From<AuditEvent> for Change {
+    fn from(event: AuditEvent) -> Self {
+        Self { event, notification: None }
+    }
 }
 
 impl AdminService {
-    pub(crate) fn new(holders: Holders, emails: EmailQueue, email_codes: EmailCodes) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, emails, email_codes }
+    /// Returns the service for the command line, which needs no role because it has access to the store.
+    pub(crate) fn new(holders: Holders, email_codes: EmailCodes, clients: Clients, gate: Gate) -> Self {
+        Self {
+            backend: Arc::clone(&holders.backend),
+            emails: holders.notifier.emails.clone(),
+            hardware_tokens: HardwareTokens::new(holders.clone()),
+            operator: Operator::unrestricted(ActorKind::CommandLine, None),
+            holders,
+            email_codes,
+            gate,
+            clients,
+        }
+    }
+
+    pub(super) fn acting_as(&self, operator: Operator) -> Self {
+        Self { operator, ..self.clone() }
     }
 
     /// Resets the account's failed attempt counters, including those for email codes.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn unblock(&self, address: &EmailAddress) -> Result<()> {
-        let found = self.find_account(address).await?;
-        self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, "unblocked", |_| Ok(AccountChange::Unblocked)).await
+    /// See [`Self::apply`].
+    pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.find_target(SupportAccounts, account).await?;
+        self.reset_all_attempts(&found).await?;
+        self.update_account(&found, |_| Ok(self.notify(AccountChange::Unblocked))).await
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
@@ -54,16 +95,16 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn reset_factors(&self, address: &EmailAddress) -> Result<()> {
-        let found = self.find_account(address).await?;
+    /// See [`Self::apply`].
+    pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.find_other_target(SupportAccounts, account).await?;
         // The failed attempts applied to the factors being removed.
-        self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, "factors reset", |holder| {
+        self.reset_all_attempts(&found).await?;
+        self.update_account(&found, |holder| {
             assurance::revoke_factors(holder, None, |factor| factor.kind != email_code::KIND);
             assurance::revoke_access(holder, None);
             account_mut(holder)?.forget_devices();
-            Ok(AccountChange::FactorsReset)
+            Ok(self.notify(AccountChange::FactorsReset))
         })
         .await
     }
@@ -72,31 +113,44 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// [`Refusal::BadSetting`] naming `factor` if the account has no such factor.
-    pub async fn remove_factor(&self, address: &EmailAddress, id: FactorId) -> Result<()> {
-        self.update_account(&self.find_account(address).await?, "factor removed", |holder| {
+    /// See [`Self::apply`].
+    pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
+        self.update_account(&self.find_other_target(SupportAccounts, account).await?, |holder| {
             let factor = holder.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
-            let name = factor.ok_or_else(|| Refusal::BadSetting("factor".to_owned()))?.name.clone();
+            let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
             assurance::revoke_factors(holder, None, |factor| factor.id == id);
-            Ok(AccountChange::FactorRemoved(name))
+            let mut change = self.notify(AccountChange::FactorRemoved(factor.name));
+            change.event.factor = Some(factor.kind);
+            Ok(change)
         })
         .await
     }
 
-    /// Approves a security key for assurance level 3. A suspended key becomes usable again.
+    /// Approves a security key for assurance level 3. A suspended key becomes usable again. If the account has a role,
+    /// the key is also confirmed for it.
     ///
     /// # Errors
     ///
-    /// [`Refusal::BadSetting`] naming `fingerprint` if the account has no such key.
-    pub async fn approve_key(&self, address: &EmailAddress, fingerprint: &str) -> Result<()> {
-        self.update_account(&self.find_account(address).await?, "key approved", |holder| {
-            let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
-            let key = key.ok_or_else(|| Refusal::BadSetting("fingerprint".to_owned()))?.clone();
-            assurance::keep_factor(holder, key.id, self.backend.now());
-            assurance::approve_key(holder, key.id, self.backend.now());
-            Ok(AccountChange::KeyApproved(key.name))
+    /// See [`Self::apply`].
+    pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
+        self.update_account(&self.find_target(SupportAccounts, account).await?, |holder| {
+            Ok(self.notify(AccountChange::KeyApproved(self.confirm_key(holder, fingerprint)?)))
         })
         .await
+    }
+
+    /// Approves the key with this fingerprint, confirms it for the account's role if it has one, and returns its name.
+    pub(super) fn confirm_key(&self, holder: &mut Holder, fingerprint: &str) -> Result<String> {
+        let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
+        let key = key.ok_or_else(|| AdminRefusal::invalid("fingerprint"))?.clone();
+        assurance::keep_factor(holder, key.id, self.backend.now());
+        assurance::approve_key(holder, key.id, self.backend.now());
+        let others: Vec<FactorId> = holder.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
+        if let Some(grant) = &mut account_mut(holder)?.role {
+            grant.confirmed_keys.retain(|id| others.contains(id));
+            grant.confirmed_keys.push(key.id);
+        }
+        Ok(key.name)
     }
 
     /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,
@@ -104,15 +158,18 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn issue_recovery_link(&self, address: &EmailAddress) -> Result<IssuedRecoveryLink> {
-        let found = self.find_account(address).await?;
+    /// See [`Self::apply`].
+    pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
+        let found = self.find_other_target(SupportAccounts, account).await?;
         let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
         // Clear lockouts, which would otherwise block enrolling a replacement factor.
-        self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, "recovery link issued", |holder| {
+        self.reset_all_attempts(&found).await?;
+        self.update_account(&found, |holder| {
+            if holder.is_disabled() {
+                return Err(Refusal::AccountDisabled.into());
+            }
             account_mut(holder)?.recovery_link = Some(link);
-            Ok(AccountChange::RecoveryLinkIssued)
+            Ok(self.notify(AccountChange::RecoveryLinkIssued))
         })
         .await?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
@@ -123,26 +180,27 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// Fails if the new email address is used or reserved by another account.
-    pub async fn set_address(&self, address: &EmailAddress, new: &EmailAddress) -> Result<()> {
-        let (found, now) = (self.find_account(address).await?, self.backend.now());
+    /// See [`Self::apply`].
+    pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
+        let (found, now) = (self.find_target(ManageAccounts, account).await?, self.backend.now());
         self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
-        let old_address_notifications = self.holders.notifier.prepare_for_operator(
-            found.id,
-            &found.holder,
-            &AccountChange::AddressReplaced(new.masked()),
-        )?;
-        self.update_account(&found, "address set", |holder| {
+        let replaced = AccountChange::AddressReplaced(new.masked());
+        let old_address_notifications =
+            self.holders.notifier.prepare_for_operator(found.id, &found.holder, &replaced)?;
+        self.update_account(&found, |holder| {
             set_address(holder, new, None, self.backend.entropy.id(), now)?;
+            // Nobody has shown yet that they can read this mailbox.
+            holder.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
             assurance::revoke_access(holder, None);
             let account = account_mut(holder)?;
             account.recovery_link = None;
             account.changes.invalidate_links(now);
-            Ok(AccountChange::AddressChanged(new.masked()))
+            let Change { event, notification } = self.notify(AccountChange::AddressChanged(new.masked()));
+            Ok(Change { event: event.address(new), notification })
         })
         .await?;
         metrics::best_effort("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
-        if address.normalized() != new.normalized() {
+        if address_of(&found.holder)?.is_some_and(|old| old.normalized() != new.normalized()) {
             self.holders.notifier.send(old_address_notifications, now).await;
         }
         Ok(())
@@ -154,21 +212,38 @@ impl AdminService {
     ///
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
-        self.holders.index.free_address(address, None).await
+        self.require(ManageAccounts)?;
+        self.holders.index.free_address(address, None).await?;
+        Ok(self.holders.audit.record(self.event(Action::AddressReleased).address(address)).await?)
     }
 
     /// Revokes the account's sessions, pending sign-ins and trusted browsers.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn end_all_sessions(&self, address: &EmailAddress) -> Result<()> {
-        self.update_account(&self.find_account(address).await?, "sessions ended", |holder| {
+    /// See [`Self::apply`].
+    pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
+        self.update_account(&self.find_target(SupportAccounts, account).await?, |holder| {
             holder.sessions.clear();
             let account = account_mut(holder)?;
             account.end_sign_ins();
             account.trusted_browsers.clear();
-            Ok(AccountChange::SessionsEnded)
+            Ok(self.notify(AccountChange::SessionsEnded))
+        })
+        .await
+    }
+
+    /// Sets the display name. A blank name removes it.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::apply`].
+    pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
+        let found = self.find_target(SupportAccounts, account).await?;
+        let name = checked_display_name(name)?;
+        self.update_account(&found, |holder| {
+            account_mut(holder)?.display_name.clone_from(&name);
+            Ok(self.event(Action::AccountRenamed).into())
         })
         .await
     }
@@ -177,116 +252,199 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// Fails if no account has this address, or if it is in too many groups.
-    pub async fn set_group(&self, address: &EmailAddress, group: &GroupName, is_member: bool) -> Result<()> {
-        let now = self.backend.now();
-        let found = self.find_account(address).await?;
-        self.holders
-            .update_account(found.id, |holder, _| {
-                let groups = &mut account_mut(holder)?.groups;
-                groups.retain(|current| current != group);
-                if is_member {
-                    if groups.len() == MAX_GROUPS {
-                        return Err(Refusal::BadSetting("group".to_owned()).into());
-                    }
-                    groups.insert(groups.partition_point(|current| current < group), group.clone());
+    /// See [`Self::apply`].
+    pub async fn set_group(&self, account: AccountRef<'_>, group: &GroupName, is_member: bool) -> Result<()> {
+        self.update_account(&self.find_target(ManageAccounts, account).await?, |holder| {
+            let groups = &mut account_mut(holder)?.groups;
+            groups.retain(|current| current != group);
+            if is_member {
+                if groups.len() == MAX_GROUPS {
+                    return Err(AdminRefusal::TooMany.into());
                 }
-                Ok(())
-            })
-            .await?;
-        log(found.id, if is_member { "added to a group" } else { "removed from a group" }, now);
-        Ok(())
+                groups.insert(groups.partition_point(|current| current < group), group.clone());
+            }
+            Ok(self.event(if is_member { Action::GroupJoined } else { Action::GroupLeft }).detail(group).into())
+        })
+        .await
     }
 
-    /// Deletes the account and all data that belongs to it.
+    /// Disables an account: ends all its access, suspends its API keys and reserves its addresses. Its factors, groups
+    /// and history are kept, and it never expires.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NotEnrolled`] if no account has this address.
-    pub async fn delete_account(&self, address: &EmailAddress) -> Result<()> {
-        let now = self.backend.now();
-        let found = self.find_account(address).await?;
-        let notification =
-            self.holders.notifier.prepare_for_operator(found.id, &found.holder, &AccountChange::Deleted)?;
-        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let deletion_notifications = deletion_notifications(&found.holder, notification, now)?;
-        let current = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
-        self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
-        metrics::best_effort(
-            "account cleanup",
-            self.holders.purge_account(found.id, &found.holder, &current, now).await,
-        );
-        self.holders.notifier.send(deletion_notifications, now).await;
-        log(found.id, "account deleted", now);
-        Ok(())
+    /// See [`Self::apply`].
+    pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
+        let mut found = self.find_target(SupportAccounts, account).await?;
+        self.step_down(&found).await?;
+        // API keys are other records. They are suspended first, so that an interruption cannot leave a disabled account
+        // with working keys, and again afterwards for those that were activated meanwhile.
+        self.suspend_api_keys(found.id, true).await?;
+        // Makes the index entries permanent before the account is.
+        assurance::disable(&mut found.holder, self.backend.now());
+        self.update_account(&found, |holder| {
+            assurance::disable(holder, self.backend.now());
+            Ok(self.event(Action::AccountDisabled).into())
+        })
+        .await?;
+        self.holders.index.reload_and_renew_entries(found.id).await?;
+        Ok(self.suspend_api_keys(found.id, true).await?)
     }
 
-    /// Emails an invitation, which allows sign-up even when it is closed. Replaces any earlier invitation.
+    /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived.
     ///
     /// # Errors
     ///
-    /// Fails if the email address is in use or reserved.
-    pub async fn invite(&self, address: &EmailAddress, language: Language) -> Result<Invitation> {
-        let now = self.backend.now();
-        if self.holders.index.find_by_address(address, now).await?.is_some() {
-            return Err(Refusal::AddressTaken.into());
+    /// See [`Self::apply`].
+    pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.find_target(SupportAccounts, account).await?;
+        self.list_administrator(found.id, found.holder.role().map(|grant| grant.role)).await?;
+        self.update_account(&found, |holder| {
+            account_mut(holder)?.disabled_at = None;
+            Ok(self.event(Action::AccountEnabled).into())
+        })
+        .await?;
+        self.suspend_api_keys(found.id, false).await?;
+        // A concurrent `disable` may have suspended the keys before they were resumed here.
+        let current = self.holders.repository.load(found.id, self.backend.now()).await?;
+        if current.is_some_and(|(holder, _)| holder.is_disabled()) {
+            self.suspend_api_keys(found.id, true).await?;
         }
-        if self.holders.index.is_protected(address).await? {
-            return Err(Refusal::AddressReserved.into());
-        }
-        let until = now + limits::INVITATION_LIFETIME;
-        let key = self.holders.index.invitation_key(address);
-        let ciphertext = self.backend.records.seal(&key, &until)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(until)), now).await?;
-        let email = i18n::with_language(language, || email::invitation(self.emails.sender(), address.clone(), now));
-        self.emails.enqueue(Lane::Bulk, &email).await?;
-        tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
-        Ok(Invitation { address: address.into(), until: until.rfc3339() })
+        Ok(())
     }
 
-    pub(super) async fn find_account(&self, address: &EmailAddress) -> Result<FoundAccount> {
-        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.ok_or(Refusal::NotEnrolled)?)
+    /// Suspends or resumes the API keys of the account's current and former addresses, unless another account has the
+    /// address now. Those of an address that is reserved for a disabled account stay suspended.
+    async fn suspend_api_keys(&self, id: HolderId, is_suspended: bool) -> Result<(), InternalError> {
+        let Some((holder, _)) = self.holders.repository.load(id, self.backend.now()).await? else { return Ok(()) };
+        let history = holder.account.iter().flat_map(Account::address_history).cloned();
+        let addresses: Vec<EmailAddress> = address_of(&holder)?.into_iter().chain(history).collect();
+        for address in addresses {
+            let owner = self.holders.index.find_by_address(&address, self.backend.now()).await?;
+            if owner.is_none_or(|owner| owner.id == id) {
+                let is_suspended = is_suspended || self.holders.index.is_disabled(&address, self.backend.now()).await?;
+                self.clients.set_suspended(&address, is_suspended).await?;
+            }
+        }
+        Ok(())
     }
 
-    /// Changes an account, records the change in its activity, notifies its owner and logs `result`.
-    async fn update_account(
+    /// Deletes the account and all data that belongs to it, except its audit events.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::apply`].
+    pub async fn delete_account(&self, account: AccountRef<'_>) -> Result<()> {
+        let (found, now) = (self.find_target(ManageAccounts, account).await?, self.backend.now());
+        self.step_down(&found).await?;
+        self.take_back_tokens(&found).await?;
+        let (id, key) = (found.id, keys::holder(found.id));
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let holder: Holder = update.load().await?.ok_or(AdminRefusal::NoAccount)?;
+            self.check_target(&holder)?;
+            let address = address_of(&holder)?.ok_or(AdminRefusal::NoAccount)?;
+            let notification = self.holders.notifier.prepare_for_operator(id, &holder, &AccountChange::Deleted)?;
+            let notifications = deletion_notifications(&holder, notification, now)?;
+            self.holders.index.renew_entries(id, &holder, now).await?;
+            let event = self.event(Action::AccountDeleted).about(id, &holder).address(&address);
+            if self.holders.delete_record(&update, event).await? {
+                metrics::best_effort("account cleanup", self.holders.purge_account(id, &holder, &address, now).await);
+                self.holders.notifier.send(notifications, now).await;
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns the id that `account` names. The account may have been deleted.
+    pub(super) async fn find_id(&self, account: AccountRef<'_>) -> Result<HolderId> {
+        let text = account.to_string();
+        let mut ids = Vec::new();
+        if let Ok(address) = text.parse::<EmailAddress>() {
+            // A lookup by the current address must work even if the directory cannot be written.
+            metrics::best_effort("indexing", self.holders.indexer.catch_up().await);
+            for id in self.holders.directory.ids_with_address(&address).await? {
+                ids.extend(self.holders.repository.load(id, self.backend.now()).await?.map(|_| id));
+            }
+            let current = self.holders.index.find_by_address(&address, self.backend.now()).await?;
+            ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
+        } else if let Ok(name) = text.trim().parse() {
+            ids.extend(self.holders.user_names.find(&name).await?);
+        } else {
+            ids.extend(text.trim().parse::<HolderId>());
+        }
+        match ids[..] {
+            [] => Err(AdminRefusal::NoAccount.into()),
+            [id] => Ok(id),
+            _ => Err(AdminRefusal::Ambiguous.into()),
+        }
+    }
+
+    pub(super) async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let id = self.find_id(account).await?;
+        let found = self.holders.repository.load(id, self.backend.now()).await?;
+        let (holder, _) = found.filter(|(holder, _)| holder.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
+        Ok(FoundAccount { id, holder })
+    }
+
+    /// Finds an account that the operator may change with this permission.
+    pub(super) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        self.require(permission)?;
+        let found = self.find_account(account).await?;
+        self.check_target(&found.holder)?;
+        Ok(found)
+    }
+
+    /// Like [`Self::find_target`], for changes with which the last administrator could lock themselves out.
+    async fn find_other_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let found = self.find_target(permission, account).await?;
+        if self.actor().id == Some(found.id) { Err(AdminRefusal::OwnAccount.into()) } else { Ok(found) }
+    }
+
+    /// Returns a change of which the owner is notified.
+    pub(super) fn notify(&self, change: AccountChange) -> Change {
+        let event = AuditEvent { detail: change.name().map(str::to_owned), ..self.event(change.kind().into()) };
+        Change { event, notification: Some(change) }
+    }
+
+    /// Changes an account and records the change, in one write.
+    pub(super) async fn update_account(
         &self,
         found: &FoundAccount,
-        result: &str,
-        mut change: impl FnMut(&mut Holder) -> Result<AccountChange>,
+        mut change: impl FnMut(&mut Holder) -> Result<Change>,
     ) -> Result<()> {
-        let now = self.backend.now();
-        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let changed = self.holders.update_account(found.id, |holder, tx| {
+        let (id, now) = (found.id, self.backend.now());
+        self.holders.index.renew_entries(id, &found.holder, now).await?;
+        let changed = self.holders.update_account_with(id, |holder, tx| {
+            // The account may have been given a role since it was found.
+            self.check_target(holder)?;
             let mut ended_sessions: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
             let keys = credentials(holder)?;
-            let change = change(holder)?;
+            let Change { event, notification } = change(holder)?;
             ended_sessions.retain(|handle| holder.session(*handle).is_none());
-            let event = self.holders.activity.external_event(found.id, change.kind(), EventSource::Operator, tx.now)?;
-            tx.effects.event = Some(event);
-            tx.notifications = self.holders.notifier.prepare_for_operator(found.id, holder, &change)?;
+            tx.audit.push(event.about(id, holder));
+            if let Some(change) = notification {
+                let entry = self.holders.activity.external_event(id, change.kind(), EventSource::Operator, tx.now)?;
+                tx.effects.event = Some(entry);
+                tx.notifications = self.holders.notifier.prepare_for_operator(id, holder, &change)?;
+            }
             Ok((ended_sessions, keys))
         });
         let (ended_sessions, keys) = changed.await?;
-        self.holders.index.release_keys(&keys, found.id, now).await;
+        self.holders.index.release_keys(&keys, id, now).await;
         self.holders.purge_sessions(&ended_sessions, now).await;
-        log(found.id, result, now);
         Ok(())
     }
 
-    async fn reset_all_attempts(&self, id: HolderId, address: &EmailAddress) -> Result<(), InternalError> {
+    async fn reset_all_attempts(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<(), InternalError> {
         for kind in self.holders.factors.kinds() {
-            self.backend.store.reset_attempts(&keys::attempts(id, &kind)).await?;
+            self.backend.store.reset_attempts(&keys::attempts(*id, &kind)).await?;
         }
-        Ok(self.backend.store.reset_attempts(&self.email_codes.failures_key(address)).await?)
+        let Some(address) = address_of(holder)? else { return Ok(()) };
+        Ok(self.backend.store.reset_attempts(&self.email_codes.failures_key(&address)).await?)
     }
 }
 
-/// Logs an admin action with the account ID, never the email address.
-fn log(id: HolderId, result: &str, now: Timestamp) {
-    tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = %EventSource::Operator);
-}
-
-fn account_mut(holder: &mut Holder) -> Result<&mut Account, Refusal> {
-    holder.account.as_mut().ok_or(Refusal::NotEnrolled)
+pub(super) fn account_mut(holder: &mut Holder) -> Result<&mut Account, AdminRefusal> {
+    holder.account.as_mut().ok_or(AdminRefusal::NoAccount)
 }

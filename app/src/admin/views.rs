@@ -1,66 +1,144 @@
-//! Account view models for CLI text and JSON output. Timestamps are RFC 3339.
+//! What the admin use cases return, for the console, the API and the command line. Times are RFC 3339.
 
 use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
 
-use postern_core::model::{DisplayAddress, GroupName, Secret, SendLimit};
+use crate::gate::ApplicationVerdict;
+use crate::hardware_tokens::InventoryRecord;
+use crate::holders::{FoundAccount, InvitationRecord};
+use crate::import::FileProblem;
+use postern_core::model::{DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, UserName};
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// The schema of [`DisplayAddress`].
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "only describes another type")]
+struct AddressMembers {
+    /// The email address as it was typed.
+    address: String,
+    /// The email address with its domain in Punycode.
+    ascii_address: String,
+}
+
+/// An account in a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountSummary {
+    /// The id, which never changes.
+    pub id: String,
+    /// The unique name, which never changes and is never reused.
+    pub user_name: String,
+    /// The name of the person.
+    pub display_name: Option<String>,
     #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
     pub address: DisplayAddress,
+    /// When the account was created.
     pub created_at: String,
+    /// When the account was last used.
     pub last_used_at: String,
+    /// When the account was disabled, or null if it is enabled.
+    pub disabled_at: Option<String>,
+    /// `administrator`, `help-desk`, `auditor` or null.
+    #[schema(value_type = Option<String>)]
+    pub role: Option<Role>,
     /// Enrolled factor kinds other than email, oldest first.
     pub factors: Vec<String>,
     /// The number of live sessions.
     pub sessions: usize,
+    /// The number of app passwords.
     pub app_passwords: usize,
+    /// The groups, sorted.
+    #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// The details of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountView {
+    /// The id, which never changes.
+    pub id: String,
+    /// The unique name, which never changes and is never reused.
+    pub user_name: String,
+    /// The name of the person.
+    pub display_name: Option<String>,
     #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
     pub address: DisplayAddress,
+    /// The addresses that the account had before, oldest first.
+    pub former_addresses: Vec<String>,
+    /// When the account was created.
     pub created_at: String,
+    /// When the account was last used.
     pub last_used_at: String,
+    /// When the account was disabled, or null if it is enabled.
+    pub disabled_at: Option<String>,
+    /// `administrator`, `help-desk`, `auditor` or null.
+    #[schema(value_type = Option<String>)]
+    pub role: Option<Role>,
+    /// The groups, sorted.
+    #[schema(value_type = Vec<String>)]
+    pub groups: Vec<GroupName>,
+    /// The second factors, including suspended ones.
     pub factors: Vec<FactorView>,
+    /// The serial numbers of assigned hardware tokens that the owner has not confirmed.
+    pub unconfirmed_tokens: Vec<String>,
     /// Active sessions, most recently used first.
     pub sessions: Vec<SessionView>,
     /// The number of app passwords.
     pub app_passwords: usize,
-    /// The most recent events, newest first.
+    /// The most recent events that the owner sees, newest first.
     pub activity: Vec<EventView>,
+    /// How many older events `activity` leaves out. The audit log has all of them.
+    pub older_events: usize,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// A second factor of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FactorView {
+    /// The id of the factor.
     pub id: String,
+    /// The kind, such as `totp`.
     pub kind: String,
+    /// The name that the owner chose.
     pub name: String,
+    /// When the factor was added.
     pub added_at: String,
+    /// When the factor was last verified.
     pub last_used_at: Option<String>,
-    /// Number of unused recovery codes. `None` for other factors.
+    /// Number of unused recovery codes. Null for other factors.
     pub left: Option<usize>,
-    /// Security key fingerprint. `None` for other factors.
+    /// Security key fingerprint. Null for other factors.
     pub fingerprint: Option<String>,
+    /// Whether the key gives only level 2 until it is approved.
     pub needs_approval: bool,
+    /// Whether the account's role works with this key.
+    pub confirmed_for_role: bool,
+    /// Whether a "This wasn't me" report has suspended the factor.
     pub suspended: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// A session of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SessionView {
+    /// The browser and operating system.
     pub browser: String,
+    /// The network from which the session was last used.
     pub network: String,
+    /// When the sign-in took place.
     pub begun_at: String,
+    /// When the session was last used.
     pub last_seen_at: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// An entry of an account's activity.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct EventView {
+    /// When it happened.
     pub at: String,
+    /// What happened.
     pub what: String,
+    /// The kind of factor.
     pub factor: String,
+    /// Where the request came from.
     pub network: String,
 }
 
@@ -68,6 +146,8 @@ pub struct EventView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "reason", rename_all = "kebab-case")]
 pub enum Reason {
+    /// An operator has disabled the account.
+    Disabled,
     /// There is no account. Signing in creates one.
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.
@@ -96,25 +176,122 @@ pub enum Reason {
     NoRecoveryCodeLeft,
 }
 
-/// The reasons why a user cannot sign in.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// Why somebody cannot sign in or open an application.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Diagnosis {
     #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
     pub address: DisplayAddress,
-    /// Empty if nothing prevents signing in.
+    /// What prevents signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
+    #[schema(value_type = Vec<Object>)]
     pub reasons: Vec<Reason>,
+    /// The applications behind the gate. Each has a `name`, a `url` and an `access` with a `verdict`.
+    #[schema(value_type = Vec<Object>)]
+    pub applications: Vec<ApplicationVerdict>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// An invitation to create an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Invitation {
     #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
     pub address: DisplayAddress,
+    /// The name of the person.
+    pub display_name: Option<String>,
+    /// The user name that is reserved for the account.
+    pub user_name: Option<String>,
+    /// The groups that the account starts with.
+    #[schema(value_type = Vec<String>)]
+    pub groups: Vec<GroupName>,
+    /// When the invitation expires.
     pub until: String,
+    /// Whether it has expired.
+    pub expired: bool,
+}
+
+impl Invitation {
+    pub(super) fn new(InvitationRecord { invitee, expires_at, .. }: InvitationRecord, now: Timestamp) -> Self {
+        Self {
+            address: (&invitee.address).into(),
+            display_name: invitee.display_name,
+            user_name: invitee.user_name.map(UserName::into),
+            groups: invitee.groups,
+            until: expires_at.rfc3339(),
+            expired: expires_at <= now,
+        }
+    }
+}
+
+/// What an import of invitations did.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct InvitationReport {
+    /// The number of emails that were sent.
+    pub invited: usize,
+    /// The number of people who had this invitation already.
+    pub already_invited: usize,
+    /// The number of people who have an account, which is left as it is.
+    pub have_account: usize,
+}
+
+impl InvitationReport {
+    /// Returns a summary in the current language.
+    pub fn describe(&self) -> String {
+        let Self { invited, already_invited, have_account } = self;
+        t!("admin-invitation-report", invited = invited, already_invited = already_invited, have_account = have_account)
+    }
 }
 
 /// A recovery link, which the operator must deliver out of band.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct IssuedRecoveryLink {
+    /// The link. It works once, together with an email code.
+    #[schema(value_type = String)]
     pub url: Secret<String>,
+    /// When the link expires.
     pub expires_at: String,
+}
+
+/// A hardware token in the inventory. Its seed is never shown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct HardwareTokenView {
+    /// The serial number.
+    pub serial: String,
+    /// `totp` or `hotp`.
+    pub kind: String,
+    /// The user name of the account that it is assigned to.
+    pub holder: Option<String>,
+    /// Whether the holder has confirmed it, so that it is a factor of their account.
+    pub confirmed: bool,
+}
+
+impl HardwareTokenView {
+    pub(super) fn new(record: InventoryRecord, found: Option<FoundAccount>) -> Self {
+        let holder = found.map(|found| found.holder).unwrap_or_default();
+        let mut assigned = holder.account.iter().flat_map(|account| &account.hardware_tokens);
+        let confirmed =
+            assigned.any(|token| token.serial == record.serial && holder.any_factor(token.factor).is_some());
+        let holder = holder.account.map(|account| account.user_name.into());
+        Self { kind: record.state.kind().to_string(), serial: record.serial, holder, confirmed }
+    }
+}
+
+/// What an import of hardware tokens did.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TokenImportReport {
+    /// The number of new tokens.
+    pub imported: usize,
+    /// The number of tokens that were in the inventory already, and were left as they are.
+    pub already_known: usize,
+    /// Keys that are no TOTP or HOTP tokens, or have expired.
+    pub skipped: Vec<FileProblem>,
+}
+
+impl TokenImportReport {
+    /// Returns a summary in the current language, followed by a line for each of the first `max_listed` skipped keys.
+    pub fn describe(&self, max_listed: usize) -> String {
+        let Self { imported, already_known, skipped } = self;
+        let summary =
+            t!("admin-token-report", imported = imported, already_known = already_known, skipped = skipped.len());
+        skipped.iter().take(max_listed).fold(summary, |text, problem| format!("{text}\n{problem}"))
+    }
 }

@@ -97,6 +97,10 @@ impl Description {
         if let Some(components) = &mut document.components {
             limit_shares(&mut components.schemas, max_shares);
         }
+        // Features that are off have no routes.
+        let used: Vec<String> =
+            document.paths.paths.values_mut().flat_map(operations).filter_map(|it| it.tags.clone()).flatten().collect();
+        document.tags.iter_mut().for_each(|tags| tags.retain(|tag| used.contains(&tag.name)));
         let schemas = document.components.as_ref().map(|components| components.schemas.clone()).unwrap_or_default();
         for operation in document.paths.paths.values_mut().flat_map(operations) {
             if let Some(RefOr::T(body)) = &mut operation.request_body {

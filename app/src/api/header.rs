@@ -26,6 +26,12 @@ pub fn basic_credentials(headers: &HeaderMap) -> Option<(Secret<String>, Secret<
     Some((user.to_owned().into(), password.to_owned().into()))
 }
 
+/// Returns the token of an `Authorization: Bearer` header (RFC 6750 §2.1).
+pub fn bearer_token(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = text(headers, "authorization").split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -31,7 +31,7 @@ pub mod prelude {
     pub use super::refusals::*;
     pub use super::{ApiRouter, Json, Problem, ToProblem, problem_kind, tag};
     pub use crate::routes;
-    pub use crate::session::ActiveSession;
+    pub use crate::session::{ActiveSession, Creator};
 
     pub type ApiResult<T> = Result<T, Problem>;
 }

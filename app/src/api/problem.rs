@@ -328,7 +328,10 @@ impl ToProblem for Refusal {
                 factors: with.iter().map(ToString::to_string).collect(),
                 ..new(kind::STEP_UP, "This change needs one of these factors, verified within the last 10 minutes.")
             },
+            Self::AccountDisabled => kind::ACCOUNT_DISABLED.into(),
+            Self::AccountRequired => kind::ACCOUNT_REQUIRED.into(),
             Self::SignUpClosed
+            | Self::OperatorOnly
             | Self::NoSignIn
             | Self::LinkExpired
             | Self::LinkUsed

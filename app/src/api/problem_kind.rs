@@ -64,6 +64,8 @@ kinds! {
     APP_PASSWORD: UNAUTHORIZED "app-password" "App password refused"
         "The app password is wrong, has expired or was removed, or is not for the host of the request.";
     WRONG_ADMIN_CREDENTIALS: UNAUTHORIZED "not-admitted" "Wrong credentials" "The operator's name or password is missing or wrong.";
+    INVALID_TOKEN: UNAUTHORIZED "invalid-token" "Invalid admin token"
+        "The bearer token is missing, wrong, expired or revoked, or its creator no longer has a role.";
     WRONG: UNAUTHORIZED "wrong" "Verification failed" "The value is wrong or was already used.";
     NOT_A_CODE_401: UNAUTHORIZED "not-a-code" "Invalid code format"
         "As with status 400, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`).";
@@ -93,6 +95,12 @@ kinds! {
     SUSPENDED: FORBIDDEN "suspended" "Factor suspended"
         "A \"This wasn't me\" report suspended this factor, or the one that it would replace.";
 
+    ACCOUNT_DISABLED: FORBIDDEN "account-disabled" "Account disabled" "An administrator has disabled the account.";
+    ACCOUNT_REQUIRED: FORBIDDEN "account-required" "Account required"
+        "This portal offers this only to people who are signed in. Send the session cookie of an account.";
+    FORBIDDEN: FORBIDDEN "forbidden" "Permission denied"
+        "The token's scopes or its creator's role do not allow this, or not for this account.";
+
     BLOCKED: FORBIDDEN "blocked" "Factor locked"
         "The factor is locked after 50 failed attempts in a row. Verify another factor, use a recovery code, or ask an operator to unlock it.";
 
@@ -102,11 +110,14 @@ kinds! {
     NOT_ENROLLED: NOT_FOUND "not-enrolled" "Factor not found" "The factor does not exist or belongs to someone else.";
     NO_API_KEY: NOT_FOUND "no-api-key" "API key not found"
         "This API key was not sent to this email address, or it was not activated within 24 hours.";
+    NO_ADMIN_OBJECT: NOT_FOUND "no-such-object" "Not found" "There is no such account, invitation or hardware token.";
     NO_VAULT: NOT_FOUND "no-vault" "Vault not found" "There is no vault for this user hash, or it is empty.";
     NO_QUORUM_SESSION: NOT_FOUND "no-quorum-session" "Quorum session not found" "There is no quorum session with this id.";
     NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id, or nobody used it for 400 days.";
     METHOD: METHOD_NOT_ALLOWED "method" "Method not allowed" "This path does not support the method. `Allow` lists those that it supports.";
 
+    ADMIN_CONFLICT: CONFLICT "conflict" "Conflict"
+        "The change conflicts with the current state: an address is taken, several accounts match, or it would remove the last administrator.";
     ALREADY_ENROLLED: CONFLICT "already-enrolled" "Factor already exists" "A confirmed factor of this kind already exists. Remove it first.";
     TOO_MANY_KEYS: CONFLICT "too-many-keys" "Too many security keys" "There are already 20 security keys.";
     ADDRESS_OF_ACCOUNT: CONFLICT "address-of-account" "Account email address"

@@ -45,6 +45,12 @@ refusals! {
     SessionRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_SESSION;
     /// Routes for operators. They respond even if the store is unavailable.
     AdminRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, WRONG_ADMIN_CREDENTIALS, THROTTLED, BUSY, OVERLOADED;
+    /// A route of the admin API that takes a bearer token.
+    TokenRoute: MALFORMED, BAD_SETTING, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, INVALID_TOKEN, FORBIDDEN, TOO_MANY_REFUSALS;
+    /// The route names an account, an invitation or a hardware token.
+    AdminObject: NO_ADMIN_OBJECT, ADMIN_CONFLICT;
+    /// The route reads a file on the work queue.
+    FileImport: OVERLOADED;
     /// Routes for reverse proxies, which accept any `Host`.
     GateRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, STORE_UNAVAILABLE, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
     /// Routes that rate limit wrong app passwords.
@@ -56,8 +62,8 @@ refusals! {
     CodeInput: NOT_A_CODE;
     /// Routes with a range-checked field or header.
     BoundedInput: BAD_SETTING;
-    FactorCreation: STEP_UP, SUSPENDED;
-    PasskeySignIn: SUSPENDED;
+    FactorCreation: ACCOUNT_REQUIRED, STEP_UP, SUSPENDED;
+    PasskeySignIn: SUSPENDED, ACCOUNT_DISABLED;
     FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED;
     FactorRename: FIXED_NAME;
     EnrolledFactor: NOT_ENROLLED;
@@ -68,7 +74,7 @@ refusals! {
     SessionStart: TOO_MANY_SESSIONS;
     /// Routes restricted to anonymous sessions.
     VisitorOnly: SIGNED_IN;
-    EmailRequest: NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
+    EmailRequest: ACCOUNT_REQUIRED, NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
     EmailCodeAttempt: NO_CODE, CODE_VOID, ADDRESS_OF_ACCOUNT;
     ChallengeRequest: TOO_MANY_CHALLENGES;
     KeyRegistration: INVALID_REGISTRATION, ALREADY_ENROLLED, TOO_MANY_KEYS;
@@ -76,8 +82,8 @@ refusals! {
     KeyCapacity: TOO_MANY_KEYS;
     /// Routes that authenticate a client by its headers.
     ClientRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
-    ApiKeyRequest: GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
-    ApiKeyActivation: GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
+    ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
+    ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
     ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
     /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
     CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
@@ -87,9 +93,9 @@ refusals! {
     VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
     /// Routes with a raised body size limit.
     LargeBody: BUSY;
-    VaultWrite: TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
+    VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
     VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
-    QuorumDeal: NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
+    QuorumDeal: ACCOUNT_REQUIRED, NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
     QuorumRequest: NOT_A_SHARE, BAD_SETTING, SHARE_PARAMETER_MISMATCH, SHARES_REPLACED, TOO_MANY_REQUESTS;
     NewQuorumDrill: BAD_SETTING, TOO_MANY_REQUESTS;
     QuorumDrillRoute: NO_DRILL;
@@ -176,7 +182,13 @@ mod tests {
         let types = |status: &str| json[status]["content"]["application/problem+json"]["schema"]["allOf"][1].clone();
         assert_eq!(
             types("403")["properties"]["type"]["enum"],
-            json!(["urn:postern:origin", "urn:postern:step-up", "urn:postern:suspended", "urn:postern:blocked"])
+            json!([
+                "urn:postern:origin",
+                "urn:postern:account-required",
+                "urn:postern:step-up",
+                "urn:postern:suspended",
+                "urn:postern:blocked"
+            ])
         );
         for (status, retryable) in [("401", false), ("403", false), ("404", false), ("429", true), ("503", true)] {
             assert_eq!(json[status]["headers"]["Retry-After"].is_object(), retryable, "{status}");

@@ -12,6 +12,7 @@ pub const U2F: &str = "U2F for services";
 pub const VAULT: &str = "Vault";
 pub const QUORUM: &str = "Quorum";
 pub const GATE: &str = "Gate";
+pub const ADMINISTRATION: &str = "Administration";
 pub const HEALTH: &str = "Health";
 pub const REFERENCE: &str = "This reference";
 
@@ -69,6 +70,11 @@ pub const ALL: &[(&str, &str)] = &[
         GATE,
         "Reverse proxies ask these routes whether a request to another application is let through. They answer only proxies \
          in `trusted_proxies`, under any host name, and take nothing from their own query.",
+    ),
+    (
+        ADMINISTRATION,
+        "Accounts, invitations, hardware tokens and the audit log. These routes take a bearer token, which a person with a \
+         role creates at `/admin/api-tokens`. A token has those of its scopes that its creator's role has now.",
     ),
     (HEALTH, "For monitoring. These routes respond under any host name and need no session."),
     (REFERENCE, "The document that this reference is made from."),

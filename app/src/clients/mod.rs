@@ -26,6 +26,6 @@ use crate::factors::email::EmailCodes;
 use crate::ui::Routes;
 
 pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
-    let pages = pages::routes().provide(clients.clone()).provide(email_codes);
+    let pages = pages::routes(clients.backend.settings.features.clients).provide(clients.clone()).provide(email_codes);
     pages.api(api::routes().with_state(clients))
 }

@@ -293,7 +293,7 @@ fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
     let Some(subject) = holder.subject.as_ref().filter(|subject| subject.transfer.is_none()) else { return Ok(None) };
     let uuid = subject.id;
     if let Some(factor) = holder.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
-        let totp::State { key, period, account, last_step } = totp::State::read(&factor.state)?;
+        let totp::State { key, period, account, last_step, .. } = totp::State::read(&factor.state)?;
         return Ok(Some(PortableUser::Totp(PortableTotp {
             uuid,
             secret: Secret::new(BASE32_NOPAD.encode(key.secret.expose())),

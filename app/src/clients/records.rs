@@ -27,6 +27,7 @@ use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
 use super::error::{ClientRefusal, Result};
+use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
 
 pub(super) const CLIENT: &str = "client";
@@ -117,6 +118,36 @@ impl ClientSlot {
             }
         }
         Ok(None)
+    }
+
+    /// Like [`update`](Self::update), with the audit event that `change` returns. Without one, nothing is written.
+    pub async fn update_audited(
+        &self,
+        audit: &AuditLog,
+        change: impl Fn(&mut Client) -> Option<AuditEvent>,
+    ) -> Result<Client> {
+        let mut update = self.backend.records.update(&self.key, self.backend.now());
+        loop {
+            let mut client: Client = update.load().await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            let event = change(&mut client);
+            if event.is_none() || audit.write(&update, &client, expires_at(&client), event).await? {
+                return Ok(client);
+            }
+        }
+    }
+
+    /// Like [`write`](Self::write), with an audit event.
+    pub async fn write_audited(
+        &self,
+        client: &Client,
+        revision: Revision,
+        audit: &AuditLog,
+        event: AuditEvent,
+    ) -> Result<bool, InternalError> {
+        let (records, now, mut effects) = (&self.backend.records, self.backend.now(), SideEffects::default());
+        let staged = audit.stage(self.key.slot(), [event], &mut effects)?;
+        let written = records.write(&self.key, Expect::Revision(revision), client, expires_at(client), effects, now);
+        Ok(written.await?.map(|_| audit.commit(staged)).is_some())
     }
 
     pub async fn usage(&self) -> Result<Usage, InternalError> {

@@ -23,6 +23,7 @@ use subtle::ConstantTimeEq as _;
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credential_index, delete_all, verifier};
 use super::rotation::{self, Rotation};
+use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
 use crate::holders::{Holders, VisitState};
@@ -105,6 +106,12 @@ impl Clients {
         ClientSlot::new(&self.backend, api_key)
     }
 
+    /// Returns an audit event about an API key. It names the key by its first characters.
+    fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
+        let event = self.holders.audit.event(action, actor.clone(), network);
+        event.address(&client.address).detail(client.key.as_str().get(..8).unwrap_or_default())
+    }
+
     /// Emails a new API key. `session` is the browser session that requested it, if any.
     ///
     /// # Errors
@@ -135,9 +142,9 @@ impl Clients {
     /// # Errors
     ///
     /// `TooManyApiKeys` for this owner.
-    pub async fn create_for_operator(&self, owner: &EmailAddress) -> Result<(ApiKey, ApiSecret)> {
+    pub async fn create_for_operator(&self, owner: &EmailAddress, operator: &Actor) -> Result<(ApiKey, ApiSecret)> {
         let Client { key, .. } = self.insert_key(Network::LOCAL, owner).await?;
-        let secret = self.create_secret(Network::LOCAL, owner, key.as_str(), false).await?;
+        let secret = self.create_secret(Network::LOCAL, operator, owner, key.as_str(), false).await?;
         Ok((key, secret))
     }
 
@@ -156,7 +163,7 @@ impl Clients {
     ///
     /// `UnknownApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
     pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
-        self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
+        self.create_secret(network, &Actor::ANONYMOUS, &address.parse().map_err(Refusal::from)?, key, false).await
     }
 
     /// Activates an API key if necessary, and issues an unconfirmed secret for display in the UI.
@@ -165,13 +172,14 @@ impl Clients {
     ///
     /// As [`activate`](Self::activate), with `AlreadyActivated` once a secret was saved or used, or five were shown.
     pub async fn show_secret(&self, network: Network, owner: &EmailAddress, key: &str) -> Result<ShownSecret> {
-        let secret = self.create_secret(network, owner, key, true).await?;
+        let secret = self.create_secret(network, &Actor::ANONYMOUS, owner, key, true).await?;
         Ok(ShownSecret { fingerprint: BASE64URL_NOPAD.encode(&verifier(&secret)), secret })
     }
 
     async fn create_secret(
         &self,
         network: Network,
+        actor: &Actor,
         owner: &EmailAddress,
         key: &str,
         is_from_ui: bool,
@@ -183,7 +191,11 @@ impl Clients {
         if client.activated.is_some() && !(is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
             return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
         }
+        // The key is listed first: if the owner is disabled after this check, the key is suspended with the others.
         self.add_to_owner(&client).await?;
+        if self.holders.index.is_disabled(owner, self.backend.now()).await? {
+            return Err(Refusal::AccountDisabled.into());
+        }
         let mut bytes = [0; 32];
         self.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
@@ -191,7 +203,8 @@ impl Clients {
         let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
         activation.unsaved.extend(is_from_ui.then_some(verifier));
-        if !slot.write(&client, Expect::Revision(revision)).await? {
+        let event = self.event(Action::ApiKeyActivated, actor, Some(network), &client);
+        if !slot.write_audited(&client, revision, &self.holders.audit, event).await? {
             return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
         }
         tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
@@ -255,6 +268,7 @@ impl Clients {
             found = slot.load().await?;
         }
         let keys = DerivedKeys::new(&secret);
+        let found = found.filter(|(client, _)| !client.is_suspended);
         Ok(found.map(|(client, revision)| (Caller::new(&self.holders.factors, slot, client, keys, network), revision)))
     }
 
@@ -287,6 +301,8 @@ impl Clients {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
         let rotation = rotation::rotate(&from, &to).await?;
+        let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
+        self.holders.audit.record(event).await?;
         let (client, to) = (from.client.id, to.client.id);
         let moved = rotation.totp_complete + rotation.keys_complete;
         let left = rotation.totp_incomplete + rotation.keys_incomplete;
@@ -364,7 +380,11 @@ impl Clients {
         let state = self.holders.load_visit_state(visit).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(visit, &state)?;
-        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &visit.network.to_string()).await
+        let actor = match state.account() {
+            Some(_) => Actor::account(ActorKind::Session, visit.session.holder, state.holder()),
+            None => Actor::ANONYMOUS,
+        };
+        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(visit.network)).await
     }
 
     /// Disables a client, using its API secret as authorization.
@@ -374,7 +394,7 @@ impl Clients {
     /// `InvalidCredentials`, or `TooManyRefusals` after repeated failures.
     pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
-            Some((caller, _)) => self.disable(caller.client.key.as_str(), &network.to_string()).await,
+            Some((caller, _)) => self.disable(caller.client.key.as_str(), &Actor::ANONYMOUS, Some(network)).await,
             None => self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await,
         }
     }
@@ -384,17 +404,32 @@ impl Clients {
     /// # Errors
     ///
     /// `UnknownApiKey` if there is none with this key.
-    pub async fn disable_for_operator(&self, key: &str) -> Result<()> {
-        self.disable(key, "operator").await
+    pub async fn disable_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
+        self.disable(key, operator, None).await
     }
 
-    async fn disable(&self, key: &str, by: &str) -> Result<()> {
+    async fn disable(&self, key: &str, actor: &Actor, network: Option<Network>) -> Result<()> {
         let disable = |client: &mut Client| {
-            client.disabled_at.get_or_insert(self.backend.now());
-            Ok(client.id)
+            let was_enabled = client.disabled_at.replace(self.backend.now()).is_none();
+            was_enabled.then(|| self.event(Action::ApiKeyDisabled, actor, network, client))
         };
-        let client = self.slot(key).update(disable).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+        let client = self.slot(key).update_audited(&self.holders.audit, disable).await?.id;
+        let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
         tracing::info!(target: "postern::auth", %client, result = "disabled", by, "client");
+        Ok(())
+    }
+
+    /// Suspends the API keys of an address while its account is disabled, or lifts the suspension.
+    pub(crate) async fn set_suspended(&self, owner: &EmailAddress, is_suspended: bool) -> Result<(), InternalError> {
+        for client in self.load_owned(owner).await? {
+            let change = |client: &mut Client| {
+                client.is_suspended = is_suspended;
+                Ok(())
+            };
+            if let Err(UseCaseError::InternalError(error)) = self.slot(client.key.as_str()).update(change).await {
+                return Err(error);
+            }
+        }
         Ok(())
     }
 
@@ -403,10 +438,10 @@ impl Clients {
     /// # Errors
     ///
     /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
-    pub async fn delete_for_operator(&self, key: &str) -> Result<()> {
+    pub async fn delete_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
         let slot = self.slot(key);
         self.load_deletable(&slot).await?;
-        self.disable_for_operator(key).await?;
+        self.disable_for_operator(key, operator).await?;
         // Check again: a rotation to this client may have started just before it was disabled.
         let client = self.load_deletable(&slot).await?;
         for kind in UserKind::ALL {
@@ -415,6 +450,7 @@ impl Clients {
         delete_all(&self.backend, &credential_index(&client)).await?;
         self.remove_from_owner(&client).await?;
         slot.reset_usage().await?;
+        self.holders.audit.record(self.event(Action::ApiKeyDeleted, operator, None, &client)).await?;
         self.backend.store.delete(&slot.key, Expect::Anything, self.backend.now()).await?;
         tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
         Ok(())
@@ -451,7 +487,7 @@ impl Clients {
             summaries.push(ClientSummary {
                 key: client.key.to_string(),
                 address: (&client.address).into(),
-                state: client.state().name().to_owned(),
+                state: if client.is_suspended { "suspended" } else { client.state().name() }.to_owned(),
                 asked_at: client.requested_at.rfc3339(),
                 activated_at: client.activated.map(|activated| activated.at.rfc3339()),
                 last_used_at: client.last_used_at.map(Timestamp::rfc3339),

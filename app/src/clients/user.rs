@@ -76,7 +76,7 @@ impl VerificationContext for User<'_> {
     }
 
     fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
-        Ok(Committed { output: verified.clone(), event: None })
+        Ok(Committed { output: verified.clone(), effects: SideEffects::default() })
     }
 }
 

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::template::{Content, Envelope, Sender};
 use crate::i18n::{self, Message, support_contact, time};
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, SessionHandle, Timestamp,
+    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Role, SessionHandle, Timestamp,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 
@@ -43,6 +43,10 @@ pub enum AccountChange {
     Unblocked,
     AppPasswordCreated(String),
     AppPasswordRemoved(String),
+    /// Holds the new role, or `None` if it was revoked.
+    RoleChanged(Option<Role>),
+    /// Holds the serial number.
+    TokenAssigned(String),
 }
 
 impl AccountChange {
@@ -74,6 +78,26 @@ impl AccountChange {
             Self::Unblocked => EventKind::Unblocked,
             Self::AppPasswordCreated(_) => EventKind::AppPasswordCreated,
             Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
+            Self::RoleChanged(_) => EventKind::RoleChanged,
+            Self::TokenAssigned(_) => EventKind::TokenAssigned,
+        }
+    }
+
+    /// Returns the name of the factor, app password, role or token that was changed.
+    pub fn name(&self) -> Option<&str> {
+        match self {
+            Self::FactorAdded(name)
+            | Self::FactorRenamed(name)
+            | Self::FactorRemoved(name)
+            | Self::KeyCloned(name)
+            | Self::KeySynced(name)
+            | Self::KeyApproved(name)
+            | Self::AddressReleased(name)
+            | Self::AppPasswordCreated(name)
+            | Self::AppPasswordRemoved(name)
+            | Self::TokenAssigned(name) => Some(name),
+            Self::RoleChanged(role) => role.map(Role::name),
+            _ => None,
         }
     }
 
@@ -109,6 +133,9 @@ impl AccountChange {
             Self::Unblocked => t!("notification-unblocked", "text"),
             Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = name),
             Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
+            Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
+            Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
+            Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
         }
     }
 }
@@ -141,6 +168,8 @@ fn title(kind: EventKind) -> String {
         EventKind::Unblocked => t!("notification-unblocked"),
         EventKind::AppPasswordCreated => t!("notification-app-password-created"),
         EventKind::AppPasswordRemoved => t!("notification-app-password-removed"),
+        EventKind::RoleChanged => t!("notification-role-changed"),
+        EventKind::TokenAssigned => t!("notification-token-assigned"),
         EventKind::Passed | EventKind::SignedOut | EventKind::CountNotRisen => t!("notification-used"),
     }
 }

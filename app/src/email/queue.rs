@@ -33,6 +33,9 @@ const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
 const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
 const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
+/// How many more codes a network may request for invited addresses, once it has reached its ordinary limit.
+const INVITEES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
+
 /// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
 
@@ -155,12 +158,23 @@ impl EmailQueue {
     }
 
     pub(crate) fn sender(&self) -> Sender<'_> {
-        Sender { portal: &self.backend.settings.name, origin: &self.backend.settings.origin }
+        let settings = &self.backend.settings;
+        Sender { portal: &settings.name, origin: &settings.origin, branding: &settings.branding }
     }
 
     /// Counts an email against all applicable rate limits. Fails with [`Refusal::TooManySends`] if any is exceeded.
     pub(crate) async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
+    }
+
+    /// Counts a request from a network that is over its limit, and whose email is sent only if the address is invited.
+    /// All addresses are counted alike, so that the limits do not reveal which ones are.
+    pub(crate) async fn count_invitee_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
+        let windows = self.backend.network_windows(network, "invitee-sends", INVITEES_PER_NETWORK);
+        let mut limits: Vec<Limit> = windows.map(|(key, window)| (SendLimit::Network, key, window)).collect();
+        let is_per_address = |(limit, ..): &Limit| matches!(limit, SendLimit::AddressAndNetwork | SendLimit::Address);
+        limits.extend(self.send_limits(to, Some(network)).into_iter().filter(is_per_address));
+        self.count_against_limits(limits, now).await
     }
 
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an

@@ -4,16 +4,18 @@ use std::time::Duration;
 
 use askama::Template;
 
+use crate::branding::{Accent, Branding};
 use crate::i18n::{self, Message, time};
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{ApiKey, Email, EmailAddress, Language, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
-/// The portal's name and origin, shown in every email.
+/// The portal's name, origin and branding, shown in every email.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
     pub portal: &'a str,
     pub origin: &'a str,
+    pub branding: &'a Branding,
 }
 
 /// Delivery metadata for an email.
@@ -56,6 +58,9 @@ struct Html<'a> {
     email: &'a Content,
     sender: &'a str,
     portal: &'a str,
+    /// The URL of the operator's logo.
+    logo: Option<String>,
+    accent: Accent,
     subject: &'a str,
     language: Language,
 }
@@ -66,12 +71,14 @@ impl Content {
         if self.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
     }
 
-    pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Email {
+    pub fn render(&self, Sender { portal, origin, branding }: Sender<'_>, envelope: Envelope) -> Email {
         let Envelope { to, created_at, ttl, requested_by } = envelope;
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
         let text = Secret::new(PlainText { email: self, sender }.to_string());
-        let html = Html { email: self, sender, portal, subject: &subject, language: i18n::current() };
+        let logo = branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path));
+        let accent = branding.accent.unwrap_or(Accent::DEFAULT);
+        let html = Html { email: self, sender, portal, logo, accent, subject: &subject, language: i18n::current() };
         let html = Secret::new(html.to_string());
         Email { to, subject: Secret::new(subject), text, html, created_at, expires_at: created_at + ttl, requested_by }
     }

@@ -19,7 +19,8 @@ struct Sample {
 }
 
 fn sender() -> Sender<'static> {
-    Sender { portal: "<b>Wall</b>", origin: ORIGIN }
+    static BRANDING: crate::branding::Branding = crate::branding::Branding { logo: None, accent: None };
+    Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING }
 }
 
 fn ada() -> EmailAddress {

@@ -259,6 +259,9 @@ impl ForwardAuth {
                 "The account is not on the access list for this request.".to_owned()
             }
             GateRefusal::Session(Shortfall::Account) => format!("This request needs one of these groups: {groups}."),
+            GateRefusal::Session(Shortfall::Mailbox) => {
+                "The account's email address must be verified again. Reload the page to verify it.".to_owned()
+            }
             GateRefusal::Session(Shortfall::Level(level)) => {
                 format!("This request needs level {level}. Reload the page to verify another factor.")
             }
@@ -328,7 +331,7 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
         ("remote-groups", &groups),
         ("remote-level", &level),
     ] {
-        let value = HeaderValue::from_str(value).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+        let value = HeaderValue::from_bytes(value.as_bytes()).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
         response.headers_mut().insert(HeaderName::from_static(name), value);
     }
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
@@ -400,6 +403,9 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
         }
         GateRefusal::Session(Shortfall::Fresh(_)) => {
             "This request needs a factor that was verified recently. No app password can replace that.".to_owned()
+        }
+        GateRefusal::Session(Shortfall::Mailbox) => {
+            "The account's email address must be verified again. Open the application in a browser.".to_owned()
         }
         GateRefusal::SecondFactorNeeded => "The account needs a second factor first.".to_owned(),
         GateRefusal::SignIn(_) | GateRefusal::Unmatched(_) | GateRefusal::Session(Shortfall::Account) => {

@@ -5,13 +5,14 @@ use std::time::Duration;
 
 use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
+use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
+use crate::holders::{ApplicationAccess, AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind, Timestamp,
+    AppPassword, AppPasswordValue, Holder, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind,
     Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects};
@@ -55,8 +56,12 @@ impl Gate {
     /// access rules and that rule has no `max_age`.
     pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
+        let (Some(account), Ok(Some(address))) = (state.account(), state.address()) else { return offered };
         for rule in self.settings().rules.iter() {
-            let Access::Restricted(requirement) = &rule.access else { continue };
+            let Some(requirement) = rule.requirement().and_then(|first| first.for_account(&address, &account.groups))
+            else {
+                continue;
+            };
             if requirement.max_age.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
                 continue;
             }
@@ -137,11 +142,20 @@ impl Gate {
         };
         let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
         if let Some(value) = &value
-            && let Some(state) = self.authenticate_app_password(value, network, request.target.host()).await?
+            && let Some(mut state) = self.authenticate_app_password(value, network, request.target.host()).await?
         {
             let checked =
                 check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
             let address = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
+            let application = request.target.host();
+            let access = ApplicationAccess { application, by: ActorKind::AppPassword, level: state.level, network };
+            // An app password has no session, so its first access of each day is audited.
+            let name = format!("{} {application}", epoch_day(state.now));
+            let remember = |holder: &mut Holder| {
+                let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
+                passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
+            };
+            self.holders.record_access(&mut state, access, remember).await?;
             return Ok(self.identity(&state, state.level, &address));
         }
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
@@ -174,7 +188,8 @@ impl Gate {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
             // After a conflict or on a full disk, a later request updates the time.
             let written = async {
-                let (key, expires_at) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
+                let (key, expires_at) =
+                    (keys::holder(value.holder), self.holders.repository.account_expiry(&holder, now));
                 // This write extends the account's TTL, so its index entries must be renewed too.
                 if expires_at.is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
                     self.holders.index.renew_entries(value.holder, &holder, now).await?;
@@ -197,11 +212,6 @@ impl Gate {
             (self.holders.lacks_second_factor(&holder), self.backend.settings.session_timeouts);
         Ok(Some(VisitState { session, now, level, must_enrol, timeouts, holder }))
     }
-}
-
-/// Returns the number of days since the Unix epoch.
-const fn epoch_day(at: Timestamp) -> i64 {
-    at.as_millis().div_euclid(24 * 60 * 60 * 1000)
 }
 
 /// Returns the assurance level that an app password grants for `host`. The most specific host pattern wins.

@@ -5,6 +5,7 @@ pub mod api;
 mod app_password_page;
 mod app_passwords;
 mod error;
+mod explain;
 mod page;
 mod service;
 mod tokens;
@@ -13,6 +14,7 @@ mod tokens;
 pub(crate) use app_password_page::samples;
 pub use app_passwords::{AppPasswordRequest, OfferedHost};
 pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
+pub use explain::{AccessVerdict, ApplicationVerdict};
 pub use service::{Gate, GateRequest, GateSettings, Identity, RemoteUser};
 pub use tokens::{COOKIE, PassCookie};
 

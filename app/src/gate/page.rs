@@ -7,6 +7,7 @@ use std::time::Duration;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::assurance;
+use postern_core::factor::email_code;
 use postern_core::model::{Grade, Refusal, Visit};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 
@@ -125,7 +126,10 @@ async fn step_up(
     page: &RefusalPage<'_>,
 ) -> UiResult {
     let (host, required_grade) = (page.host, required_grade(refusal));
-    let with = assurance::kinds_with_grade(state.holder(), required_grade);
+    let with = match refusal {
+        GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
+        _ => assurance::kinds_with_grade(state.holder(), required_grade),
+    };
     if !with.is_empty() {
         let echoed = vec![("host".into(), host.to_owned())];
         let form = RefusedForm {

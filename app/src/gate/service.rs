@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use postern_core::model::{EmailAddress, GroupName, Network, Timestamp};
+use postern_core::factor::email_code;
+use postern_core::model::{EmailAddress, GroupName, Holder, Network, Timestamp};
 use postern_core::rules::gate::{
     Member, Method, Requirement, Rules, SessionProofs, Shortfall, Target, Unmatched, is_within,
 };
@@ -12,8 +13,9 @@ use postern_core::rules::limits::CLOCK_SKEW;
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::tokens::{Pass, PassCookie, Tokens};
+use crate::audit::ActorKind;
 use crate::backend::Backend;
-use crate::holders::{Holders, VisitState};
+use crate::holders::{ApplicationAccess, Holders, VisitState};
 
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
@@ -54,15 +56,14 @@ pub struct GateRequest<'a> {
     pub network: Network,
 }
 
-/// The authenticated user, as passed to the application. All strings are printable ASCII, and empty for public
-/// requests.
+/// The authenticated user, as passed to the application. All strings are empty for public requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
     /// The account id or email address, depending on [`RemoteUser`].
     pub user: String,
     /// The normalised email address, unique among accounts.
     pub email: String,
-    /// The display name, which is the email address in its original spelling.
+    /// The display name in UTF-8, or else the email address in its original spelling.
     pub name: String,
     pub groups: Vec<GroupName>,
     pub level: u8,
@@ -118,11 +119,16 @@ impl Gate {
         let Some((requirements, domain)) = self.requirements(&settings, request.target, request.method)? else {
             return Ok(Identity::default());
         };
-        let (pass, state) = self.load_session(domain, request).await?;
+        let (pass, mut state) = self.load_session(domain, request).await?;
         // A stolen gate cookie must not gain privileges from a later step-up.
         let level = state.level.min(pass.level);
         let address =
             check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
+        let (application, handle) = (request.target.host(), state.session.handle);
+        let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
+        let remember =
+            |holder: &mut Holder| holder.opened_applications(handle).is_some_and(|it| it.insert(application));
+        self.holders.record_access(&mut state, access, remember).await?;
         Ok(self.identity(&state, level, &address))
     }
 
@@ -151,11 +157,9 @@ impl Gate {
             let result = check_session(requirement, state, state.level, state.now);
             matches!(result, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Account))))
         });
-        let members = requirements.first().into_iter().flat_map(|requirement| &requirement.members);
-        let groups = members.filter_map(|member| match member {
-            Member::Group(name) => Some(name.to_string()),
-            Member::Listed(_) => None,
-        });
+        let members =
+            requirements.first().into_iter().flat_map(|first| first.alternatives()).flat_map(|it| &it.members);
+        let groups = members.filter_map(Member::group).map(ToString::to_string);
         Some(RefusedUser { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
     }
 
@@ -208,7 +212,8 @@ impl Gate {
             RemoteUser::Email => email.clone(),
         };
         let groups = state.account().map(|account| account.groups.clone()).unwrap_or_default();
-        Identity { user, email, name: address.to_punycode(), groups, level: level.number() }
+        let name = state.account().and_then(|account| account.display_name.clone());
+        Identity { user, email, name: name.unwrap_or_else(|| address.to_punycode()), groups, level: level.number() }
     }
 }
 
@@ -236,6 +241,7 @@ pub(super) fn check_session(
     let session = SessionProofs {
         address: &address,
         groups: &account.groups,
+        mailbox_verified_at: state.holder().find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
         has_second_factor: state.has_second_factor(),
         level,
         proofs: &proofs,

@@ -20,7 +20,7 @@ use super::state::{address_of, former_addresses, has_address};
 use crate::backend::{Backend, MAX_CONCURRENT_WRITES};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{Unreadable, email_code, security_key};
-use postern_core::model::{DeviceId, EmailAddress, FactorRecord, Holder, HolderId, Refusal, Timestamp, Visit};
+use postern_core::model::{Account, DeviceId, EmailAddress, FactorRecord, Holder, HolderId, Refusal, Timestamp, Visit};
 use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
 use postern_core::{assurance, metrics};
 
@@ -184,7 +184,9 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Extends the index entries of an account to its new expiry, and protects its addresses if it has a second factor.
+    /// Extends the index entries of an account to its new expiry, and protects its addresses if it has a second factor
+    /// or a role, or is disabled.
+    ///
     /// Call this before updating the account, so that it never outlives its entries and a committed update is never
     /// reported as failed.
     pub(crate) async fn renew_entries(
@@ -193,12 +195,14 @@ impl AccountIndex {
         holder: &Holder,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let protect = assurance::requires_second_factor(holder);
+        let is_permanent = holder.account.as_ref().is_some_and(Account::is_permanent);
+        let protect = is_permanent || assurance::requires_second_factor(holder);
+        let expires_at = self.entry_expiry(now).filter(|_| !is_permanent);
         for address in address_of(holder)?.into_iter().chain(former_addresses(holder, now)?) {
-            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
+            self.renew(UniqueKey::Address(&address), id, protect, expires_at, now).await?;
         }
         for credential in credentials(holder)? {
-            self.renew(UniqueKey::Credential(&credential), id, false, now).await?;
+            self.renew(UniqueKey::Credential(&credential), id, false, expires_at, now).await?;
         }
         Ok(())
     }
@@ -238,7 +242,7 @@ impl AccountIndex {
 
     fn entry_expiry(&self, now: Timestamp) -> Option<Timestamp> {
         let margin = self.backend.settings.session_timeouts.max_lifetime + ENTRY_EXTRA_LIFETIME;
-        self.repository.account_expiry(now).map(|expires_at| expires_at + margin)
+        self.backend.settings.unused_account_ttl.map(|ttl| now + ttl + margin)
     }
 
     /// Extends an index entry's TTL, or makes it permanent if `protect` is set. Never recreates a deleted entry.
@@ -247,10 +251,11 @@ impl AccountIndex {
         unique: UniqueKey<'_>,
         id: HolderId,
         protect: bool,
+        expires_at: Option<Timestamp>,
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let key = self.entry_key(unique);
-        let expires_at = self.entry_expiry(now).filter(|_| !protect);
+        let expires_at = expires_at.filter(|_| !protect);
         let mut update = self.backend.records.update(&key, now);
         while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id && !entry.is_protected)
         {
@@ -374,37 +379,16 @@ impl AccountIndex {
         Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
     }
 
-    /// Returns the store key for an invitation. The value is its expiry time.
-    pub(crate) fn invitation_key(&self, address: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("invitation", &address.normalized()), "invitation")
-    }
-
-    pub(crate) async fn invited_until(
-        &self,
-        address: &EmailAddress,
-        now: Timestamp,
-    ) -> Result<Option<Timestamp>, InternalError> {
-        Ok(self.backend.records.load::<Timestamp>(&self.invitation_key(address), now).await?.map(|(until, _)| until))
-    }
-
-    /// Deletes the invitation after sign-up.
-    pub(crate) async fn accept_invitation(&self, address: &EmailAddress, now: Timestamp) {
-        let deleted = self.backend.store.delete(&self.invitation_key(address), Expect::Anything, now).await;
-        metrics::best_effort("used invitation", deleted);
-    }
-
     /// Returns whether an address belongs to an account, or is reserved for one.
     pub(crate) async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_protected(address).await?)
     }
 
-    /// Fails with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for this
-    /// address.
-    pub(crate) async fn check_sign_up(&self, address: &EmailAddress, now: Timestamp) -> Result<()> {
-        if self.backend.settings.sign_up.allows(address) || self.invited_until(address, now).await?.is_some() {
-            return Ok(());
-        }
-        Err(Refusal::SignUpClosed.into())
+    /// Returns whether an address belongs to a disabled account, or is reserved for one.
+    pub(crate) async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load::<Entry>(&self.entry_key(UniqueKey::Address(address)), now).await?;
+        let Some((entry, _)) = entry else { return Ok(false) };
+        Ok(self.repository.load_or_default(entry.holder, now).await?.is_disabled())
     }
 }
 

@@ -6,7 +6,7 @@ use super::cache::RecordCache;
 use super::keys;
 use crate::backend::Backend;
 use postern_core::engine::InternalError;
-use postern_core::model::{Holder, HolderId, Timestamp};
+use postern_core::model::{Account, Holder, HolderId, Timestamp};
 use postern_core::port::{LoadedRecord, Revision};
 
 /// Loads [`Holder`] records, with a cache of decrypted accounts.
@@ -21,9 +21,10 @@ impl HolderRepository {
         Self { account_cache: Arc::default(), backend }
     }
 
-    /// Returns the inactivity expiry for an account last used at `now`, or `None` if accounts never expire.
-    pub(crate) fn account_expiry(&self, now: Timestamp) -> Option<Timestamp> {
-        self.backend.settings.unused_account_ttl.map(|ttl| now + ttl)
+    /// Returns the inactivity expiry for an account last used at `now`, or `None` if it never expires.
+    pub(crate) fn account_expiry(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
+        let is_permanent = holder.account.as_ref().is_some_and(Account::is_permanent);
+        self.backend.settings.unused_account_ttl.filter(|_| !is_permanent).map(|ttl| now + ttl)
     }
 
     /// Loads a [`Holder`], defaulting to an empty record.

@@ -4,32 +4,41 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::activity::{ActivityLog, AuthEvent, log};
+use super::directory::Directory;
 use super::index::{AccountIndex, UniqueKey, credentials};
+use super::indexer::Indexer;
+use super::invitations::Invitations;
 use super::keys::{self, deletions_key};
 use super::links::Links;
 use super::notifier::Notifier;
 use super::repository::HolderRepository;
 use super::state::{Privileges, VisitState, address_of, check_session, former_addresses};
-use super::transaction::Transaction;
+use super::transaction::{AfterCommit, Transaction};
+use super::user_names::UserNames;
+use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use postern_core::assurance::{self, AccountAction};
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Result, Update, UseCaseError};
 use postern_core::factor::email_code::{self};
 use postern_core::factor::{Factor, Factors};
 use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
-    ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder,
-    HolderId, Refusal, SessionHandle, Timestamp, Visit,
+    Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder,
+    HolderId, Language, Refusal, SessionHandle, Timestamp, Visit,
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
+use postern_core::rules::limits;
 
 /// The request field reported when a factor name is invalid.
 pub const FACTOR_NAME_FIELD: &str = "name";
 
 /// The maximum length of a factor's name, in characters.
 const MAX_NAME_CHARS: usize = 40;
+
+/// The maximum length of a person's display name, in characters.
+const MAX_DISPLAY_NAME_CHARS: usize = 64;
 
 /// Retention and capacity of the account tombstone log, which stops a restore from reviving deleted accounts.
 pub(crate) const TOMBSTONE_LOG_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
@@ -45,7 +54,12 @@ pub struct HolderServices {
     pub(crate) factors: Factors,
     pub(crate) repository: HolderRepository,
     pub index: AccountIndex,
+    pub(crate) user_names: UserNames,
+    pub(crate) invitations: Invitations,
+    pub directory: Directory,
     pub activity: ActivityLog,
+    pub audit: AuditLog,
+    pub indexer: Indexer,
     pub(crate) links: Links,
     pub(crate) notifier: Notifier,
 }
@@ -65,7 +79,51 @@ impl Holders {
         let activity = ActivityLog::new(Arc::clone(&backend));
         let links = Links::new(Arc::clone(&backend));
         let notifier = Notifier::new(Arc::clone(&backend), emails, links.clone());
-        Self(Arc::new(HolderServices { backend, factors, repository, index, activity, links, notifier }))
+        let directory = Directory::new(Arc::clone(&backend), repository.clone());
+        let audit = AuditLog::new(Arc::clone(&backend));
+        Self(Arc::new(HolderServices {
+            user_names: UserNames::new(Arc::clone(&backend)),
+            invitations: Invitations::new(Arc::clone(&backend)),
+            indexer: Indexer::new(audit.clone(), directory.clone(), repository.clone()),
+            backend,
+            factors,
+            repository,
+            index,
+            directory,
+            activity,
+            audit,
+            links,
+            notifier,
+        }))
+    }
+
+    /// Reserves an address and a user name for the new account `id`, and applies the invitation, if there is one. Fails
+    /// with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows the account.
+    pub(crate) async fn prepare_account(
+        &self,
+        id: HolderId,
+        address: &EmailAddress,
+        language: Language,
+        now: Timestamp,
+    ) -> Result<Account> {
+        let invitee = self.invitations.find_valid(address).await?.map(|invitation| invitation.invitee);
+        if invitee.is_none() && !self.backend.settings.sign_up.allows(address) {
+            return Err(Refusal::SignUpClosed.into());
+        }
+        // A subaddress reaches the same mailbox.
+        if invitee.is_none()
+            && address.without_subaddress() != address.normalized()
+            && let Ok(mailbox) = address.without_subaddress().parse()
+            && self.index.is_disabled(&mailbox, now).await?
+        {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        self.index.reserve(UniqueKey::Address(address), id, now).await?;
+        let (display_name, user_name, groups) =
+            invitee.map(|invitee| (invitee.display_name, invitee.user_name, invitee.groups)).unwrap_or_default();
+        let mut account = Account::new(self.user_names.claim(id, address, user_name).await?, language, now);
+        (account.display_name, account.groups) = (display_name, groups);
+        Ok(account)
     }
 
     /// Applies `change` to the current user's record, retrying on write conflict. Expired enrolments are pruned first.
@@ -99,19 +157,28 @@ impl Holders {
         id: HolderId,
         change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
+        self.update_account_with(id, change).await
+    }
+
+    /// Like [`Self::update_account`], for a feature with its own refusals.
+    pub(crate) async fn update_account_with<T, R: From<Refusal>>(
+        &self,
+        id: HolderId,
+        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
+    ) -> Result<T, UseCaseError<R>> {
         let check_access =
             |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
         self.update_record(id, check_access, None, change).await
     }
 
     /// Runs the read-modify-write loop, then sends notifications. Anonymous users' records expire at `visitor_expiry`.
-    async fn update_record<T>(
+    async fn update_record<T, R: From<Refusal>>(
         &self,
         id: HolderId,
         check_access: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
         visitor_expiry: Option<Timestamp>,
-        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
-    ) -> Result<T> {
+        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
+    ) -> Result<T, UseCaseError<R>> {
         let now = self.backend.now();
         let key = keys::holder(id);
         let mut update = self.backend.records.update(&key, now);
@@ -121,16 +188,48 @@ impl Holders {
             let mut tx = self.transaction(now);
             let outcome = change(&mut holder, &mut tx)?;
             let expires_at =
-                if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
-            if update.write(&holder, expires_at, tx.effects).await?.is_some() {
-                self.notifier.send(tx.notifications, now).await;
+                if holder.account.is_some() { self.repository.account_expiry(&holder, now) } else { visitor_expiry };
+            let (effects, after_commit) = tx.finish(id)?;
+            if update.write(&holder, expires_at, effects).await?.is_some() {
+                self.after_commit(after_commit, now).await;
                 return Ok(outcome);
             }
         }
     }
 
     pub(crate) fn transaction(&self, now: Timestamp) -> Transaction<'_> {
-        Transaction::new(&self.activity, &self.notifier, now)
+        Transaction::new(self, now)
+    }
+
+    pub(crate) async fn after_commit(&self, AfterCommit { notifications, audit }: AfterCommit, now: Timestamp) {
+        self.audit.commit(audit);
+        self.notifier.send(notifications, now).await;
+    }
+
+    /// Returns the audit event for something that a session does to its own account.
+    pub(crate) fn session_event(&self, action: Action, holder: &Holder, visit: &Visit) -> AuditEvent {
+        let (id, level) = (visit.session.holder, assurance::level(holder, visit.session.handle).number());
+        let event = self.audit.event(action, Actor::account(ActorKind::Session, id, holder), Some(visit.network));
+        AuditEvent { level: (level > 0).then_some(level), ..event.about(id, holder) }
+    }
+
+    /// Returns the audit event for an entry of the activity log.
+    pub(super) fn activity_event(
+        &self,
+        holder: &Holder,
+        visit: &Visit,
+        factor: &FactorKind,
+        kind: EventKind,
+    ) -> Result<AuditEvent, InternalError> {
+        let mut event = self.session_event(kind.into(), holder, visit);
+        // The activity log uses the email factor for events that concern no factor.
+        if *factor != email_code::KIND || matches!(kind, EventKind::SignedIn | EventKind::Passed) {
+            event.factor = Some(factor.clone());
+        }
+        if matches!(event.action, Action::AccountCreated | Action::AddressChanged | Action::AddressRestored) {
+            event.address = address_of(holder)?;
+        }
+        Ok(event)
     }
 
     /// Logs an event and notifies the owner, without modifying the account record.
@@ -144,6 +243,10 @@ impl Holders {
         let now = self.backend.now();
         let logged = self.backend.store.append(self.activity.event(visit, change.kind(), factor, now)?, now).await;
         self.notifier.send(self.notifier.prepare(holder, visit, change, now)?, now).await;
+        if holder.account.is_some() {
+            let event = self.activity_event(holder, visit, factor, change.kind())?;
+            self.audit.record(AuditEvent { detail: change.name().map(str::to_owned), ..event }).await?;
+        }
         Ok(logged?)
     }
 
@@ -162,7 +265,11 @@ impl Holders {
 
     /// Returns the record's expiry: session end for anonymous users, the inactivity deadline for accounts.
     pub(super) fn expiry(&self, visit: &Visit, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
-        if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.expires_at) }
+        if holder.account.is_some() {
+            self.repository.account_expiry(holder, now)
+        } else {
+            Some(visit.session.expires_at)
+        }
     }
 
     /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
@@ -257,11 +364,11 @@ impl Holders {
                     return Err(Refusal::SecondFactorNeeded.into());
                 }
                 address_to_unprotect = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
-                tx.notify(holder, visit, &AccountChange::FactorRemoved(name))?;
+                tx.record(holder, visit, &kind, &AccountChange::FactorRemoved(name))?;
             } else {
                 holder.remove(id, Some(handle));
+                tx.log(holder, visit, &kind, EventKind::Removed)?;
             }
-            tx.log(visit, &kind, EventKind::Removed)?;
             // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
             tx.effects.reset =
                 holder.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
@@ -281,8 +388,8 @@ impl Holders {
         Ok(())
     }
 
-    /// Authorises an action and returns the assurance level that permits it. Anonymous users are always authorised,
-    /// because their data expires within an hour.
+    /// Authorises an action and returns the assurance level that permits it. Where the walkthrough is open to them,
+    /// anonymous users are always authorised, because their data expires within an hour.
     pub(crate) fn authorize(
         &self,
         action: AccountAction,
@@ -291,12 +398,24 @@ impl Holders {
         now: Timestamp,
     ) -> Result<Grade, Refusal> {
         if holder.account.is_none() {
-            return Ok(Grade::Mail);
+            return self.backend.settings.features.walkthrough.check(false).map(|()| Grade::Mail);
+        }
+        if self.is_reserved_for_operators(action, holder) {
+            return Err(Refusal::OperatorOnly);
         }
         if action != AccountAction::AddFactor && self.lacks_second_factor(holder) {
             return Err(Refusal::SecondFactorNeeded);
         }
         assurance::authorize(action, holder, visit.session.handle, now)
+    }
+
+    /// Returns whether the portal does not let the owner do this. A role must be revoked before its account is deleted.
+    pub(crate) fn is_reserved_for_operators(&self, action: AccountAction, holder: &Holder) -> bool {
+        match action {
+            AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
+            AccountAction::Delete => !self.backend.settings.allow_deletion || holder.role().is_some(),
+            _ => false,
+        }
     }
 
     /// Returns whether the portal requires a second factor and the account has none.
@@ -341,6 +460,14 @@ impl Holders {
         Ok(stored)
     }
 
+    /// Deletes the account record that `update` has loaded, atomically with its audit event. Returns `false` on a
+    /// conflict.
+    pub(crate) async fn delete_record(&self, update: &Update<'_>, event: AuditEvent) -> Result<bool, InternalError> {
+        // A deletion cannot have side effects, so this writes an empty record that has already expired.
+        let expired = event.at - limits::CLOCK_SKEW;
+        self.audit.write(update, &Holder::default(), Some(expired), Some(event)).await
+    }
+
     /// Writes a tombstone and cleans up dependent data. Call after deleting the account record.
     pub(crate) async fn purge_account(
         &self,
@@ -372,4 +499,14 @@ impl Holders {
 /// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
     display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
+}
+
+/// Validates and normalises a person's name: up to 64 visible characters on one line. A blank name is `None`.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the name is invalid.
+pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
+    let name = Some(name).filter(|name| !name.trim().is_empty());
+    let checked = name.map(|name| display_name(name, MAX_DISPLAY_NAME_CHARS)).transpose();
+    checked.map_err(|_| Refusal::BadSetting("display_name".to_owned()))
 }

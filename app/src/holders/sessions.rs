@@ -8,6 +8,7 @@ use super::keys;
 use super::service::Holders;
 use super::state::{VisitState, has_address};
 use super::transaction::Transaction;
+use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::email::AccountChange;
 use crate::email::DemoOutbox;
 use postern_core::assurance::level;
@@ -15,8 +16,9 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EmailAddress, EventKind, FormerAddress, Holder, HolderId, Network, PendingSignIn, Proof, Refusal,
-    Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
+    DeviceId, EmailAddress, EventKind, FormerAddress, Grade, Holder, HolderId, Network, OpenedApplications,
+    PendingSignIn, Proof, Refusal, Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
+    TrustedBrowser, Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects, Window};
 use postern_core::rules::level::Level;
@@ -80,7 +82,50 @@ pub struct SignedIn {
     pub offers_passkey: bool,
 }
 
+/// An access to an application, for the audit log.
+#[derive(Clone, Copy)]
+pub(crate) struct ApplicationAccess<'a> {
+    pub application: &'a str,
+    pub by: ActorKind,
+    pub level: Level,
+    pub network: Network,
+}
+
 impl Holders {
+    /// Audits the first access to an application. `remember` adds it to the account's record and returns whether it is
+    /// new. If it is not new in `state`, this does not call the store.
+    pub(crate) async fn record_access(
+        &self,
+        state: &mut VisitState,
+        access: ApplicationAccess<'_>,
+        remember: impl Fn(&mut Holder) -> bool,
+    ) -> Result<(), InternalError> {
+        if !remember(&mut state.holder) {
+            return Ok(());
+        }
+        let (id, now) = (state.session.holder, state.now);
+        let write = async {
+            let key = keys::holder(id);
+            let mut update = self.backend.records.update(&key, now);
+            while let Some(mut holder) = update.load::<Holder>().await?
+                && remember(&mut holder)
+            {
+                let actor = Actor::account(access.by, id, &holder);
+                let event = AuditEvent {
+                    application: Some(access.application.to_owned()),
+                    level: Some(access.level.number()),
+                    ..self.audit.event(Action::ApplicationOpened, actor, Some(access.network)).about(id, &holder)
+                };
+                if self.audit.write(&update, &holder, self.repository.account_expiry(&holder, now), Some(event)).await?
+                {
+                    break;
+                }
+            }
+            Ok(())
+        };
+        self.backend.check_last_use_write(Box::pin(write).await)
+    }
+
     /// Creates an anonymous session.
     ///
     /// # Errors
@@ -247,6 +292,14 @@ impl Holders {
         new_session: &NewAccountSession,
         tx: &mut Transaction<'_>,
     ) -> Result<()> {
+        if holder.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.grade == Grade::Mail)
+            && let Some(email) = holder.find_by_kind_mut(&EMAIL)
+        {
+            email.last_used_at = email.last_used_at.max(Some(proof.at));
+        }
         let now = tx.now;
         let timeouts = self.backend.settings.session_timeouts;
         holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_live(origin, now)));
@@ -309,7 +362,7 @@ impl Holders {
         let now = self.backend.now();
         self.update(visit, |holder, tx| {
             holder.sessions.retain(|session| session.handle != visit.session.handle);
-            tx.log(visit, &EMAIL, EventKind::SignedOut)
+            tx.log(holder, visit, &EMAIL, EventKind::SignedOut)
         })
         .await?;
         self.purge_sessions(&[visit.session.handle], now).await;
@@ -334,5 +387,13 @@ pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Ti
 pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
     let (at, browser, network) =
         (signed_in_visit.session.started_at, signed_in_visit.browser.name.clone(), signed_in_visit.network.to_string());
-    SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
+    SessionOrigin {
+        at,
+        seen_at: at,
+        browser,
+        network,
+        is_remembered: false,
+        is_recovery: false,
+        opened: OpenedApplications::default(),
+    }
 }

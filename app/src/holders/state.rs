@@ -180,11 +180,20 @@ pub fn set_address(
         record.last_used_at = Some(now);
         return Ok(record.id);
     }
+    add_address_to_history(holder)?;
     if let Some(previous) = holder.find_by_kind(&KIND).map(|record| record.id) {
         holder.remove(previous, current_session);
     }
     holder.factors.insert(0, address_factor(address, new_id, now));
     Ok(new_id)
+}
+
+/// Remembers the current address of an account, which is about to be replaced.
+pub(super) fn add_address_to_history(holder: &mut Holder) -> Result<(), Unreadable> {
+    if let (Some(address), Some(account)) = (address_of(holder)?, &mut holder.account) {
+        account.add_to_address_history(address);
+    }
+    Ok(())
 }
 
 /// Returns the former email addresses that an account can still restore.

@@ -1,12 +1,14 @@
 //! Side effects of a [`Holder`] update.
 
-use super::activity::ActivityLog;
-use super::notifier::{Notifications, Notifier};
+use super::notifier::Notifications;
+use super::service::Holders;
+use super::state::add_address_to_history;
+use crate::audit::{AuditEvent, StagedEvent};
 use crate::email::AccountChange;
 use postern_core::assurance;
-use postern_core::engine::Result;
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code;
-use postern_core::model::{EventKind, FactorId, FactorKind, Holder, Refusal, Timestamp, Visit};
+use postern_core::model::{EventKind, FactorId, FactorKind, Holder, HolderId, Refusal, Timestamp, Visit};
 use postern_core::port::SideEffects;
 
 /// Collects side effects to commit atomically with a [`Holder`], and emails to send after the commit.
@@ -14,24 +16,36 @@ pub(crate) struct Transaction<'a> {
     pub now: Timestamp,
     pub effects: SideEffects,
     pub notifications: Notifications,
-    activity: &'a ActivityLog,
-    notifier: &'a Notifier,
+    pub audit: Vec<AuditEvent>,
+    holders: &'a Holders,
+}
+
+/// What remains to be done once a [`Transaction`] is committed; see [`Holders::after_commit`].
+pub(crate) struct AfterCommit {
+    pub(super) notifications: Notifications,
+    pub(super) audit: Vec<StagedEvent>,
 }
 
 impl<'a> Transaction<'a> {
-    pub(super) fn new(activity: &'a ActivityLog, notifier: &'a Notifier, now: Timestamp) -> Self {
-        Self { now, effects: SideEffects::default(), notifications: Notifications::new(), activity, notifier }
+    pub(super) fn new(holders: &'a Holders, now: Timestamp) -> Self {
+        Self { now, effects: SideEffects::default(), notifications: Notifications::new(), audit: Vec::new(), holders }
     }
 
-    /// Sets the transaction's single activity log entry.
-    pub fn log(&mut self, visit: &Visit, factor: &FactorKind, event: EventKind) -> Result<()> {
-        self.effects.event = Some(self.activity.event(visit, event, factor, self.now)?);
+    /// Sets the transaction's single activity log entry and, for an account, adds the audit event.
+    pub fn log(&mut self, holder: &Holder, visit: &Visit, factor: &FactorKind, event: EventKind) -> Result<()> {
+        self.effects.event = Some(self.holders.activity.event(visit, event, factor, self.now)?);
+        if holder.account.is_some() {
+            self.audit.push(self.holders.activity_event(holder, visit, factor, event)?);
+        }
         Ok(())
     }
 
     /// Prepares a notification to the account's current email address. No-op for anonymous users.
     pub fn notify(&mut self, holder: &Holder, visit: &Visit, change: &AccountChange) -> Result<()> {
-        self.notifications.extend(self.notifier.prepare(holder, visit, change, self.now)?);
+        self.notifications.extend(self.holders.notifier.prepare(holder, visit, change, self.now)?);
+        if let Some(event) = self.audit.last_mut().filter(|event| event.action == change.kind().into()) {
+            event.detail = change.name().map(str::to_owned);
+        }
         Ok(())
     }
 
@@ -43,8 +57,14 @@ impl<'a> Transaction<'a> {
         factor: &FactorKind,
         change: &AccountChange,
     ) -> Result<()> {
-        self.log(visit, factor, change.kind())?;
+        self.log(holder, visit, factor, change.kind())?;
         self.notify(holder, visit, change)
+    }
+
+    /// Returns the side effects for the write of the record `id`, and what follows a successful one.
+    pub fn finish(mut self, id: HolderId) -> Result<(SideEffects, AfterCommit), InternalError> {
+        let audit = self.holders.audit.stage(id, self.audit, &mut self.effects)?;
+        Ok((self.effects, AfterCommit { notifications: self.notifications, audit }))
     }
 }
 
@@ -56,11 +76,15 @@ pub(crate) fn restore_address(
     visit: &Visit,
     tx: &mut Transaction<'_>,
 ) -> Result<()> {
+    if holder.is_disabled() {
+        return Err(Refusal::LinkExpired.into());
+    }
     let former = holder.account.as_mut().and_then(|account| account.take_former_address(id, tx.now));
     let former = former.ok_or(Refusal::LinkExpired)?;
     let masked = email_code::State::read(&former.record.state)?.address.masked();
     tx.notify(holder, visit, &AccountChange::AddressRestored(masked))?;
     assurance::report(holder, id, former.replaced_by, tx.now);
+    add_address_to_history(holder)?;
     holder.factors.retain(|factor| factor.kind != email_code::KIND);
     holder.factors.insert(0, former.record);
     Ok(())

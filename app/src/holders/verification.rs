@@ -7,11 +7,11 @@ use async_trait::async_trait;
 use super::activity::{AuthEvent, log, log_result};
 use super::delivery::{ChallengeSender, Delivery};
 use super::keys;
-use super::notifier::Notifications;
 use super::service::Holders;
 use super::sessions::NewAccountSession;
 use super::state::{Privileges, check_session};
-use super::transaction::restore_address;
+use super::transaction::{AfterCommit, restore_address};
+use crate::audit::{Action, Actor, AuditEvent, Subject};
 use crate::email::AccountChange;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{
@@ -138,7 +138,28 @@ impl Holders {
             Ok(counted) => self.verify_attempt(request, kind, submission, counted, now).await,
             Err(error) => Err(error),
         };
-        log_result(request.visit, kind, AuthEvent::Verified, outcome)
+        self.log_verification(request.visit, kind, outcome)
+    }
+
+    /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
+    pub(crate) fn log_verification<T>(&self, visit: &Visit, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
+        if visit.is_signed_in() {
+            self.audit_failure(visit, kind, &outcome);
+        }
+        log_result(visit, kind, AuthEvent::Verified, outcome)
+    }
+
+    /// Counts a failed attempt to sign in. Failures are aggregated, because anybody can cause them.
+    pub(crate) fn audit_failure<T>(&self, visit: &Visit, kind: &FactorKind, outcome: &Result<T>) {
+        use Refusal::{AccountDisabled, BadAssertion, Cloned, Replayed, Wrong};
+        if let Err(UseCaseError::Refused(
+            Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled,
+        )) = outcome
+        {
+            let subject = visit.is_signed_in().then(|| Subject { id: visit.session.holder, user_name: String::new() });
+            let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(visit.network));
+            self.audit.aggregate(AuditEvent { subject, factor: Some(kind.clone()), ..event });
+        }
     }
 
     /// Verifies an attempt that was already counted, then sends any notifications.
@@ -152,9 +173,9 @@ impl Holders {
     ) -> Result<Passed> {
         let attempt = counted.attempt();
         match engine::verify(&self.verification(request), kind, submission, counted, now).await {
-            Ok((passed, notifications)) => {
+            Ok((passed, after_commit)) => {
                 request.visit.elevation.record(passed.elevated);
-                self.notifier.send(notifications, now).await;
+                self.after_commit(after_commit, now).await;
                 if passed.confirmed_now {
                     self.index.protect_addresses(request.visit).await;
                 }
@@ -238,8 +259,7 @@ pub(crate) struct HolderVerification<'a> {
 impl VerificationContext for HolderVerification<'_> {
     /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
     type PriorState = (Privileges, Result<Grade, Refusal>);
-    /// The verification result and the notifications to send.
-    type Output = (Passed, Notifications);
+    type Output = (Passed, AfterCommit);
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
@@ -328,7 +348,7 @@ impl VerificationContext for HolderVerification<'_> {
         (before, may_add): Self::PriorState,
         verified: &Verified,
         now: Timestamp,
-    ) -> Result<Committed<(Passed, Notifications)>> {
+    ) -> Result<Committed<Self::Output>> {
         let Self { holders, request: VerificationRequest { visit, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = visit.session.handle;
@@ -346,7 +366,6 @@ impl VerificationContext for HolderVerification<'_> {
             assurance::grade(factor)
         };
         let mut tx = holders.transaction(now);
-        tx.log(visit, kind, event)?;
         if let Some(new_session) = opens {
             if let Some(former) = &new_session.restored_address {
                 restore_address(holder, former.record.id, visit, &mut tx)?;
@@ -362,6 +381,8 @@ impl VerificationContext for HolderVerification<'_> {
         let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
         holder.record_proof(handle, proof);
         assurance::record_user_verification(holder, *id, handle)?;
+        holder.save_token_state(*id);
+        tx.log(holder, visit, kind, event)?;
         if let Some(codes) = holder.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
             tx.notify(holder, visit, &AccountChange::RecoveryCodeUsed(remaining))?;
@@ -371,7 +392,8 @@ impl VerificationContext for HolderVerification<'_> {
         let after = Privileges::for_session(holder, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
-        Ok(Committed { output: (passed, tx.notifications), event: tx.effects.event })
+        let (effects, after_commit) = tx.finish(visit.session.holder)?;
+        Ok(Committed { output: (passed, after_commit), effects })
     }
 }
 

@@ -37,7 +37,7 @@ use std::sync::OnceLock;
 
 use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
-use postern_core::model::{BrowserName, EventSource, Language};
+use postern_core::model::{BrowserName, EventSource, Language, Role};
 
 pub(crate) use locale::set_language;
 pub use locale::{Locale, current, page, scope, with_language};
@@ -62,6 +62,15 @@ fn load(language: Language) -> FluentLanguageLoader {
     // Disable Unicode bidi isolation marks, which users would copy along with codes and email addresses.
     loader.set_use_isolating(false);
     loader
+}
+
+/// Returns the name of a role.
+pub(crate) fn role(role: Role) -> String {
+    match role {
+        Role::Administrator => t!("role-administrator"),
+        Role::HelpDesk => t!("role-help-desk"),
+        Role::Auditor => t!("role-auditor"),
+    }
 }
 
 /// Placeholder for markup, such as a link or countdown, in a translated sentence.

@@ -6,7 +6,9 @@ use futures::stream::{self, Stream};
 
 use super::service::{Maintenance, emptied_key};
 use super::version::{MOVED, STORE_VERSION, write_version};
+use crate::audit::AuditSnapshot;
 use crate::backend::identity_key;
+use crate::holders::Directory;
 use crate::holders::keys::HOLDER;
 use postern_core::engine::{Result, records};
 use postern_core::metrics;
@@ -64,13 +66,16 @@ impl Maintenance {
         }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;
+        let audit = if last_commit.is_none() { Some(AuditSnapshot::take(&self.backend).await?) } else { None };
         let scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
         let sealer = Arc::clone(&self.backend.records.sealer);
-        let pages = stream::try_unfold((scan, sealer), move |(mut scan, sealer)| async move {
+        let pages = stream::try_unfold((scan, sealer, audit), move |(mut scan, sealer, audit)| async move {
             let Some(mut values) = scan.next().await? else { return Ok(None) };
             values.retain(|value| value.is_long_lived(now) || is_account_data(&sealer, value));
-            Ok(Some((values, (scan, sealer))))
+            values.retain(|value| !Directory::contains(&value.key));
+            values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
+            Ok(Some((values, (scan, sealer, audit))))
         });
         Ok((position, pages))
     }

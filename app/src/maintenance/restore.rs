@@ -17,7 +17,7 @@ use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
 use crate::holders::keys::{HOLDER, deletions_key};
-use crate::holders::{FactorMethod, TOMBSTONE_LOG_LIMITS, address_of, language_of};
+use crate::holders::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of, language_of};
 use crate::{email, i18n};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
@@ -171,7 +171,7 @@ impl Restorer {
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These records are regenerated. The vault inactivity period restarts at the restore.
         let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
-        backup.retain(|(key, _), _| !obsolete.contains(key));
+        backup.retain(|(key, _), _| !obsolete.contains(key) && !Directory::contains(key));
         let mut merge = Merge {
             deleted_accounts: take_log(&mut backup, deletions_key()),
             checkpoints: take_log(&mut backup, checkpoints()),
@@ -381,6 +381,7 @@ impl Restorer {
         if let Some(account) = &mut holder.account {
             account.forget_devices();
             account.app_passwords.clear();
+            account.role.iter_mut().for_each(|grant| grant.tokens.clear());
             account.recovery_link = None;
         }
         let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
@@ -455,7 +456,7 @@ impl RestorePlan {
 }
 
 impl Maintenance {
-    /// Adds missing index entries to a restored store and, except after a migration, queues an email to every account.
+    /// Adds missing index entries to a restored store, rebuilds its directory and, except after a migration, queues an email to every account.
     /// `as_of` is the time of the snapshot.
     ///
     /// # Errors
@@ -463,6 +464,7 @@ impl Maintenance {
     /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
         self.holders.index.repair().await?;
+        self.holders.directory.rebuild().await?;
         if report.is_move {
             return Ok(());
         }
@@ -502,9 +504,9 @@ fn is_vault_data(key: &Key) -> bool {
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
-/// Vaults are merged separately, each as a unit.
+/// Vaults are merged separately, each as a unit, and the directory is rebuilt.
 fn is_carried_over(key: &Key) -> bool {
-    key.slot() != PORTAL_SLOT && !is_vault_data(key)
+    key.slot() != PORTAL_SLOT && !is_vault_data(key) && !Directory::contains(key)
 }
 
 fn take_log(values: &mut Values, key: Key) -> Vec<Vec<u8>> {

@@ -5,7 +5,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Store, StoreError, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are rejected.
-pub(super) const STORE_VERSION: u32 = 4;
+pub(super) const STORE_VERSION: u32 = 5;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]

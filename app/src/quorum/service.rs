@@ -18,6 +18,7 @@ use super::recipient::{normalize_key, parse_recipients};
 use super::records::{NewCustodian, Redeal, Session};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
+use crate::audit::{Action, Actor, AuditEvent, AuditLog};
 use crate::backend::Backend;
 
 /// Default limit on shares per group. The format allows 255, but forgery detection is slow at that size.
@@ -161,13 +162,14 @@ pub struct RedealRequest<'a> {
 /// Service for splitting secrets and running quorum sessions and drills.
 #[derive(Clone)]
 pub struct Quorum {
-    backend: Arc<Backend>,
+    pub(super) backend: Arc<Backend>,
+    audit: AuditLog,
     max_shares: u8,
 }
 
 impl Quorum {
-    pub const fn new(backend: Arc<Backend>) -> Self {
-        Self { backend, max_shares: MAX_SHARES }
+    pub const fn new(backend: Arc<Backend>, audit: AuditLog) -> Self {
+        Self { backend, audit, max_shares: MAX_SHARES }
     }
 
     /// Sets the maximum number of shares in a group.
@@ -189,6 +191,11 @@ impl Quorum {
         self.backend.clock.now()
     }
 
+    /// Returns an audit event. `prefix` names the group of shares.
+    fn event(&self, action: Action, network: Network, prefix: impl std::fmt::Display) -> AuditEvent {
+        self.audit.event(action, Actor::ANONYMOUS, Some(network)).detail(prefix)
+    }
+
     /// Splits a secret among custodians.
     ///
     /// # Errors
@@ -200,7 +207,9 @@ impl Quorum {
         self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;
         let entropy = Arc::clone(&self.backend.entropy);
         let order = WorkOrder::new(WorkPriority::Creation, network);
-        Ok(self.backend.blocking_pool.execute(order, move || deal.split(&*entropy)).await??)
+        let shares = self.backend.blocking_pool.execute(order, move || deal.split(&*entropy)).await??;
+        self.audit.record(self.event(Action::QuorumDealt, network, &shares.prefix)).await?;
+        Ok(shares)
     }
 
     /// Begins a session with the requester's own share.
@@ -233,9 +242,8 @@ impl Quorum {
         let expires_at = now + Duration::from_secs(ttl_secs);
         let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
-        let records = &self.backend.records;
-        let effects = SideEffects::default();
-        records.write(&session_key(&id), Expect::Absent, &session, Some(expires_at), effects, now).await?;
+        let (key, event) = (session_key(&id), self.event(Action::QuorumRequested, network, share.group.prefix()));
+        self.audit.write(&self.backend.records.update(&key, now), &session, Some(expires_at), Some(event)).await?;
         self.write_tombstone(&id, expires_at).await?;
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
         Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
@@ -376,6 +384,9 @@ impl Quorum {
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
             let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
             if !changed || update.write(&session, Some(session.expires_at), SideEffects::default()).await?.is_some() {
+                if secret.is_ok() && !is_redeal {
+                    self.audit.record(self.event(Action::QuorumCodeShown, network, session.group.prefix())).await?;
+                }
                 return secret;
             }
         }
@@ -494,8 +505,8 @@ impl Quorum {
             self.write_tombstone(id, expires_at).await?;
         }
         let (key, now) = (retired_key(&session.group), self.now());
-        let effects = SideEffects::default();
-        self.backend.records.write(&key, Expect::Absent, id, None, effects, now).await?;
+        let event = self.event(Action::QuorumRedealt, network, session.group.prefix());
+        self.audit.write(&self.backend.records.update(&key, now), id, None, Some(event)).await?;
         // Another session may have replaced the shares first.
         if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
     }

@@ -48,8 +48,13 @@ pub enum SecretError {
 impl SharedSecret {
     /// Returns the current code, and the seconds until it expires.
     pub fn code(&self, now: Timestamp) -> (Secret<String>, u64) {
-        let state =
-            State { key: self.key.clone(), period: self.period.into(), account: String::new(), last_step: None };
+        let state = State {
+            key: self.key.clone(),
+            period: self.period.into(),
+            account: String::new(),
+            last_step: None,
+            drift: None,
+        };
         (state.code_at(now), now.secs_until(state.step_ends_at(now)))
     }
 

@@ -21,6 +21,7 @@ pub(super) fn command(
             Some("cookie") => options.push("-b cookies.txt -c cookies.txt".to_owned()),
             _ if !needs_credentials => {}
             Some("header") => options.push(format!("-H \"{name}: ${}\"", name.to_uppercase().replace('-', "_"))),
+            _ if scheme["scheme"] == "bearer" => options.push("-H \"authorization: Bearer $ADMIN_TOKEN\"".to_owned()),
             _ => options.push("-u \"$ADMIN_USER\"".to_owned()),
         }
     }
@@ -28,6 +29,8 @@ pub(super) fn command(
         let (name, example) = (text(&parameter["name"]), text(&parameter["example"]));
         if parameter["in"] == "path" {
             url = url.replace(&format!("{{{name}}}"), &example);
+        } else if parameter["in"] == "query" {
+            options.push(format!("-G --data-urlencode {}", quote(&format!("{name}={example}"))));
         } else {
             options.push(format!("-H {}", quote(&format!("{name}: {example}"))));
         }

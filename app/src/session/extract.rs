@@ -1,5 +1,6 @@
 //! The session extractor. The session is loaded when a handler first asks for it, and saved after the handler.
 
+use std::convert::Infallible;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::extract::FromRequestParts;
@@ -7,7 +8,8 @@ use axum::response::Response;
 use http::request::Parts;
 use http::{Method, header};
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Network, Visit};
+use postern_core::model::{EmailAddress, Network, Refusal, Visit};
+use postern_core::rules::features::Availability;
 
 use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
 use crate::api::{Problem, ToProblem};
@@ -129,6 +131,54 @@ impl<S: Sync> FromRequestParts<S> for ActiveSession {
 
     async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Problem> {
         Ok(Self::of(request, StartSession::Never).await?)
+    }
+}
+
+/// The sender of a request that creates something. The session is loaded only if the feature requires an account.
+pub struct Creator(Parts);
+
+impl Creator {
+    /// Checks that the sender may create something with a feature.
+    ///
+    /// # Errors
+    ///
+    /// `AccountRequired` if they may not.
+    pub async fn check(&self, availability: Availability) -> Result<(), UseCaseError> {
+        self.account(availability).await.map(drop)
+    }
+
+    /// Like [`Self::check`], for something that belongs to an address. If an account is needed, the address must be that
+    /// of the account, so that disabling it reaches what it has created.
+    ///
+    /// # Errors
+    ///
+    /// `AccountRequired` if they may not.
+    pub async fn check_owner(&self, availability: Availability, address: &str) -> Result<(), UseCaseError> {
+        let Some(account) = self.account(availability).await? else { return Ok(()) };
+        let requested = address.parse::<EmailAddress>().map_err(Refusal::from)?.normalized();
+        Ok(availability.check(account.address()?.is_some_and(|own| own.normalized() == requested))?)
+    }
+
+    /// Returns the sender's account, or `None` if the feature needs none.
+    async fn account(&self, availability: Availability) -> Result<Option<Arc<VisitState>>, UseCaseError> {
+        if availability == Availability::Everyone {
+            return Ok(None);
+        }
+        let state = match ActiveSession::of(&self.0, StartSession::Never).await {
+            Ok(session) => session.state,
+            Err(NoSession::Missing | NoSession::SignedOut) => None,
+            Err(NoSession::Failed(error)) => return Err(error),
+        };
+        availability.check(state.as_ref().is_some_and(|state| !state.must_enrol))?;
+        Ok(state)
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for Creator {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(Self(request.clone()))
     }
 }
 

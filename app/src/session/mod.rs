@@ -12,7 +12,7 @@ mod notes;
 mod store;
 mod submissions;
 
-pub use extract::{ActiveSession, LazySession};
+pub use extract::{ActiveSession, Creator, LazySession};
 pub(crate) use extract::{NoSession, StartSession};
 pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub use notes::Notes;

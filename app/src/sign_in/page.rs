@@ -90,15 +90,15 @@ async fn send_code(address: Input) -> UiResult {
     if context.visit.session.pending.is_some() {
         context.session.update(&sign_in.cancel(&context.visit).await?).await?;
     }
-    sign_in.email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
-    Ok(Reply::redirect(PAGE))
+    let receipt = sign_in.email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
+    Ok(if receipt.is_for_invitees_only { Reply::done(Outcome::CodeSentIfInvited, PAGE) } else { Reply::redirect(PAGE) })
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
-    Ok(Reply::done(Outcome::CodeResent, PAGE))
+    let receipt = sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
+    Ok(Reply::done(if receipt.is_for_invitees_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent }, PAGE))
 }
 
 /// Returns to an empty address field.

@@ -8,8 +8,8 @@ use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::holders::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
-    Recipient, RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, address_factor, address_of,
-    has_address, log_result, recovery_ticket_key, restored_address, session_origin,
+    Recipient, RecoveryTicket, SignedIn, VerificationRequest, VisitState, address_factor, address_of, has_address,
+    log_result, recovery_ticket_key, restored_address, session_origin,
 };
 use crate::session::Notes;
 use postern_core::assurance;
@@ -17,8 +17,8 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Account, Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, PendingSignIn, Proof,
-    Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
+    Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, PendingSignIn, Proof, Refusal,
+    Session, SessionEntry, SessionOrigin, Timestamp, Visit,
 };
 use postern_core::port::Expect;
 use postern_core::rules::limits;
@@ -111,6 +111,7 @@ impl SignIn {
             Ok(address) => self.sign_in(visit, address).await,
             Err(error) => Err(error),
         };
+        self.holders.audit_failure(visit, &EMAIL, &outcome);
         log_result(visit, &EMAIL, AuthEvent::Verified, outcome)
     }
 
@@ -119,6 +120,9 @@ impl SignIn {
         let Some(found) = self.holders.index.find_by_address(&address, now).await? else {
             return self.sign_up(visit, address, now).await.map(SignInOutcome::SignedIn);
         };
+        if found.holder.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let epoch = found.holder.sign_in_epoch().unwrap_or_default();
         let link = self.presented_recovery_link(visit, &found).await?;
@@ -154,7 +158,7 @@ impl SignIn {
                 tx.notifications.clear();
                 return tx.record(holder, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
-            tx.log(&signed_in_visit, &EMAIL, EventKind::SignedIn)
+            tx.log(holder, &signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
         update.await?;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
@@ -163,15 +167,14 @@ impl SignIn {
 
     /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
-        self.holders.index.check_sign_up(&address, now).await?;
         // Derive the account ID from the session, so that a retry can reuse a failed attempt's address reservation.
         let visitor = visit.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
         let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
         let signed_in_visit = self.holders.account_visit(visit, id, now);
         let device = self.holders.new_device(id);
-        self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
-        let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
+        let account = self.holders.prepare_account(id, &address, visit.browser.language, now).await?;
+        let mut holder = Holder { account: Some(account), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
         let new_session =
             NewAccountSession::new(session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), now)?, 0, device);
@@ -180,10 +183,11 @@ impl SignIn {
         // Skip the new-browser notification on sign-up.
         tx.notifications.clear();
         tx.record(&holder, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
-        let written = self.holders.write(&signed_in_visit, &holder, Expect::Absent, tx.effects, now).await?;
+        let (effects, after_commit) = tx.finish(id)?;
+        let written = self.holders.write(&signed_in_visit, &holder, Expect::Absent, effects, now).await?;
         written.ok_or(InternalError::Contended)?;
-        self.holders.notifier.send(tx.notifications, now).await;
-        self.holders.index.accept_invitation(&address, now).await;
+        self.holders.after_commit(after_commit, now).await;
+        self.holders.invitations.accept(&address).await;
         let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
@@ -245,14 +249,15 @@ impl SignIn {
         Ok(Session { pending: None, ..visit.session.clone() })
     }
 
-    /// Returns the factors available for step-up: the account's second factors, or email if it has none.
+    /// Returns the factors available for step-up: the account's second factors, or email if it has none or if
+    /// `needs_email` is set.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState) -> Result<Vec<Choice>> {
+    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState, needs_email: bool) -> Result<Vec<Choice>> {
         let (id, holder) = (state.session.holder, state.holder());
-        if state.has_second_factor() {
+        if state.has_second_factor() && !needs_email {
             return self.choices(visit, id, holder, state.now).await;
         }
         Ok(Vec::from_iter(self.choice(visit, id, holder, EMAIL, state.now).await?))

@@ -7,7 +7,7 @@ use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
 use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE, return_host};
-use postern_core::factor::security_key;
+use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
 
@@ -62,7 +62,7 @@ async fn load_challenge(
     kinds: &[FactorKind],
 ) -> UiResult<AnyView> {
     let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let mut choices = sign_in.step_up_choices(&context.visit, state).await?;
+    let mut choices = sign_in.step_up_choices(&context.visit, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
     Ok(Challenge::new(context, FLOW, &choices, &flash).view())
 }
@@ -151,6 +151,8 @@ fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, Stri
             t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default()),
             t!("step-up-submit-continue"),
         ),
+        (page, _) if page.is_admin() => (t!("step-up-intro-admin"), t!("step-up-submit-continue")),
+        (_, "name") => (t!("step-up-intro-change"), t!("step-up-submit-continue")),
         (Page::ChangeAddress, _) => (
             t!("step-up-intro-change-address"),
             match form.echoed("address") {

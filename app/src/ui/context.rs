@@ -15,6 +15,7 @@ use crate::holders::{Holders, VisitState};
 use crate::session::{ActiveSession, CurrentSession, Notes, Submissions};
 use postern_core::engine::{InternalError, Records, Result};
 use postern_core::model::{Timestamp, Visit};
+use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// The key of the session's flash message.
@@ -68,6 +69,10 @@ impl SiteData {
         &self.holders.backend.records
     }
 
+    pub fn features(&self) -> Features {
+        self.holders.backend.settings.features
+    }
+
     pub fn session_timeouts(&self) -> SessionTimeouts {
         self.holders.backend.settings.session_timeouts
     }
@@ -87,6 +92,10 @@ impl SiteData {
 #[derive(Debug, Default)]
 pub struct Assets {
     pub stylesheet: String,
+    /// The stylesheet with the operator's accent colour.
+    pub accent: Option<String>,
+    /// The operator's logo.
+    pub logo: Option<String>,
     pub icon: String,
     /// The icon on home screens.
     pub touch_icon: String,
@@ -141,6 +150,11 @@ impl RequestContext {
             Some(state) => Ok(Arc::clone(state)),
             None => Ok(Arc::new(self.app.holders.load_visit_state(&self.visit).await?)),
         }
+    }
+
+    /// Returns whether the account has an administrative role.
+    pub(super) fn has_role(&self) -> bool {
+        self.loaded.as_ref().is_some_and(|state| state.holder().role().is_some())
     }
 
     /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a

@@ -12,6 +12,7 @@ use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, return_host};
 use crate::i18n;
 use postern_core::model::Language;
+use postern_core::rules::features::{Availability, Features};
 
 #[derive(Template)]
 #[template(path = "document.html")]
@@ -20,7 +21,10 @@ pub(super) struct Document<'a> {
     pub origin: &'a str,
     pub assets: &'a Assets,
     pub is_demo: bool,
+    pub features: Features,
     pub walkthrough: Page,
+    /// Whether the account has an administrative role.
+    pub has_role: bool,
     /// `None` on pages without a session.
     pub is_signed_in: Option<bool>,
     /// The current path, used to highlight its navigation link.
@@ -48,14 +52,18 @@ impl Document<'_> {
         t!("layout-home", portal = self.portal)
     }
 
-    fn nav(&self) -> [Link; 4] {
-        [
-            (t!("layout-walkthrough"), self.walkthrough),
-            (t!("layout-vault"), Page::Vault),
-            (t!("layout-quorum"), Page::Quorum),
-            (t!("layout-api"), Page::Clients),
-        ]
-        .map(|(label, page)| Link { label, path: page.path() })
+    /// Returns the links to the features that this person may use.
+    fn nav(&self) -> Vec<Link> {
+        let is_usable = |availability: Availability| availability.check(self.is_signed_in == Some(true)).is_ok();
+        let links = [
+            (is_usable(self.features.walkthrough), t!("layout-walkthrough"), self.walkthrough),
+            (is_usable(self.features.vault), t!("layout-vault"), Page::Vault),
+            (is_usable(self.features.quorum), t!("layout-quorum"), Page::Quorum),
+            (is_usable(self.features.clients), t!("layout-api"), Page::Clients),
+            (self.has_role || self.is_demo, t!("layout-admin"), Page::Admin),
+        ];
+        let shown = links.into_iter().filter(|(is_shown, ..)| *is_shown);
+        shown.map(|(_, label, page)| Link { label, path: page.path() }).collect()
     }
 
     /// Returns `None` on pages without a session, which cannot tell whether "Account" or "Sign in" applies.
@@ -107,7 +115,9 @@ fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVi
         origin: &site.origin,
         assets: &site.assets,
         is_demo: site.demo,
+        features: site.features(),
         walkthrough: site.walkthrough(),
+        has_role: with_context(RequestContext::has_role).unwrap_or_default(),
         is_signed_in: with_context(|context: &RequestContext| context.visit.is_signed_in()),
         here,
         title,

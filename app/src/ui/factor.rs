@@ -109,7 +109,8 @@ impl FactorCatalog {
 
     /// Returns the routes of all factor kinds.
     pub fn routes(&self, holders: &Holders) -> Routes {
-        self.iter().map(|module| module.routes(holders)).collect()
+        let routes: Routes = self.iter().map(|module| module.routes(holders)).collect();
+        routes.restrict(holders.backend.settings.features.walkthrough, Page::Account)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {

@@ -12,6 +12,8 @@ use postern_core::model::Refusal;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     CodeResent,
+    /// The network is over its limit, so the code was sent only if the address has an invitation.
+    CodeSentIfInvited,
     AnotherAddress,
     AddressVerified,
     /// A pending enrolment was completed.

@@ -3,7 +3,7 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `routes`, `reply`, `form` | declaring and running pages and forms; their results and fields |
+//! | `routes`, `reply`, `form`, `multipart` | declaring and running pages and forms; their results and fields |
 //! | `submission` | running a form only once, however often it is submitted |
 //! | `context`, `path` | the site, the request context, and the site map |
 //! | `flash`, `page_cookie`, `refused_form` | what a form passes to the next page or to a step-up |
@@ -19,6 +19,7 @@ mod error_page;
 pub mod factor;
 pub mod flash;
 mod form;
+mod multipart;
 mod notice;
 pub(crate) mod page_cookie;
 pub mod path;
@@ -38,11 +39,14 @@ pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{HtmlForm, Input, TOKEN_FIELD, action};
+pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
 pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
 pub use reply::{Reply, UiError, UiResult, extract};
-pub(crate) use return_address::{ApplicationRequest, Destination, ReturnAddress, return_host, with_return_address};
+pub(crate) use return_address::{
+    ApplicationRequest, Destination, ReturnAddress, return_host, sign_in_first, with_return_address,
+};
 pub use routes::{Routes, ServerForm, SessionPolicy};
 
 /// Common imports for pages.

@@ -11,7 +11,7 @@ const MAX_URL_LEN: usize = 8_000;
 pub const RETURN_PARAMETER: &str = "return";
 
 /// The query parameters that pages read.
-pub const QUERY_PARAMETERS: [&str; 5] = ["with", "factor", "client", "ticket", RETURN_PARAMETER];
+pub const QUERY_PARAMETERS: [&str; 6] = ["with", "factor", "client", "ticket", "id", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
@@ -39,6 +39,15 @@ pub enum Page {
     ChangeAddress,
     DeleteAccount,
     NewAppPassword,
+    /// Confirms a hardware token that an operator has assigned.
+    ConfirmToken,
+    Admin,
+    AdminAccounts,
+    AdminAccount,
+    AdminInvitations,
+    AdminHardwareTokens,
+    AdminAudit,
+    AdminApiTokens,
     /// Target of the "This wasn't me" link in notifications.
     ReportChange,
     /// Redeems a recovery link.
@@ -79,6 +88,14 @@ impl Page {
             Self::ChangeAddress => "/account/address",
             Self::DeleteAccount => "/account/delete",
             Self::NewAppPassword => "/account/app-password",
+            Self::ConfirmToken => "/account/hardware-token",
+            Self::Admin => "/admin",
+            Self::AdminAccounts => "/admin/accounts",
+            Self::AdminAccount => "/admin/account",
+            Self::AdminInvitations => "/admin/invitations",
+            Self::AdminHardwareTokens => "/admin/hardware-tokens",
+            Self::AdminAudit => "/admin/audit",
+            Self::AdminApiTokens => "/admin/api-tokens",
             Self::ReportChange => "/not-me",
             Self::Recover => "/recover",
             Self::Gate => "/gate",
@@ -99,6 +116,11 @@ impl Page {
             Self::Phone => "/phone",
         }
     }
+
+    /// Returns whether the page is part of the admin console.
+    pub fn is_admin(self) -> bool {
+        self.path().starts_with(Self::Admin.path())
+    }
 }
 
 /// Paths of the offline vault page, its service worker and its web app manifest.
@@ -115,6 +137,14 @@ pub const REPORT_CHANGE: &str = "/forms/not-me";
 pub const RESTORE_ADDRESS: &str = "/forms/not-me/restore";
 pub const RECOVER: &str = "/forms/recover";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
+
+/// The routes that take a file: they accept large bodies, and the forms among them are `multipart/form-data`.
+pub const UPLOADS: [&str; 4] = [
+    "/forms/admin/invitations/import",
+    "/forms/admin/hardware-tokens/import",
+    "/api/v1/admin/invitations/import",
+    "/api/v1/admin/hardware-tokens/import",
+];
 
 impl fmt::Display for Page {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

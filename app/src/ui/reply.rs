@@ -79,6 +79,14 @@ impl Reply {
         Self { flash: Some(flash.with(name, value)), ..self }
     }
 
+    /// Adds the query parameter `id` to the target of a redirect.
+    pub fn for_id(mut self, id: &str) -> Self {
+        let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", id).finish();
+        let Some(page) = self.target else { return self };
+        self.response.headers_mut().remove(header::LOCATION);
+        self.header(header::LOCATION, with_return_address(&format!("{page}?{query}")))
+    }
+
     pub fn status(mut self, status: StatusCode) -> Self {
         *self.response.status_mut() = status;
         self

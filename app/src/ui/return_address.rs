@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::context::Site;
 use super::path::{Page, RETURN_PARAMETER};
+use super::reply::Reply;
 
 /// The script that passes the URL fragment along with the return address. Servers never see fragments.
 pub(super) const FRAGMENT_SCRIPT: &str = "return-address.js";
@@ -87,6 +88,12 @@ impl ReturnAddress {
 /// Appends the current request's return address, if any, to a local URL.
 pub fn with_return_address(url: &str) -> String {
     ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
+}
+
+/// Redirects to the sign-in page, which then continues on `page`.
+pub fn sign_in_first(site: &Site, page: Page) -> Reply {
+    let address = ReturnAddress::new(site, Destination::Page(page));
+    Reply::redirect_to(&address.map_or_else(|_| Page::SignIn.to_string(), |it| it.append_to(Page::SignIn.path())))
 }
 
 /// Returns the host of the application that the current request returns to, if any.

@@ -30,15 +30,18 @@ use super::context::{RequestContext, Site, provide_request, request};
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
-use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
+use super::multipart;
+use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS, UPLOADS};
 use super::refused_form::{RefusedForm, handle_refusal};
 use super::reply::{Reply, UiError, UiResult};
+use super::return_address::sign_in_first;
 use super::submission::submit_once;
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, NoSession, StartSession};
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Refusal;
+use postern_core::rules::features::Availability;
 
 /// How a page or form gets its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,6 +79,8 @@ pub struct Routes {
 struct Endpoint<H> {
     path: String,
     policy: SessionPolicy,
+    /// If set, the endpoint needs an account. Others are sent to sign in, and then to this page.
+    after_sign_in: Option<Page>,
     /// Each function provides one value as Leptos context.
     providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     handler: H,
@@ -123,7 +128,13 @@ impl Routes {
         F: Future<Output = UiResult> + Send + 'static,
     {
         let handler = PageHandler { before: None, load: Box::new(move || load().boxed()), is_compressed: false };
-        self.pages.push(Endpoint { path: path.to_string(), policy, providers: Vec::new(), handler });
+        self.pages.push(Endpoint {
+            path: path.to_string(),
+            policy,
+            after_sign_in: None,
+            providers: Vec::new(),
+            handler,
+        });
         self
     }
 
@@ -157,7 +168,7 @@ impl Routes {
     ) -> Self {
         let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
         let handler = FormHandler { run, page, echoed: echoed.to_vec() };
-        self.forms.push(Endpoint { path, policy, providers: Vec::new(), handler });
+        self.forms.push(Endpoint { path, policy, after_sign_in: None, providers: Vec::new(), handler });
         self
     }
 
@@ -183,6 +194,16 @@ impl Routes {
         let page_providers = self.pages.iter_mut().map(|page| &mut page.providers);
         for providers in page_providers.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
             providers.push(Arc::clone(&provider));
+        }
+        self
+    }
+
+    /// Unless a feature is available to everyone, makes the pages and forms that were added so far need an account.
+    /// Others are sent to sign in, and then to `page`.
+    pub fn restrict(mut self, availability: Availability, page: Page) -> Self {
+        if availability != Availability::Everyone {
+            self.pages.iter_mut().for_each(|it| (it.policy, it.after_sign_in) = (SessionPolicy::Start, Some(page)));
+            self.forms.iter_mut().for_each(|it| (it.policy, it.after_sign_in) = (SessionPolicy::Required, Some(page)));
         }
         self
     }
@@ -236,11 +257,19 @@ impl<H> Endpoint<H> {
             SessionPolicy::Start => StartSession::Always,
         };
         let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
-        ActiveSession::of(request, start).await.map(Some).map_err(|reason| match reason {
+        let session = ActiveSession::of(request, start).await.map_err(|reason| match reason {
             NoSession::Missing => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::Failed(error) => error_reply(&error, site, path),
-        })
+        })?;
+        match (self.after_sign_in, &session.state) {
+            (Some(page), None) => Err(sign_in_first(site, page)),
+            // Until it has enrolled a required factor, an account can use nothing else.
+            (Some(page), Some(state)) if state.must_enrol && page != Page::Account => {
+                Err(Reply::redirect_to(Page::Account.path()))
+            }
+            _ => Ok(Some(session)),
+        }
     }
 
     fn provide_context(&self, site: &Site, session: Option<ActiveSession>) {
@@ -314,6 +343,11 @@ fn render_without_hydration<V: IntoView + 'static>(
     }))
 }
 
+async fn has_role(request: &Parts) -> bool {
+    let session = ActiveSession::of(request, StartSession::Never).boxed().await;
+    session.is_ok_and(|session| session.state.is_some_and(|state| state.holder().role().is_some()))
+}
+
 impl Endpoint<FormHandler> {
     /// Builds the `POST` route, plus a `GET` redirect to the form's page or parent path, since the action URL can end
     /// up in the address bar.
@@ -328,9 +362,17 @@ impl Endpoint<FormHandler> {
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
-        if !media_type::is(&parts.headers, media_type::FORM) {
-            return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
+        if body.len() > multipart::MAX_PUBLIC_BYTES && !site.demo && !has_role(&parts).await {
+            return StatusCode::PAYLOAD_TOO_LARGE.into_response();
         }
+        let body = match multipart::boundary(&parts.headers).filter(|_| UPLOADS.contains(&&*self.path)) {
+            Some(boundary) => match multipart::to_urlencoded(boundary, body).await {
+                Some(body) => body,
+                None => return StatusCode::BAD_REQUEST.into_response(),
+            },
+            None if media_type::is(&parts.headers, media_type::FORM) => body,
+            None => return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response(),
+        };
         let run = async {
             let mut response = match self.session(&site, &parts).await {
                 Ok(session) => {

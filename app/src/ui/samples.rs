@@ -11,6 +11,7 @@ use super::error_page::ErrorPage;
 use super::form::PageToken;
 use super::path::Page;
 use postern_core::model::Timestamp;
+use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// Returns the fixed timestamp used by all sample pages.
@@ -35,7 +36,9 @@ impl Samples {
                 origin: "http://localhost:3000",
                 assets: &Assets::default(),
                 is_demo: true,
+                features: Features::default(),
                 walkthrough: Page::Overview,
+                has_role: false,
                 is_signed_in: Some(here.starts_with(Page::Account.path())),
                 here: &here,
                 title: "Sample",

@@ -143,9 +143,14 @@ struct Added {
 async fn add(
     State(vaults): State<Vaults>,
     request: VaultRequest,
+    creator: Creator,
     Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Added>> {
-    let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?).await?;
+    let may_create = match creator.check(vaults.backend.settings.features.vault).await {
+        Err(postern_core::engine::UseCaseError::InternalError(error)) => return Err(error.into()),
+        checked => checked.is_ok(),
+    };
+    let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?, may_create).await?;
     let totps = added.entries.into_iter().map(StoredEntry::from).collect();
     Ok(Json(Added { user_created: added.user_created, totps }))
 }
@@ -294,6 +299,7 @@ impl ToProblem for VaultRefusal {
                 };
                 Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or invalid: {text}."))
             }
+            Self::AccountRequired => problem_kind::ACCOUNT_REQUIRED.into(),
             Self::NoVault => Problem::from_error(problem_kind::NO_VAULT, self),
             Self::EntryGone => Problem::from_error(problem_kind::ENTRY_GONE, self),
             Self::TooManyEntries => Problem::from_error(problem_kind::TOO_MANY_ENTRIES, self),

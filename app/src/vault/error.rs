@@ -12,6 +12,8 @@ pub enum VaultRefusal {
     Invalid(#[from] InvalidText),
     #[error("no vault exists for this user hash")]
     NoVault,
+    #[error("creating a vault needs an account")]
+    AccountRequired,
     #[error("the entry to replace no longer exists")]
     EntryGone,
     #[error("a vault has at most {MAX_ENTRIES} entries")]

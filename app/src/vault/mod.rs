@@ -33,6 +33,7 @@ pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
     Routes::new()
         .page(Page::Vault, page::load_page)
         .compressed()
+        .restrict(vaults.backend.settings.features.vault, Page::Vault)
         .provide(vaults.clone())
         .merge(offline::routes(vaults, worker_script))
 }

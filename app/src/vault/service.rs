@@ -104,8 +104,15 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// Fails if the vault or the storage quota is full, or the network exceeds a rate limit.
-    pub async fn add(&self, user: &UserHash, network: Network, entries: Vec<Entry>) -> Result<AddOutcome> {
+    /// Fails if the vault or the storage quota is full, the network exceeds a rate limit, or the vault does not exist
+    /// and `may_create` is not set.
+    pub async fn add(
+        &self,
+        user: &UserHash,
+        network: Network,
+        entries: Vec<Entry>,
+        may_create: bool,
+    ) -> Result<AddOutcome> {
         let (keys, now) = (self.keys(user), self.backend.now());
         let (mut is_counted, mut charged) = (false, 0);
         let key = keys.vault();
@@ -113,9 +120,10 @@ impl Vaults {
         loop {
             let found = self.load(&keys, &mut update, now).await?;
             let is_new = found.is_none();
-            if is_new && entries.is_empty() {
+            if is_new && (entries.is_empty() || !may_create) {
                 return match self.unknown_vault_error(network).await? {
-                    VaultRefusal::NoVault => Ok(AddOutcome { user_created: false, entries }),
+                    VaultRefusal::NoVault if entries.is_empty() => Ok(AddOutcome { user_created: false, entries }),
+                    VaultRefusal::NoVault => Err(VaultRefusal::AccountRequired.into()),
                     refusal => Err(refusal.into()),
                 };
             }

@@ -14,7 +14,7 @@ pub use demo::Demo;
 
 /// Returns the routes of the front page and the walkthrough.
 pub fn routes(holders: Holders) -> Routes {
-    overview::routes().provide(holders)
+    overview::routes(holders.backend.settings.features.walkthrough).provide(holders)
 }
 
 #[cfg(test)]

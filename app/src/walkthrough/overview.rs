@@ -4,14 +4,18 @@ use super::comparison::Comparison;
 use crate::holders::Holders;
 use crate::ui::prelude::*;
 use crate::ui::{cards, session_view};
+use postern_core::rules::features::Availability;
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
 
-pub fn routes() -> Routes {
-    Routes::new()
-        .page(Page::Overview, load_front_page)
-        .page(Page::Walkthrough, || load_walkthrough(t!("walkthrough-title")))
-        .form::<StartOver>(Page::Overview, &[])
+pub fn routes(availability: Availability) -> Routes {
+    let front = Routes::new().page(Page::Overview, load_front_page).form::<StartOver>(Page::Overview, &[]);
+    let walkthrough = Routes::new().page(Page::Walkthrough, || load_walkthrough(t!("walkthrough-title")));
+    if availability == Availability::Off {
+        front
+    } else {
+        front.merge(walkthrough.restrict(availability, Page::Walkthrough))
+    }
 }
 
 async fn load_front_page() -> UiResult {
@@ -19,7 +23,9 @@ async fn load_front_page() -> UiResult {
     if context.app.walkthrough_is_home {
         return load_walkthrough(t!("home-title")).await;
     }
-    let page = view! { <FrontPage portal=context.app.name() is_signed_in=context.visit.is_signed_in() /> };
+    let is_signed_in = context.visit.is_signed_in();
+    let has_walkthrough = context.app.features().walkthrough.check(is_signed_in).is_ok();
+    let page = view! { <FrontPage portal=context.app.name() is_signed_in has_walkthrough /> };
     Ok(Reply::page(t!("home-title"), SCRIPTS, page))
 }
 
@@ -41,17 +47,19 @@ async fn start_over() -> UiResult {
 }
 
 #[component]
-fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool) -> impl IntoView {
+fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool, has_walkthrough: bool) -> impl IntoView {
     let (label, next) =
         if is_signed_in { (t!("home-account"), Page::Account) } else { (t!("home-sign-in"), Page::SignIn) };
     let lede = t!("home-intro", portal = &portal);
+    let walkthrough = has_walkthrough
+        .then(|| view! { <ButtonLink label=t!("home-walkthrough") href=Page::Walkthrough.path() kind=Kind::Quiet /> });
     view! {
         <SingleColumn class="front">
             <Door state=FactorCardState::Next />
             <Heading title=portal lede=lede />
             <div class="actions">
                 <ButtonLink label=label href=next.path() />
-                <ButtonLink label=t!("home-walkthrough") href=Page::Walkthrough.path() kind=Kind::Quiet />
+                {walkthrough}
             </div>
         </SingleColumn>
     }
@@ -101,8 +109,12 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
     use crate::factors::samples::{factor_cards, session};
     use FactorCardState::{Closed, Next, Passed};
 
-    samples.add("front", "/", || view! { <FrontPage portal="Postern" is_signed_in=false /> });
-    samples.add("front-signed-in", "/", || view! { <FrontPage portal="Postern" is_signed_in=true /> });
+    samples.add("front", "/", || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=false /> });
+    samples.add(
+        "front-signed-in",
+        "/",
+        || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=true /> },
+    );
     for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
         let mut cards = factor_cards(Closed, Closed, Closed);
         for (index, card) in cards.iter_mut().enumerate().take(passed + 1) {

@@ -9,6 +9,8 @@ use http::StatusCode;
 use postern_app::maintenance::seal_canary;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::Clock as _;
+use postern_core::rules::features::Availability;
+use postern_core::rules::sign_up::SignUp;
 use reqwest::redirect::Policy;
 use rsntp::AsyncSntpClient;
 use serde::Serialize;
@@ -93,6 +95,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     }
     findings.push(("public_origin", check_origin(&config.public_origin)));
     findings.push(("master_key", check_master_keys(&config.master_keys)));
+    findings.push(("strangers", check_public_access(config)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
     if let Some(files) = config.certificate_files() {
@@ -118,6 +121,26 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
         return (Advice, format!("{origin} is only reachable from this machine"));
     }
     (Good, format!("security keys are bound to {} and stop working if the host changes", origin.host()))
+}
+
+/// Lists what somebody without an account or an invitation can do.
+fn check_public_access(config: &Config) -> Finding {
+    let (features, is_public) = (config.features, |availability| availability == Availability::Everyone);
+    let is_sign_up_open = matches!(config.sign_up, SignUp::Open);
+    let abilities = [
+        (is_sign_up_open, "create an account (sign_up)"),
+        (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
+        (is_public(features.vault), "create a vault (features.vault)"),
+        (is_public(features.quorum), "create a quorum (features.quorum)"),
+        (is_public(features.clients) && config.gateway_key.is_none(), "request an API key (features.clients)"),
+        (config.is_demo(), "read the demo's emails and enter its admin console (smtp.url is not set)"),
+    ];
+    let abilities: Vec<_> =
+        abilities.into_iter().filter_map(|(is_possible, text)| is_possible.then_some(text)).collect();
+    if abilities.is_empty() {
+        return (Good, "can create nothing, and only use vaults, quorum shares and API keys that they hold".into());
+    }
+    (if is_sign_up_open { Good } else { Advice }, format!("can {}", abilities.join(", ")))
 }
 
 fn check_master_keys(keys: &MasterKeys) -> Finding {

@@ -29,7 +29,7 @@ use crate::{mail, process};
 
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
-use operator::{AccountsArgs, ClientsArgs, Request};
+use operator::{AccountsArgs, AuditArgs, ClientsArgs, GateArgs, InvitationsArgs, Request, TokensArgs};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 
@@ -77,9 +77,21 @@ enum Command {
         #[arg(long, default_value = "en")]
         language: Language,
     },
-    /// Manages accounts, invitations and groups
+    /// Manages accounts, groups and roles
     #[command(after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(AccountsArgs),
+    /// Lists, resends and revokes invitations
+    #[command(after_help = examples(&["invitations list"]))]
+    Invitations(InvitationsArgs),
+    /// Imports and assigns hardware tokens
+    #[command(after_help = examples(&["tokens import delivery.pskc"]))]
+    Tokens(TokensArgs),
+    /// Exports and verifies the audit log
+    #[command(after_help = examples(&["audit export --account ada"]))]
+    Audit(AuditArgs),
+    /// Explains the decisions of the gate
+    #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
+    Gate(GateArgs),
     /// Manages API keys, and imports or exports their users
     #[command(after_help = examples(&["clients create ops@shop.example"]))]
     Clients(ClientsArgs),
@@ -202,6 +214,10 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
             Ok(())
         }
         Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
+        Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
+        Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
+        Command::Audit(args) => operator::run(config, Request::Audit(args.command), args.json).await,
+        Command::Gate(args) => operator::run(config, Request::Gate(args.command), args.json).await,
         Command::Clients(args) => operator::clients(config, args).await,
         Command::Backup { target, moves } => operator::backup(config, &target, moves).await,
         Command::Restore(args) => restore::restore(config, args).await,
@@ -292,7 +308,10 @@ mod tests {
             for line in lines {
                 assert!(line.trim_start().starts_with(&name), "{name}: {line}");
                 let line = line.replace("$KEY", &"ab".repeat(20));
-                assert_eq!(parse(line.split_whitespace()).err().map(|error| error.to_string()), None, "{line}");
+                // Some input files are read while parsing.
+                let is_input = |word: &str| [".csv", ".pskc", ".txt"].iter().any(|suffix| word.ends_with(suffix));
+                let words = line.split_whitespace().map(|word| if is_input(word) { "/dev/null" } else { word });
+                assert_eq!(parse(words).err().map(|error| error.to_string()), None, "{line}");
             }
         }
     }

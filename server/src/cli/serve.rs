@@ -59,7 +59,7 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     tokio::spawn(telemetry::watch_descriptors());
     tokio::spawn(logger.clone().report_dropped_lines());
     let reloader =
-        Reloader { sources, initial: config.clone(), logger, mail: app.mail.clone(), gate: app.gate.clone() };
+        Reloader { sources, initial: config.clone(), logger, mail: app.mail.clone(), gate: app.services.gate.clone() };
     tokio::spawn(reloader.run(hangup));
 
     if let Some(address) = app.metrics_address {

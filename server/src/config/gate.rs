@@ -74,7 +74,8 @@ impl RulesParser<'_> {
 
     fn parse(mut self) -> Option<Rules> {
         let earlier_errors = self.errors.0.len();
-        let (mut rules, mut offsets) = (Vec::new(), Vec::new());
+        // `origins` holds the number and offset that each rule has in the file.
+        let (mut rules, mut origins, mut number) = (Vec::<Option<Rule>>::new(), Vec::new(), 0);
         for (key, value) in &self.file.parse(self.errors) {
             let (DeValue::Array(items), "rule") = (value.get_ref(), key.get_ref().as_ref()) else {
                 self.error(key.get_ref(), key.span().start, "expected [[rule]]");
@@ -85,17 +86,21 @@ impl RulesParser<'_> {
                     self.error("rule", item.span().start, "expected a table");
                     continue;
                 };
-                rules.push(self.rule(table, item.span().start));
-                offsets.push(item.span().start);
+                let (rule, previous) = (self.rule(table, item.span().start), rules.last_mut().and_then(Option::as_mut));
+                number += 1;
+                if !previous.zip(rule.as_ref()).is_some_and(|(previous, rule)| previous.absorb(rule)) {
+                    rules.push(rule);
+                    origins.push((number, item.span().start));
+                }
             }
         }
         let rules = Rules::new(rules.into_iter().collect::<Option<_>>()?);
         for (index, earlier) in rules.unreachable() {
             let message = format!(
                 "shadowed: rule {} before it covers all of it or makes part of it public; put specific rules first",
-                earlier + 1
+                origins[earlier].0
             );
-            self.error(&format!("rule {}", index + 1), offsets[index], message);
+            self.error(&format!("rule {}", origins[index].0), origins[index].1, message);
         }
         (self.errors.0.len() == earlier_errors).then_some(rules)
     }
@@ -130,7 +135,11 @@ impl RulesParser<'_> {
             _ => {}
         }
         if !is_public {
-            rule.access = Access::Restricted(Requirement { level: level?, max_age: fresh, members: allowed_members });
+            rule.access = Access::Restricted(Requirement {
+                max_age: fresh,
+                members: allowed_members,
+                ..Requirement::level(level?)
+            });
         }
         Some(rule)
     }

@@ -5,6 +5,7 @@
 
 mod backup;
 mod error;
+mod features;
 mod gate;
 mod mail;
 mod master_keys;
@@ -27,9 +28,11 @@ use std::{fs, io};
 
 use ipnet::IpNet;
 use postern_app::admin::Admin;
+use postern_app::branding::{Accent, Branding, Logo};
 use postern_app::gate::GateSettings;
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
+use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::{MasterBytes, PasswordHash};
@@ -102,6 +105,8 @@ settings! {
             "sign-in",
             one_of([("sign-in", FrontPage::SignIn), ("walkthrough", FrontPage::Walkthrough)]),
         ),
+        pub branding: Branding = BrandingSection::section()
+            .validate(|BrandingSection { logo, accent }, _| Some(Branding { logo, accent })),
         /// Number of time steps that a TOTP code may be early or late: 0 or 1.
         pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
         /// Support contact, shown verbatim to users who need help.
@@ -109,6 +114,11 @@ settings! {
         /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
         /// `postern accounts invite`.
         pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
+        pub features: Features = features::section(),
+        /// Whether people may change their own email address. Default: true with open sign-up, otherwise false.
+        pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),
+        /// Whether people may delete their own account. Default: true with open sign-up, otherwise false.
+        pub allow_deletion: bool = features::self_service("accounts.allow_deletion"),
         /// Whether an account must add a second factor before it can do anything else.
         pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
         pub session_timeouts: SessionTimeouts = session::section(),
@@ -116,6 +126,8 @@ settings! {
         pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
         /// Retention period of account activity: 1d to 3650d.
         pub activity_retention: Duration = setting("activity_days", "90d", days(1..=3650)),
+        /// Retention period of the audit log: 1d to 3650d.
+        pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
         /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
         pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
         /// Additional host names, such as `mfa-api`, that serve only `/api/v1/mfa`, `/api/v1/vault` and
@@ -191,8 +203,17 @@ impl Default for ConnectionLimits {
 }
 
 settings! {
+    struct BrandingSection {
+        /// PNG, JPEG or SVG image of at most 256 KiB, shown on pages and in emails.
+        logo: Option<Logo> = optional("portal.logo_file", parse::logo),
+        /// Colour of links and buttons, such as `#0e6656`. It needs a contrast of 4.5:1 with the light page.
+        accent: Option<Accent> = optional("portal.accent", parse::accent),
+    }
+}
+
+settings! {
     struct AdminSection {
-        /// User name for `/api/v1/admin`. If unset, the admin API is disabled.
+        /// User name for the status routes of `/api/v1/admin`. If unset, they are disabled.
         user: Option<String> = optional("admin.user", parse::name(300)),
         /// Argon2id hash of the admin password, from `postern hash-password`. Required with `admin.user`.
         password: Option<PasswordHash> =

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use fred::rustls_native_certs::load_native_certs;
 use ipnet::IpNet;
+use postern_app::branding::{Accent, Logo};
 use postern_core::model::Secret;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
@@ -75,6 +76,15 @@ pub(super) fn socket_address(text: &str) -> ParseResult<SocketAddr> {
 
 pub(super) fn file(text: &str) -> ParseResult<PathBuf> {
     Some(PathBuf::from(text)).filter(|path| path.is_file()).ok_or_else(|| expected("an existing file", text))
+}
+
+pub(super) fn logo(path: &str) -> ParseResult<Logo> {
+    let content = std::fs::read(file(path)?).map_err(|error| format!("cannot read {path}: {error}"))?;
+    Logo::new(&content).map_err(|error| error.to_string())
+}
+
+pub(super) fn accent(text: &str) -> ParseResult<Accent> {
+    text.parse::<Accent>().map_err(|error| error.to_string())
 }
 
 /// Parses the path of a directory, which need not exist yet.

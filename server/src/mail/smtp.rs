@@ -193,7 +193,8 @@ pub async fn send_test_email(
     now: Timestamp,
     entropy: &dyn Entropy,
 ) -> anyhow::Result<()> {
-    let sender = Sender { portal: &config.portal_name, origin: config.public_origin.as_str() };
+    let sender =
+        Sender { portal: &config.portal_name, origin: config.public_origin.as_str(), branding: &config.branding };
     let email = i18n::with_language(language, || email::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);

@@ -15,9 +15,10 @@ use http::request::Parts;
 use http::{HeaderValue, Method, Uri, header};
 use metrics::{counter, histogram};
 use postern_app::api::set_retry_after;
-use postern_app::i18n;
 use postern_app::session::{LazySession, Sessions};
 use postern_app::ui::Site;
+use postern_app::ui::path::UPLOADS;
+use postern_app::{audit, i18n};
 use postern_core::model::Network;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
@@ -46,7 +47,7 @@ pub struct Edge {
     admission: Admission,
     guard: Guard,
     limits: ConnectionLimits,
-    vault_limiter: LargeBodyLimiter,
+    large_bodies: LargeBodyLimiter,
     has_metrics: bool,
 }
 
@@ -70,7 +71,7 @@ impl Edge {
             admission: Admission::new(per_network),
             guard: Guard::new(config.public_origin.clone(), config.client_hosts.clone()),
             limits: config.connections,
-            vault_limiter: LargeBodyLimiter::default(),
+            large_bodies: LargeBodyLimiter::default(),
             has_metrics: config.metrics_address.is_some(),
         }
     }
@@ -137,7 +138,8 @@ impl Edge {
         let id = RequestId::next();
         // The span has the highest level, so that no filter drops it and every log line has the request id.
         let span = tracing::error_span!(target: "postern::http", "request", request_id = id.as_str());
-        let result = AssertUnwindSafe(dispatch).catch_unwind().instrument(span.clone()).await;
+        let result =
+            AssertUnwindSafe(audit::with_request_id(id.number, dispatch)).catch_unwind().instrument(span.clone()).await;
         let _entered = span.enter();
         let response = match result {
             Ok(Ok(response) | Err(response)) => response,
@@ -173,8 +175,8 @@ impl Edge {
             let Ok(response) = route.clone().oneshot(request).await;
             response
         };
-        let mut response = if summary.route().starts_with(VAULT_API) {
-            self.vault_limiter.run(summary.network, parts, body, handle).boxed().await?
+        let mut response = if summary.route().starts_with(VAULT_API) || UPLOADS.contains(&summary.route()) {
+            self.large_bodies.run(summary.network, parts, body, handle).boxed().await?
         } else {
             let bytes = body.read(MAX_BODY_BYTES, |_| true).await?;
             handle(Request::from_parts(parts, bytes.into())).await

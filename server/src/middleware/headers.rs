@@ -98,7 +98,7 @@ fn add_common(headers: &mut HeaderMap, https: bool, policy: HeaderValue) {
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, const { HeaderValue::from_static("nosniff") });
     headers.insert(header::REFERRER_POLICY, SAME_ORIGIN);
     headers.insert(const { HeaderName::from_static("cross-origin-opener-policy") }, SAME_ORIGIN);
-    headers.insert(const { HeaderName::from_static("cross-origin-resource-policy") }, SAME_ORIGIN);
+    headers.entry(const { HeaderName::from_static("cross-origin-resource-policy") }).or_insert(SAME_ORIGIN);
     let permissions = if policy == VAULT_CSP { VAULT_PERMISSIONS } else { PERMISSIONS };
     headers.insert(const { HeaderName::from_static("permissions-policy") }, permissions);
     if https {

@@ -4,7 +4,7 @@ use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::admin::api::StoreStatus;
+use postern_app::admin::status_api::StoreStatus;
 use postern_app::backend::Backend;
 use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;

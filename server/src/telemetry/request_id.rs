@@ -16,19 +16,23 @@ static COUNTER: AtomicU64 = AtomicU64::new(0);
 
 /// A 64-bit id in hexadecimal digits. Collisions between requests or processes are unlikely.
 #[derive(Debug)]
-pub struct RequestId(String);
+pub struct RequestId {
+    pub number: u64,
+    text: String,
+}
 
 impl RequestId {
     pub fn next() -> Self {
-        Self(HEXLOWER.encode(&HASHER.hash_one(COUNTER.fetch_add(1, Ordering::Relaxed)).to_be_bytes()))
+        let number = HASHER.hash_one(COUNTER.fetch_add(1, Ordering::Relaxed));
+        Self { number, text: HEXLOWER.encode(&number.to_be_bytes()) }
     }
 
     pub fn as_str(&self) -> &str {
-        &self.0
+        &self.text
     }
 
     pub fn into_header(self) -> HeaderValue {
-        self.0.try_into().unwrap_or_else(|_| unreachable!("hexadecimal digits"))
+        self.text.try_into().unwrap_or_else(|_| unreachable!("hexadecimal digits"))
     }
 }
 

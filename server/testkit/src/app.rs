@@ -8,6 +8,7 @@ use axum::Router;
 use postern::app::{App, Platform};
 use postern::config::ConnectionLimits;
 use postern::config::{Config, ConfigSources};
+use postern_app::Services;
 use postern_app::factors::FactorModule;
 use postern_core::port::Clock as _;
 use postern_core::testing::ManualClock;
@@ -90,6 +91,7 @@ pub struct TestApp {
 
 struct Running {
     router: Arc<Router>,
+    services: Arc<Services>,
     stop: CancellationToken,
     task: JoinHandle<()>,
 }
@@ -199,9 +201,9 @@ impl TestApp {
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
         let stop = app.shutdown_token();
-        let router = Arc::new(app.router.clone());
+        let (router, services) = (Arc::new(app.router.clone()), Arc::clone(&app.services));
         let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
-        self.running.push(Running { router, stop, task });
+        self.running.push(Running { router, services, stop, task });
         address
     }
 
@@ -218,6 +220,11 @@ impl TestApp {
     pub async fn restart_without_extra_factors(&mut self) {
         self.extra_factors.clear();
         self.restart().await;
+    }
+
+    /// Returns the use cases of the first instance, as the command line has them.
+    pub fn services(&self) -> &Services {
+        &self.running[0].services
     }
 
     /// Returns a browser that calls the router in process.

@@ -69,9 +69,9 @@ impl OpenApi {
             return;
         };
         let content_type = response.header("content-type").expect("a type");
-        let schema = &content.get(content_type).unwrap_or_else(|| panic!("{content_type} is not described: {context}"))
-            ["schema"];
-        let is_text = content_type.starts_with("text/plain");
+        let described = content.get(content_type).or_else(|| content.get(content_type.split(';').next()?));
+        let schema = &described.unwrap_or_else(|| panic!("{content_type} is not described: {context}"))["schema"];
+        let is_text = content_type.starts_with("text/");
         let body = if is_text { Value::String(response.body.clone()) } else { response.json() };
         let violation = self.schema_violation(schema, &body);
         assert!(violation.is_none(), "{}: {context}", violation.unwrap_or_default());

@@ -57,7 +57,7 @@ impl Postern {
         self.redis.as_ref().expect("a portal over Redis").cli(&["dbsize"])
     }
 
-    async fn services(&self) -> (Services, Arc<dyn Store>) {
+    pub async fn services(&self) -> (Services, Arc<dyn Store>) {
         let store = self.process.store().await;
         let adapters = Adapters {
             store: Arc::clone(&store),
@@ -111,6 +111,7 @@ impl Postern {
         for _ in 0..5 {
             services.totp.verify(&visit, &code(&wrong_code)).await.expect_err("wrong");
         }
+        services.holders.indexer.flush().await.expect("a store");
         drop((services, store));
         self
     }

@@ -6,7 +6,7 @@ use super::outcome::UseCaseError;
 use super::{InternalError, Records, Result};
 use crate::factor::{Factors, Notice};
 use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestamp};
-use crate::port::{Key, LogEntry};
+use crate::port::{Key, SideEffects};
 use crate::rules::throttle::Policy;
 
 /// Defines which user is being verified and what happens on success.
@@ -104,10 +104,10 @@ pub struct Verified {
     pub confirmed_now: bool,
 }
 
-/// The result and log entry of a successful verification.
+/// The result and side effects of a successful verification.
 pub struct Committed<P> {
     /// The result for the caller.
     pub output: P,
-    /// The entry to append to the user's activity log.
-    pub event: Option<LogEntry>,
+    /// Changes to apply atomically. The engine adds the reset of the attempt counter.
+    pub effects: SideEffects,
 }

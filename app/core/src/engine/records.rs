@@ -194,6 +194,11 @@ pub struct Update<'a> {
 }
 
 impl Update<'_> {
+    /// Returns the key of the record.
+    pub const fn key(&self) -> &Key {
+        self.key
+    }
+
     /// Loads the record, or returns `None` if there is none.
     ///
     /// # Errors

@@ -231,9 +231,8 @@ async fn verify_and_consume<D: VerificationContext>(
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let Committed { output: passed, event } = context.accept(&mut holder, prior_state, &verified, now)?;
-    let effects =
-        SideEffects { reset: Some(attempts_key(context.holder_key(), &factor.kind())), ..SideEffects::event(event) };
+    let Committed { output: passed, effects } = context.accept(&mut holder, prior_state, &verified, now)?;
+    let effects = SideEffects { reset: Some(attempts_key(context.holder_key(), &factor.kind())), ..effects };
     if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
         return Ok(Outcome::Conflict);
     }

@@ -128,6 +128,14 @@ impl State {
         Self { counter: matched.saturating_add(1), ..self }
     }
 
+    /// Searches the next `window` counters for two consecutive codes, and consumes them (RFC 4226 §7.4). Returns
+    /// `None` if they do not match.
+    pub fn synchronise(self, first: &str, second: &str, window: u64) -> Option<Self> {
+        let end = self.counter.saturating_add(window - 1).min(u64::MAX - 1);
+        let matched = self.pairs(self.counter..end, first, second).next()?;
+        Some(self.advance_past(matched + 1))
+    }
+
     /// Searches offsets `from..=to` from the current counter for `digits` and returns the first matching counter.
     /// `u64::MAX` is excluded because the counter cannot advance past it.
     fn find(&self, digits: &str, from: u64, to: u64) -> Option<u64> {
@@ -159,9 +167,8 @@ impl State {
         if self.pairs(self.used_counters(), first, second).any(|counter| counter + 1 < self.counter) {
             return Verdict::Replayed { fresh_at: None };
         }
-        let end = self.counter.saturating_add(RESYNC_WINDOW - 1).min(u64::MAX - 1);
-        let matched = self.pairs(self.counter..end, first, second).next();
-        matched.map_or(Verdict::Wrong, |counter| Verdict::Correct { state: self.advance_past(counter + 1).write() })
+        let synchronised = self.synchronise(first, second, RESYNC_WINDOW);
+        synchronised.map_or(Verdict::Wrong, |state| Verdict::Correct { state: state.write() })
     }
 }
 

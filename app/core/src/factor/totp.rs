@@ -16,6 +16,9 @@ pub const KIND: FactorKind = FactorKind::new("totp");
 /// The maximum authenticator clock drift that is diagnosed during enrolment.
 const MAX_DIAGNOSED_DRIFT: Duration = Duration::from_hours(1);
 
+/// How many time steps around the current one are searched for the two codes that synchronise a hardware token.
+const SYNCHRONISATION_WINDOW: u64 = 240;
+
 /// The parameters that are chosen at enrolment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
@@ -73,13 +76,17 @@ pub struct State {
     /// The time step of the last accepted code. Only later steps are accepted, so that each code is accepted at most
     /// once (RFC 6238 §5.2).
     pub last_step: Option<u64>,
+    /// How many steps the clock of a hardware token is ahead (RFC 6238 §6). `None` for authenticator apps, whose clocks
+    /// are synchronised.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drift: Option<i64>,
 }
 
 impl State {
     /// Returns the state of a new enrolment.
     pub fn new(setting: Setting, secret: Secret<Vec<u8>>, account: String) -> Self {
         let key = OathKey { secret, algorithm: setting.algorithm, digits: setting.digits };
-        Self { key, period: setting.period, account, last_step: None }
+        Self { key, period: setting.period, account, last_step: None, drift: None }
     }
 
     /// Deserialises the stored factor state.
@@ -110,12 +117,28 @@ impl State {
         self.step_start(self.step(at).saturating_add(1))
     }
 
-    /// Returns the time step: T of RFC 6238 §4.2, with T0 = 0.
+    /// Returns the authenticator's time step: T of RFC 6238 §4.2, with T0 = 0, plus the drift.
     pub fn step(&self, at: Timestamp) -> u64 {
-        at.unix_secs() / self.period
+        (at.unix_secs() / self.period).saturating_add_signed(self.drift.unwrap_or_default())
+    }
+
+    /// Learns the drift of a hardware token from two consecutive, unused codes, and consumes them. Returns `None` if
+    /// they do not match.
+    pub fn synchronise(self, first: &Code, second: &Code, now: Timestamp) -> Option<Self> {
+        let step = self.find(second.digits(), now, SYNCHRONISATION_WINDOW)?;
+        let previous = step.checked_sub(1).filter(|previous| Some(*previous) > self.last_step)?;
+        self.key.matching(std::iter::once(previous), first.digits()).next()?;
+        Some(Self { drift: self.drift.or(Some(0)), ..self }.consume(step, now))
+    }
+
+    /// Marks a step as used. The drift of a hardware token follows it.
+    fn consume(self, step: u64, now: Timestamp) -> Self {
+        let ahead = step.checked_signed_diff(self.step(now)).unwrap_or_default();
+        Self { last_step: Some(step), drift: self.drift.map(|drift| drift + ahead), ..self }
     }
 
     fn step_start(&self, step: u64) -> Timestamp {
+        let step = step.saturating_add_signed(-self.drift.unwrap_or_default());
         Timestamp::from_secs(i64::try_from(step.saturating_mul(self.period)).unwrap_or(i64::MAX))
     }
 
@@ -134,6 +157,13 @@ pub struct Totp {
     pub skew: u64,
 }
 
+impl Totp {
+    /// Returns how many steps a code may be off. A hardware token gets one even without skew, or it could not drift.
+    const fn window(&self, state: &State) -> u64 {
+        if state.drift.is_some() { 1 } else { self.skew }
+    }
+}
+
 impl Factor for Totp {
     fn kind(&self) -> FactorKind {
         KIND
@@ -150,20 +180,20 @@ impl Factor for Totp {
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
         let state = State::read(state)?;
         let Submission::Code(input) = submission else { return Ok(Verdict::Wrong) };
-        let Some(step) = state.find(input.digits(), now, self.skew) else { return Ok(Verdict::Wrong) };
+        let Some(step) = state.find(input.digits(), now, self.window(&state)) else { return Ok(Verdict::Wrong) };
         Ok(match state.last_step {
             // A fresh code is available from the start of the next unused time step.
             Some(last) if step <= last => {
                 Verdict::Replayed { fresh_at: Some(state.step_start(last.saturating_add(1))) }
             }
-            _ => Verdict::Correct { state: State { last_step: Some(step), ..state }.write() },
+            _ => Verdict::Correct { state: state.consume(step, now).write() },
         })
     }
 
     /// Invalidates every code that could have been used up to `now`.
     fn after_restore(&self, state: &FactorState, now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
-        let last_step = Some(state.step(now).saturating_add(self.skew)).max(state.last_step);
+        let last_step = Some(state.step(now).saturating_add(self.window(&state))).max(state.last_step);
         Ok(State { last_step, ..state }.write())
     }
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    AppPassword, ChangeHistory, ChangeNumber, DeviceId, FactorId, FactorRecord, Grade, GroupName, Language, Timestamp,
-    TrustedBrowsers,
+    AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState, Grade,
+    GroupName, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -16,12 +16,27 @@ const MAX_DEVICES: usize = 20;
 /// out the owner's address with repeated changes.
 const MAX_FORMER_ADDRESSES: usize = 8;
 
+/// How many addresses an account can be found by. When it is full, the history keeps its oldest and newest halves.
+const MAX_ADDRESS_HISTORY: usize = 16;
+
 /// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 
 /// The account-specific data of a [`Holder`](super::Holder). The account's address is its email factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Account {
+    /// The unique name, which never changes.
+    pub user_name: UserName,
+    /// The name of the person.
+    pub display_name: Option<String>,
+    /// When an operator disabled the account.
+    pub disabled_at: Option<Timestamp>,
+    /// The administrative role.
+    pub role: Option<RoleGrant>,
+    /// The hardware tokens that an operator assigned to the account.
+    pub hardware_tokens: Vec<AssignedToken>,
+    /// The addresses that the account had before, oldest first. Unlike `former_addresses`, they do not expire.
+    address_history: Vec<EmailAddress>,
     /// When the account was created.
     pub created_at: Timestamp,
     /// When the last sign-in took place; initially the time of creation.
@@ -52,6 +67,21 @@ pub struct Account {
     pub trusted_browsers: TrustedBrowsers,
     /// Passwords for non-browser clients of applications behind forward auth, oldest first.
     pub app_passwords: Vec<AppPassword>,
+}
+
+/// A hardware token from the portal's inventory. It becomes a factor when its holder confirms it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct AssignedToken {
+    /// The serial number.
+    pub serial: String,
+    /// The id that the factor has while the token is confirmed.
+    pub factor: FactorId,
+    /// The factor's state after its last accepted code, or empty. It outlives the factor, so that removing or
+    /// reassigning the token does not make used codes valid again.
+    #[serde(with = "secret::bytes")]
+    pub last_state: FactorState,
+    /// Whether the token is being reassigned, and so cannot be confirmed.
+    pub is_withdrawn: bool,
 }
 
 /// A previous email address of the account.
@@ -85,8 +115,14 @@ impl FormerAddress {
 
 impl Account {
     /// Creates an account, with `now` as both its creation and last sign-in time.
-    pub fn new(language: Language, now: Timestamp) -> Self {
+    pub fn new(user_name: UserName, language: Language, now: Timestamp) -> Self {
         Self {
+            user_name,
+            display_name: None,
+            disabled_at: None,
+            role: None,
+            hardware_tokens: Vec::new(),
+            address_history: Vec::new(),
             created_at: now,
             last_sign_in: now,
             language,
@@ -102,6 +138,26 @@ impl Account {
             devices: Vec::new(),
             trusted_browsers: TrustedBrowsers::new(),
             app_passwords: Vec::new(),
+        }
+    }
+
+    /// Returns whether the account is exempt from expiry when it is unused.
+    pub const fn is_permanent(&self) -> bool {
+        self.disabled_at.is_some() || self.role.is_some()
+    }
+
+    /// Returns the addresses that the account had before, oldest first.
+    pub fn address_history(&self) -> &[EmailAddress] {
+        &self.address_history
+    }
+
+    /// Adds a replaced address to the history.
+    pub fn add_to_address_history(&mut self, address: EmailAddress) {
+        if self.address_history.iter().all(|known| known.normalized() != address.normalized()) {
+            if self.address_history.len() == MAX_ADDRESS_HISTORY {
+                self.address_history.remove(MAX_ADDRESS_HISTORY / 2);
+            }
+            self.address_history.push(address);
         }
     }
 
@@ -184,6 +240,20 @@ mod tests {
     use super::*;
     use crate::model::{FactorKind, Secret};
 
+    fn account() -> Account {
+        Account::new("ada".parse().expect("a name"), Language::English, Timestamp::from_secs(0))
+    }
+
+    #[test]
+    fn repeated_address_changes_do_not_evict_the_first_address() {
+        let mut account = account();
+        for number in (0..100).chain([0]) {
+            account.add_to_address_history(format!("ada{number}@example.org").parse().expect("an address"));
+        }
+        let history = account.address_history();
+        assert_eq!((history.len(), history[0].local(), history[15].local()), (16, "ada0", "ada99"));
+    }
+
     fn device(number: u8) -> DeviceId {
         DeviceId::from([number; 16])
     }
@@ -200,7 +270,7 @@ mod tests {
 
     #[test]
     fn least_recently_seen_browser_is_evicted() {
-        let mut account = Account::new(Language::English, Timestamp::from_secs(0));
+        let mut account = account();
         assert!(account.renew_device(&[], device(1)) && !account.renew_device(&[device(1)], device(2)));
         assert!(account.is_known_device(device(2)) && !account.is_known_device(device(1)), "the value is renewed");
         for number in 3..=21 {
@@ -221,7 +291,7 @@ mod tests {
 
     #[test]
     fn full_former_address_list_drops_newest_entry() {
-        let mut account = Account::new(Language::English, Timestamp::from_secs(0));
+        let mut account = account();
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {
             assert!(account.remember_address(address(number), Grade::Mail, now).is_empty());
@@ -235,7 +305,7 @@ mod tests {
 
     #[test]
     fn former_address_can_be_restored_for_seven_days() {
-        let mut account = Account::new(Language::English, Timestamp::from_secs(0));
+        let mut account = account();
         let now = Timestamp::from_secs(1_000);
         account.remember_address(address(1), Grade::Mail, now);
         let expires_at = now + ADDRESS_RESTORE_PERIOD;

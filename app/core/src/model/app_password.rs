@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, HolderId, IdError, Secret, Session, Timestamp, secret};
+use super::{AppPasswordId, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret};
 
 /// A stored app password.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -28,6 +28,8 @@ pub struct AppPassword {
     pub expires_at: Option<Timestamp>,
     /// The most recent use, if any.
     pub last_use: Option<LastUse>,
+    /// The applications that the password has opened, once for each day.
+    pub opened: OpenedApplications,
 }
 
 /// The last use of an app password.
@@ -44,7 +46,16 @@ impl AppPassword {
     pub fn new(value: &AppPasswordValue, name: String, now: Timestamp) -> Self {
         let digest = Secret::new(value.digest().to_vec());
         let (levels, expires_at, last_use) = (BTreeMap::new(), None, None);
-        Self { id: value.id, digest, name, levels, created_at: now, expires_at, last_use }
+        Self {
+            id: value.id,
+            digest,
+            name,
+            levels,
+            created_at: now,
+            expires_at,
+            last_use,
+            opened: OpenedApplications::default(),
+        }
     }
 
     /// Returns whether `value` is this app password. Compares the secret in constant time.
@@ -84,7 +95,7 @@ impl AppPasswordValue {
         Secret::new(format!("{}{}", Self::PREFIX, BASE64URL_NOPAD.encode(bytes.expose())))
     }
 
-    fn digest(&self) -> [u8; 32] {
+    pub(super) fn digest(&self) -> [u8; 32] {
         Sha256::digest(self.secret.expose()).into()
     }
 }

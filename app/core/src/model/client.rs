@@ -182,6 +182,8 @@ pub struct Client {
     pub last_used_at: Option<Timestamp>,
     /// When the owner disabled the API key, if they did.
     pub disabled_at: Option<Timestamp>,
+    /// Whether the owner's account is disabled. The key does not work meanwhile.
+    pub is_suspended: bool,
     /// Set once API key rotation starts. The old key is then accepted only to finish the rotation.
     pub rotated: Option<OutgoingRotation>,
     /// Set while this client is the target of an API key rotation. Valid only if the source client's record agrees.
@@ -229,6 +231,7 @@ impl Client {
             activated: None,
             last_used_at: None,
             disabled_at: None,
+            is_suspended: false,
             rotated: None,
             incoming: None,
             options: ClientOptions::default(),

@@ -105,6 +105,10 @@ pub enum EventKind {
     AppPasswordCreated,
     /// An app password was removed.
     AppPasswordRemoved,
+    /// An administrator granted or revoked a role.
+    RoleChanged,
+    /// An operator assigned a hardware token.
+    TokenAssigned,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -179,6 +183,8 @@ impl EventKind {
             | Self::RecoveryLinkIssued
             | Self::RecoveryLinkRedeemed
             | Self::AddressReleased
+            | Self::RoleChanged
+            | Self::TokenAssigned
             | Self::Reset
             | Self::Unblocked => ActivityCategory::Account,
             Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {

@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, BrowserName, FactorId, FactorKind, FactorRecord, Grade, Session, SessionHandle, SessionKind, SubjectId,
-    Timestamp,
+    Account, BrowserName, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications, RoleGrant, Session,
+    SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
 /// A successful factor verification in a session. Used to compute access levels and step-up requirements.
@@ -54,6 +54,8 @@ pub struct SessionOrigin {
     pub is_remembered: bool,
     /// Whether the sign-in redeemed a recovery link.
     pub is_recovery: bool,
+    /// The applications that the session has opened.
+    pub opened: OpenedApplications,
 }
 
 /// The user record of an anonymous visitor, an account or an API client's user.
@@ -102,6 +104,16 @@ impl Holder {
     /// Returns the [`sign_in_epoch`](Account::sign_in_epoch), or `None` if the user has no account.
     pub fn sign_in_epoch(&self) -> Option<u64> {
         self.account.as_ref().map(|account| account.sign_in_epoch)
+    }
+
+    /// Returns whether an operator has disabled the account.
+    pub fn is_disabled(&self) -> bool {
+        self.account.as_ref().is_some_and(|account| account.disabled_at.is_some())
+    }
+
+    /// Returns the account's role.
+    pub fn role(&self) -> Option<&RoleGrant> {
+        self.account.as_ref()?.role.as_ref()
     }
 
     /// Returns the factor with this id.
@@ -171,6 +183,22 @@ impl Holder {
         session.proofs.push(proof);
     }
 
+    /// If a factor is an assigned hardware token, copies its state to the assignment.
+    pub fn save_token_state(&mut self, id: FactorId) {
+        let mut tokens = self.account.iter_mut().flat_map(|account| &mut account.hardware_tokens);
+        if let Some(token) = tokens.find(|token| token.factor == id)
+            && let Some(factor) = self.factors.iter().find(|factor| factor.id == id)
+        {
+            token.last_state = factor.state.clone();
+        }
+    }
+
+    /// Returns the applications that a signed-in session has opened.
+    pub fn opened_applications(&mut self, handle: SessionHandle) -> Option<&mut OpenedApplications> {
+        let session = self.sessions.iter_mut().find(|session| session.handle == handle)?;
+        Some(&mut session.origin.as_mut()?.opened)
+    }
+
     /// Removes a factor and its verifications, and revokes every session that used it, except `actor`.
     pub fn remove(&mut self, id: FactorId, actor: Option<SessionHandle>) {
         self.factors.retain(|factor| factor.id != id);
@@ -196,7 +224,8 @@ mod tests {
     #[test]
     fn unknown_and_missing_optional_fields_are_accepted() {
         let now = Timestamp::from_secs(1_000);
-        let holder = Holder { account: Some(Account::new(crate::model::Language::English, now)), ..Holder::default() };
+        let account = Account::new("ada".parse().expect("a name"), crate::model::Language::English, now);
+        let holder = Holder { account: Some(account), ..Holder::default() };
         let mut record = serde_json::to_value(&holder).expect("JSON");
         record.as_object_mut().expect("a record").remove("subject");
         record["field_of_a_newer_version"] = 1.into();

@@ -4,6 +4,7 @@
 mod account;
 mod address;
 mod app_password;
+mod applications;
 mod argon2_params;
 mod changes;
 mod client;
@@ -18,15 +19,18 @@ mod id;
 mod key_error;
 mod language;
 mod refusal;
+mod role;
 pub mod secret;
 mod time;
 mod trusted_browser;
 pub mod typed_text;
+mod user_name;
 mod visit;
 
-pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress, RecoveryLink};
+pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse};
+pub use applications::OpenedApplications;
 pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, ReportScope};
 pub use client::{
@@ -44,7 +48,9 @@ pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, HolderId, IdE
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
+pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
+pub use user_name::{InvalidUserName, UserName};
 pub use visit::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

@@ -109,6 +109,12 @@ pub enum Refusal {
     AddressTaken,
     /// The sign-up policy does not allow an account for this address.
     SignUpClosed,
+    /// An operator has disabled the account.
+    AccountDisabled,
+    /// The portal offers this only to people who are signed in.
+    AccountRequired,
+    /// Only an operator can make this change to the account.
+    OperatorOnly,
     /// There is no pending sign-in.
     NoSignIn,
     /// A "This wasn't me" link or recovery link is expired or invalid.
@@ -183,7 +189,10 @@ impl Refusal {
             Self::AddressOfAccount => "address-of-account",
             Self::FixedName => "fixed-name",
             Self::AddressTaken => "address-taken",
+            Self::AccountDisabled => "account-disabled",
+            Self::AccountRequired => "account-required",
             Self::SignUpClosed
+            | Self::OperatorOnly
             | Self::NoSignIn
             | Self::LinkExpired
             | Self::LinkUsed

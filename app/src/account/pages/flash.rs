@@ -10,6 +10,7 @@ use postern_core::model::{Refusal, Timestamp};
 /// Success results of the account forms. Other features use [`Outcome`].
 #[derive(Serialize, Deserialize)]
 pub(super) enum AccountOutcome {
+    NameChanged,
     FactorRenamed,
     FactorRemoved(String),
     KeyApproved,
@@ -29,6 +30,7 @@ impl AccountOutcome {
 
     fn message(self) -> Message {
         match self {
+            Self::NameChanged => message!("account-name-changed"),
             Self::FactorRenamed => message!("account-renamed"),
             Self::FactorRemoved(name) => {
                 Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))

@@ -1,16 +1,17 @@
 //! `/account`: factors, recovery codes, sessions, app passwords, activity and data.
 
-use std::sync::Arc;
-
 use super::activity::describe_event;
 use super::flash::{AccountOutcome, flash_note};
 use crate::account::service::Accounts;
 use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
+use crate::gate::{ApplicationVerdict, Gate};
+use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::{SLOT, browser_name, event_source, time};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::NEW_RECOVERY_CODES;
 use crate::ui::prelude::*;
 use crate::ui::{enrolment_cards, last_verified_at, return_host, session_view};
+use postern_core::assurance::AccountAction;
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
     AppPassword, BrowserName, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin,
@@ -30,14 +31,11 @@ const VISIBLE_EVENTS: usize = 8;
 /// With this many recovery codes or fewer, the page recommends new ones.
 const LOW_RECOVERY_CODES_THRESHOLD: usize = 3;
 
-/// Returns whether forward auth protects any application. A callback, because the rules can be reloaded at run time.
-#[derive(Clone)]
-pub struct HasApplications(pub Arc<dyn Fn() -> bool + Send + Sync>);
-
 pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, load_page)
         .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
+        .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
         .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
         .form::<EndSession>(PAGE, &[field!(EndSession.session)])
@@ -50,6 +48,14 @@ pub fn routes() -> Routes {
 /// The view model of the page.
 pub struct Overview {
     pub address: String,
+    pub user_name: String,
+    pub display_name: Option<String>,
+    /// The applications that the account is entitled to.
+    pub applications: Vec<ApplicationVerdict>,
+    /// The serial numbers of the hardware tokens that wait for confirmation.
+    pub tokens: Vec<String>,
+    pub may_change_address: bool,
+    pub may_delete: bool,
     pub level: u8,
     pub created_at: Timestamp,
     pub flash: FlashMessage,
@@ -89,14 +95,16 @@ async fn load_page() -> UiResult {
     let state = context.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
     let flash = context.flash(PAGE).await?;
+    let tokens = HardwareTokens::unconfirmed(state.holder()).map(|token| token.serial.clone()).collect();
     if state.must_enrol {
         let cards = enrolment_cards(&catalog(), |kind| last_verified_at(&state, kind));
         let session = session_view(&state)?;
-        let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
+        let page = view! { <EnrolmentRequiredPage cards tokens session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
-    let (catalog, HasApplications(has_applications)) = (catalog(), expect_context());
+    let (catalog, gate) = (catalog(), expect_context::<Gate>());
+    let may = |action| !accounts.holders.is_reserved_for_operators(action, state.holder());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
         kind_name: catalog.label(&record.kind).name,
@@ -106,6 +114,12 @@ async fn load_page() -> UiResult {
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
     let account = Overview {
         address: state.account_address()?.to_string(),
+        user_name: account.user_name.to_string(),
+        display_name: account.display_name.clone(),
+        applications: gate.applications(state.holder()).into_iter().filter(|it| it.access.is_entitled()).collect(),
+        tokens,
+        may_change_address: may(AccountAction::ChangeAddress),
+        may_delete: may(AccountAction::Delete),
         level: state.level.number(),
         created_at: account.created_at,
         flash: flash.unwrap_or_default(),
@@ -117,7 +131,7 @@ async fn load_page() -> UiResult {
         sessions: state.sessions().into_iter().map(|(entry, origin)| (entry.handle, origin.clone())).collect(),
         timeouts: state.timeouts,
         trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
-        app_passwords: has_applications().then(|| account.app_passwords.clone()),
+        app_passwords: gate.has_applications().then(|| account.app_passwords.clone()),
         events: summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect(),
         passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
     };
@@ -130,6 +144,13 @@ async fn rename(factor: Input, name: Input) -> UiResult {
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     accounts.holders.rename_factor(&context.visit, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]
+async fn set_name(display_name: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    accounts.set_display_name(&context.visit, display_name.text()).await?;
+    Ok(AccountOutcome::NameChanged.redirect())
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
@@ -191,13 +212,19 @@ pub async fn export_data() -> UiResult {
 
 /// Shown instead of the account page until the user enrols a mandatory second factor.
 #[component]
-pub(super) fn EnrolmentRequiredPage(cards: Vec<CardView>, session: SessionView, is_recovery: bool) -> impl IntoView {
+pub(super) fn EnrolmentRequiredPage(
+    cards: Vec<CardView>,
+    tokens: Vec<String>,
+    session: SessionView,
+    is_recovery: bool,
+) -> impl IntoView {
     let lede = if is_recovery { t!("recovery-enrol-intro") } else { t!("account-required-intro") };
     let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
         <SingleColumn class="overview">
             <Heading title=t!("account-required-heading") lede=lede />
+            {assigned_tokens(tokens)}
             <ol class="doors three">{cards}</ol>
             {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.continue_to href=card.path /></p> })}
             <SessionFooter session=session start_over=None />
@@ -221,7 +248,9 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
                 <Heading title=t!("account-heading") />
                 {note.map(|note| view! { <Note note /> })}
                 {application}
-                <Summary address=account.address level=account.level created_at=account.created_at />
+                {applications(account.applications)}
+                {assigned_tokens(account.tokens)}
+                <Summary address=account.address user_name=account.user_name display_name=account.display_name.clone() level=account.level created_at=account.created_at />
                 {advice}
                 {(!suspended.is_empty()).then(|| view! { <SuspendedFactors factors=suspended now /> })}
                 <Factors factors flash catalog=catalog.clone() now />
@@ -230,7 +259,7 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
                 {(!trusted.is_empty()).then(|| view! { <TrustedBrowsers browsers=trusted now /> })}
                 {app_passwords.map(|passwords| view! { <AppPasswords passwords now /> })}
                 <Activity events=account.events catalog now />
-                <AccountData />
+                <AccountData display_name=account.display_name may_change_address=account.may_change_address may_delete=account.may_delete />
                 <Passkeys details=account.passkeys />
             </main>
         </div>
@@ -270,8 +299,41 @@ fn Section(
     }
 }
 
+/// Links to the applications that the account may open.
+fn applications(applications: Vec<ApplicationVerdict>) -> Option<AnyView> {
+    let link = |ApplicationVerdict { name, url, .. }| {
+        view! { <li><a class="way" href=url><span class="way-words"><span class="way-name">{name}</span></span></a></li> }
+    };
+    let links: Vec<_> = applications.into_iter().map(link).collect();
+    (!links.is_empty()).then(|| {
+        view! { <section class="ways applications"><h2>{t!("account-applications")}</h2><ul>{links}</ul></section> }
+            .into_any()
+    })
+}
+
+/// Asks the owner to confirm the hardware tokens that were assigned to them.
+fn assigned_tokens(serials: Vec<String>) -> AnyView {
+    let card = |serial: String| {
+        let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", &serial).finish();
+        let (label, href) = (t!("hardware-token-set-up", serial = &serial), format!("{}?{query}", Page::ConfirmToken));
+        view! {
+            <Card class="offer">
+                <h2>{t!("notification-token-assigned")}</h2>
+                <p><ButtonLink label href kind=Kind::Outlined /></p>
+            </Card>
+        }
+    };
+    serials.into_iter().map(card).collect_view().into_any()
+}
+
 #[component]
-fn Summary(address: String, level: u8, created_at: Timestamp) -> impl IntoView {
+fn Summary(
+    address: String,
+    user_name: String,
+    display_name: Option<String>,
+    level: u8,
+    created_at: Timestamp,
+) -> impl IntoView {
     let explanation = match level {
         0 | 1 => t!("account-level-1"),
         2 => t!("account-level-2"),
@@ -281,6 +343,8 @@ fn Summary(address: String, level: u8, created_at: Timestamp) -> impl IntoView {
         <Card>
             <Facts>
                 <Fact name=t!("account-address")><strong><Address address /></strong></Fact>
+                {display_name.map(|name| view! { <Fact name=t!("account-name")>{name}</Fact> })}
+                <Fact name=t!("account-user-name")>{user_name}</Fact>
                 <Fact name=t!("account-level")>{level_text(level)}" "<span class="quiet">{explanation}</span></Fact>
                 <Fact name=t!("account-created")><Day at=created_at /></Fact>
             </Facts>
@@ -593,25 +657,43 @@ fn Activity(events: Vec<Event>, catalog: FactorCatalog, now: Timestamp) -> impl 
 }
 
 #[component]
-fn AccountData() -> impl IntoView {
-    let name = field!(ReleaseAddress.address);
+fn AccountData(display_name: Option<String>, may_change_address: bool, may_delete: bool) -> impl IntoView {
+    let release = may_change_address.then(|| {
+        let name = field!(ReleaseAddress.address);
+        view! {
+            <Disclosure summary=t!("recovery-release-former")>
+                <p class="quiet">{t!("recovery-release-text")}</p>
+                <PostForm once=true action=ReleaseAddress::PATH>
+                    <TextField label=t!("recovery-former-address") name autocomplete="off" inputmode="email">
+                        <Submit label=t!("recovery-release") kind=Kind::Outlined />
+                    </TextField>
+                </PostForm>
+            </Disclosure>
+        }
+    });
+    let link = |label: String, page: Page, kind| view! { <ButtonLink label href=page.path() kind /> };
+    let links = (
+        may_change_address.then(|| link(t!("account-change-address"), Page::ChangeAddress, Kind::Outlined)),
+        may_delete.then(|| link(t!("account-delete"), Page::DeleteAccount, Kind::Danger)),
+        (!may_change_address || !may_delete).then(|| view! { <p class="quiet">{t!("account-managed")}</p> }),
+    );
+    let (name, value) = (field!(SetName.display_name), display_name.unwrap_or_default());
     view! {
         <Section id="data" title=t!("account-data")>
             <Card>
                 <p>{t!("account-data-text")}</p>
                 <ButtonForm action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
-                <Disclosure summary=t!("recovery-release-former")>
-                    <p class="quiet">{t!("recovery-release-text")}</p>
-                    <PostForm once=true action=ReleaseAddress::PATH>
-                        <TextField label=t!("recovery-former-address") name autocomplete="off" inputmode="email">
-                            <Submit label=t!("recovery-release") kind=Kind::Outlined />
-                        </TextField>
-                    </PostForm>
-                </Disclosure>
-                <div class="aside actions">
-                    <ButtonLink label=t!("account-change-address") href=Page::ChangeAddress.path() kind=Kind::Outlined />
-                    <ButtonLink label=t!("account-delete") href=Page::DeleteAccount.path() kind=Kind::Danger />
+                <div>
+                    <Disclosure summary=t!("account-change-name")>
+                        <PostForm once=true action=SetName::PATH>
+                            <TextField label=t!("account-your-name") name value autocomplete="name" maxlength=64 presence=Presence::Optional>
+                                <Submit label=t!("account-update-name") kind=Kind::Outlined />
+                            </TextField>
+                        </PostForm>
+                    </Disclosure>
+                    {release}
                 </div>
+                <div class="aside actions">{links}</div>
             </Card>
         </Section>
     }

@@ -15,6 +15,7 @@ use crate::factors::built_in;
 use crate::factors::email::EmailCode;
 use crate::factors::samples::account_session;
 use crate::factors::webauthn::PasskeyDetails;
+use crate::gate::{AccessVerdict, ApplicationVerdict};
 use crate::ui::enrolment_cards;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
@@ -83,7 +84,11 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         .map(|(browser, system)| BrowserName { browser: Some(browser.into()), system: Some(system.into()) });
     let session = |id: u8, browser, network: &str, started, seen| {
         let (at, seen_at, network) = (ago(started), ago(seen), network.to_owned());
-        ([id; 16].into(), SessionOrigin { at, seen_at, browser, network, is_remembered: false, is_recovery: false })
+        let opened = postern_core::model::OpenedApplications::default();
+        (
+            [id; 16].into(),
+            SessionOrigin { at, seen_at, browser, network, is_remembered: false, is_recovery: false, opened },
+        )
     };
     let trusted = |id: u8, browser, used| {
         let (session, device) = ([id; 16].into(), [id; 16].into());
@@ -91,6 +96,16 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
     };
     Overview {
         address: ADDRESS.to_owned(),
+        user_name: "ada".to_owned(),
+        display_name: Some("Ada Lovelace".to_owned()),
+        applications: vec![ApplicationVerdict {
+            name: "wiki.example.org".to_owned(),
+            url: "https://wiki.example.org/".to_owned(),
+            access: AccessVerdict::Allowed { level: 2 },
+        }],
+        tokens: Vec::new(),
+        may_change_address: true,
+        may_delete: true,
         level: 3,
         created_at: ago(41_000_000),
         flash: flash.into(),
@@ -180,7 +195,7 @@ fn overview(samples: &mut Samples) {
         samples.add(format!("account-{name}"), Page::Account, page);
     }
     let cards = enrolment_cards(&built_in(1), |_| None);
-    let page = || view! { <EnrolmentRequiredPage cards session=account_session(1) is_recovery=false /> };
+    let page = || view! { <EnrolmentRequiredPage cards tokens=vec!["TK0001".to_owned()] session=account_session(1) is_recovery=false /> };
     samples.add("account-required", Page::Account, page);
 }
 

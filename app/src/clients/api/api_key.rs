@@ -80,6 +80,7 @@ async fn request_key(
     Extension(network): Extension<Network>,
     _: GatewayRequest,
     caller: Option<Caller>,
+    creator: Creator,
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
     // The client has already verified this address. Keys for other addresses are sent by email.
@@ -90,6 +91,7 @@ async fn request_key(
         let (api_key_value, created_at) = (client.key.to_string(), client.requested_at.rfc3339());
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
+    creator.check_owner(clients.backend.settings.features.clients, &email).await?;
     clients.request_key(network, &email, None).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

@@ -57,7 +57,7 @@ async fn send(
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
     let now = codes.backend.now();
-    let SendReceipt { to, expires_at, resend_at } = sent;
+    let SendReceipt { to, expires_at, resend_at, .. } = sent;
     let body = OtpSent {
         sent_to: to.masked(),
         expires_in: now.secs_until(expires_at),

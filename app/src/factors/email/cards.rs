@@ -53,7 +53,11 @@ pub struct SentCodeView {
 impl SentCodeView {
     /// Builds the view state from the pending code and the last flash message.
     pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
-        let is_resent = flash.and_then(FlashMessage::outcome) == Some(Outcome::CodeResent);
+        let info = match flash.and_then(FlashMessage::outcome) {
+            Some(Outcome::CodeResent) => Some(message!("email-code-new-code")),
+            Some(Outcome::CodeSentIfInvited) => Some(message!("email-code-only-if-invited")),
+            _ => None,
+        };
         let refusal = if now >= code.expires_at {
             Some(&Refusal::NoPendingCode)
         } else if code.next_attempt == NextAttempt::Never {
@@ -69,7 +73,7 @@ impl SentCodeView {
             expires_at: code.expires_at,
             expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
-            note: note.or_else(|| is_resent.then(|| NoteView::info(message!("email-code-new-code")))),
+            note: note.or(info.map(NoteView::info)),
             is_invalid: refusal.is_some_and(Refusal::is_input_error),
             needs_resend: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
         }

@@ -9,7 +9,8 @@ use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_addre
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SessionHandle, Timestamp, Visit,
+    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionHandle, Timestamp,
+    Visit,
 };
 use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, SideEffects, Window, Write};
 use postern_core::rules::limits;
@@ -28,6 +29,8 @@ pub struct SendReceipt {
     pub to: EmailAddress,
     pub expires_at: Timestamp,
     pub resend_at: Timestamp,
+    /// Whether the network is over its limit, so that the code was sent only if the address has an invitation.
+    pub is_for_invitees_only: bool,
 }
 
 /// A pending email code.
@@ -61,8 +64,15 @@ impl EmailCodes {
         let to: EmailAddress = address.parse().map_err(Refusal::from)?;
         let now = self.backend.now();
         visit.session.check_live(now)?;
-        self.check_may_request_code(visit, purpose, &to, now).await?;
-        self.apply_rate_limits(visit, purpose, &to, now).await?;
+        self.check_may_request_code(visit, form, &to, now).await?;
+        let is_for_invitees_only = match self.apply_rate_limits(visit, purpose, &to, now).await {
+            Err(UseCaseError::Refused(Refusal::TooManySends {
+                limit: SendLimit::Network | SendLimit::Site, ..
+            })) if purpose == Purpose::SignIn && self.holders.invitations.is_period_open().await? => {
+                self.emails.count_invitee_send(&to, visit.network, now).await.map(|()| true)
+            }
+            counted => counted.map(|()| false),
+        }?;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
@@ -75,12 +85,26 @@ impl EmailCodes {
         // The record outlives the code, so that the page can say that the code has expired.
         let write = Write::new(key, Expect::Anything, ciphertext, Some(visit.session.expires_at));
         let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
-        self.backend.store.write(write.effects(effects), now).await?;
+        let write = write.effects(effects);
+        let is_withheld = is_for_invitees_only && !self.is_invited_or_member(&to).await?;
+        if is_withheld {
+            // Takes as long as queueing the email would.
+            self.backend.store.write(write.clone(), now).await?;
+        }
+        self.backend.store.write(write, now).await?;
         let envelope =
             Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
-        self.emails.enqueue(Lane::Urgent, &message).await?;
-        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span })
+        if !is_withheld {
+            self.emails.enqueue(Lane::Urgent, &message).await?;
+        }
+        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_invitees_only })
+    }
+
+    /// Makes both lookups in every case, so that the time taken reveals little.
+    async fn is_invited_or_member(&self, address: &EmailAddress) -> Result<bool> {
+        let is_invited = self.holders.invitations.find_valid(address).await?.is_some();
+        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.is_some() || is_invited)
     }
 
     /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email
@@ -209,22 +233,26 @@ impl EmailCodes {
                 let after = Privileges::for_session(holder, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                tx.log(visit, &KIND, event)?;
+                tx.log(holder, visit, &KIND, event)?;
                 Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
             })
             .await
     }
 
-    /// Prevents a signed-in user from requesting a verification code for an address other than their own.
+    /// Checks that the form's feature is open to a visitor, or that a signed-in user verifies their own address.
     async fn check_may_request_code(
         &self,
         visit: &Visit,
-        purpose: Purpose,
+        form: CodeForm,
         to: &EmailAddress,
         now: Timestamp,
     ) -> Result<()> {
-        if purpose != Purpose::Prove || !visit.is_signed_in() {
-            return Ok(());
+        let features = self.backend.settings.features;
+        match form {
+            CodeForm::SignIn | CodeForm::ChangeAddress => return Ok(()),
+            _ if visit.is_signed_in() => {}
+            CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
+            CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.clients.check(false)?),
         }
         let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NoSession)?;
         if has_address(&holder, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }

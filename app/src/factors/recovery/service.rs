@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log, log_result};
+use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
@@ -121,7 +121,7 @@ impl RecoveryCodeService {
     /// Counts the attempt, then hashes, verifies and consumes a recovery code.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        log_result(request.visit, &KIND, AuthEvent::Verified, outcome)
+        self.holders.log_verification(request.visit, &KIND, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {

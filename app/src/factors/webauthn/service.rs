@@ -197,7 +197,7 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let outcome = self.authenticate(request, response).await;
-        log_result(request.visit, &KIND, AuthEvent::Verified, outcome)
+        self.holders.log_verification(request.visit, &KIND, outcome)
     }
 
     async fn authenticate(
@@ -238,7 +238,9 @@ impl SecurityKeys {
         visit: &Visit,
         response: &AuthenticationResponse,
     ) -> Result<(FactorId, SignedIn)> {
-        match self.verify_passkey(visit, response).await {
+        let outcome = self.verify_passkey(visit, response).await;
+        self.holders.audit_failure(visit, &KIND, &outcome);
+        match outcome {
             Ok((account_visit, factor, signed_in)) => {
                 log_result(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
             }

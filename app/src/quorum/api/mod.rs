@@ -103,8 +103,10 @@ struct QuorumShare(Secret<String>);
 async fn deal(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
+    creator: Creator,
     JsonOrForm(request): JsonOrForm<DealShares>,
 ) -> ApiResult<Json<DealtShares>> {
+    creator.check(quorum.backend.settings.features.quorum).await?;
     let DealShares { secret_key: secret, shares: size, threshold, recipients, note } = request;
     if note.is_some_and(|note| display_name(&note, 200).is_err()) {
         return Err(QuorumRefusal::InvalidNote.into());

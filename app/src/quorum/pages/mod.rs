@@ -14,8 +14,10 @@ mod shares;
 
 use super::service::Quorum;
 use crate::ui::Routes;
+use crate::ui::path::Page;
 
 pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
-    let pages = deal::routes().merge(request::routes()).merge(session::routes()).merge(drill::routes());
+    let deal = deal::routes().restrict(quorum.backend.settings.features.quorum, Page::Quorum);
+    let pages = deal.merge(request::routes()).merge(session::routes()).merge(drill::routes());
     pages.provide(quorum.clone()).merge(events::routes(quorum, streams))
 }

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
 use crate::ui::form::{PageToken, TOKEN_FIELD};
+use crate::ui::path::UPLOADS;
 use crate::ui::with_return_address;
 
 /// The visual weight of a button.
@@ -73,9 +74,10 @@ pub fn PostForm(
     new_tab: bool,
     children: Children,
 ) -> impl IntoView {
+    let enctype = UPLOADS.contains(&&*action).then_some("multipart/form-data");
     let action = with_return_address(&action);
     view! {
-        <form method="post" action=action class=class novalidate=true target=new_tab.then_some("_blank")>
+        <form method="post" action=action class=class enctype=enctype novalidate=true target=new_tab.then_some("_blank")>
             {once.then(submission_token)}
             {children()}
         </form>

@@ -30,7 +30,7 @@ fn gate(app: &TestApp) -> Gate {
             hosts: vec![HostPattern::parse(host).expect(host)],
             paths: path.into_iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
             methods: Vec::new(),
-            access: Access::Restricted(Requirement { level, max_age, members: allowed.collect() }),
+            access: Access::Restricted(Requirement { level, max_age, members: allowed.collect(), otherwise: None }),
         }
     };
     let rules = Rules::new(vec![
@@ -89,7 +89,8 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
         assert_eq!((identity.user, identity.level), (ada.visit.session.holder.to_string(), 1));
         app.store.calls() - before
     };
-    assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [2, 1]);
+    // The first access to each application is audited.
+    assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [4, 3]);
     app.advance(MINUTE);
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
@@ -201,7 +202,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
         let app = TestApp::open().await;
         let (ada, _) = with_totp(&app).await;
         let password = ada.create_password(&["wiki.example.org"]).await;
-        let address = ADA.parse().expect("an address");
+        let address = ADA;
         match change {
             "sign-out everywhere" => {
                 app.portal.accounts.end_other_sessions(&ada.visit).await.done();

@@ -15,7 +15,7 @@ async fn stored_keys(app: &TestApp) -> BTreeSet<postern_core::port::Key> {
 }
 
 #[tokio::test]
-async fn deletion_leaves_only_rate_limits_and_tombstone() {
+async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
     let app = TestApp::open().await;
     let bob = app.visitor().await.sign_in(BOB).await;
     let before = stored_keys(&app).await;
@@ -38,8 +38,10 @@ async fn deletion_leaves_only_rate_limits_and_tombstone() {
     app.portal.demo.outbox.deliver(other.visit.session.handle, &other.email().await).await.expect("a store");
     assert!(stored_keys(&app).await.len() > before.len() + 8, "the account should have records");
     app.portal.accounts.delete(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
-    let remaining: BTreeSet<String> =
+    let mut remaining: BTreeSet<String> =
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
+    remaining.retain(|name| !name.starts_with("audit"));
+    assert!(remaining.remove("account-of-name"), "the user name is never reused");
     // Rate limit counters (TTL of an hour at most) remain, so that deleting the account cannot reset them. The guess
     // counter is keyed by email address, not by account.
     let (notifications, remaining): (BTreeSet<_>, BTreeSet<_>) =

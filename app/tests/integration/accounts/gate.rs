@@ -25,9 +25,8 @@ fn gate(app: &TestApp) -> Gate {
         paths: Vec::new(),
         methods: Vec::new(),
         access: Access::Restricted(Requirement {
-            level,
             max_age: (level == 3).then_some(STEP_UP_WINDOW),
-            members: Vec::new(),
+            ..Requirement::level(level)
         }),
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
@@ -71,7 +70,7 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
         hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
         paths: vec![PathPrefix::parse(path).expect(path)],
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, max_age, members: allowed_members }),
+        access: Access::Restricted(Requirement { level, max_age, members: allowed_members, otherwise: None }),
     };
     let mut rules = vec![rule("/", 1, None, Vec::new())];
     for (added, reason) in [
@@ -97,7 +96,8 @@ async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
         assert_eq!(check(&gate, WIKI, passes).await.is_ok(), is_allowed);
         app.store.calls() - before
     };
-    assert_eq!(calls(&[&pass], true).await, 1);
+    // The first access to an application is audited.
+    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [3, 1]);
     app.advance(MINUTE);
     assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [2, 1]);
     assert_eq!([calls(&[], false).await, calls(&["made up", &pass[1..]], false).await], [0, 0]);

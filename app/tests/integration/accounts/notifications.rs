@@ -81,7 +81,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
         .await;
     assert_notifies(
         &ada,
-        ada.try_register(&mut Authenticator::new(1)),
+        Box::pin(ada.try_register(&mut Authenticator::new(1))),
         &["A factor was added to your account", "Security key 1"],
     )
     .await;
@@ -266,7 +266,7 @@ async fn notifications_use_account_language() {
             for _ in 0..5 {
                 app.portal.accounts.export(&ada.visit).await.done();
             }
-            app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
+            app.portal.admin.end_all_sessions(&ADA).await.done();
             app.advance(STEP_UP_WINDOW);
         })
         .await;

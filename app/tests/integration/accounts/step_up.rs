@@ -99,7 +99,7 @@ async fn step_up_offers_email_only_if_account_has_no_second_factor() {
         let choices = app
             .portal
             .sign_in
-            .step_up_choices(&ada.visit, &app.portal.holders.load_visit_state(&ada.visit).await.done())
+            .step_up_choices(&ada.visit, &app.portal.holders.load_visit_state(&ada.visit).await.done(), false)
             .await
             .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::future::join_all;
+use postern_app::audit::Actor;
 use postern_app::backend::Settings;
 use postern_app::clients::ClientRefusal;
 use postern_core::model::Refusal;
@@ -135,6 +136,6 @@ async fn email_address_is_limited_to_50_api_keys() {
     app.advance(Duration::from_hours(1));
     let key = app.emailed_api_key(ADA).await;
     assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
-    app.clients.delete_for_operator(&first.expect("a service").key).await.done();
+    app.clients.delete_for_operator(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
     app.clients.activate(network(1), ADA, &key).await.done();
 }

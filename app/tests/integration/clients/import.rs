@@ -1,5 +1,6 @@
 //! Exporting clients from one portal and importing them into another.
 
+use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
@@ -111,7 +112,7 @@ async fn client_import_requires_matching_api_secret() {
     let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
     // Both portals use the same seed, so the first client here gets the exported client's credentials.
     app.service(ADA).await;
-    app.clients.delete_for_operator(&exported.service.key).await.done();
+    app.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
         let pair = postern_app::clients::ApiCredentials { key, secret };

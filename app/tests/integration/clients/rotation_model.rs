@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
+use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::SeededEntropy;
@@ -118,7 +119,7 @@ impl Model {
         if self.disabled.is_none() && self.below(6) == 0 {
             let pair = self.below(self.api_clients.len());
             if pair != self.owner || self.state(pair).await == "rotating" {
-                self.app.clients.disable_for_operator(&self.api_clients[pair].key).await.done();
+                self.app.clients.disable_for_operator(&self.api_clients[pair].key, &Actor::ANONYMOUS).await.done();
                 self.disabled = Some(pair);
             }
         }

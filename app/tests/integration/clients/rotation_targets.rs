@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{NextAttempt, Refusal};
 
@@ -215,7 +216,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     interrupt_rotation(&old, &new, 8).await;
     let list = old.app.clients.list().await.done();
     assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
-    old.app.clients.disable_for_operator(&old.key).await.done();
+    old.app.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
     new.app.advance(MINUTE);
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
     assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
@@ -230,11 +231,14 @@ async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     let (old, new, _, _) = fixture().await;
     interrupt_rotation(&old, &new, 8).await;
     let clients = &old.app.clients;
-    assert_eq!(clients.delete_for_operator(&new.key).await.refusal(), ClientRefusal::RotationUnfinished);
+    assert_eq!(
+        clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.refusal(),
+        ClientRefusal::RotationUnfinished
+    );
     assert!(is_authorized(&new).await, "a refusal changes nothing");
-    clients.delete_for_operator(&old.key).await.done();
+    clients.delete_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
     assert!(is_authorized(&new).await);
-    clients.delete_for_operator(&new.key).await.done();
+    clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.done();
     assert_eq!(clients.list().await.done(), []);
 }
 

@@ -1,15 +1,24 @@
 //! Unwraps the results of use cases.
 
+use std::fmt::Debug;
+
+use postern_app::admin::AdminRefusal;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::model::Refusal;
 
-pub trait ResultExt<T> {
+pub trait ResultExt<T, R = Refusal> {
     fn done(self) -> T;
-    fn refusal(self) -> Refusal;
+    fn refusal(self) -> R;
     fn internal_error(self) -> InternalError;
 }
 
-impl<T> ResultExt<T> for Result<T> {
+/// The refusals that [`ResultExt`] unwraps. The other products have traits of their own.
+pub trait Unwrapped: Debug {}
+
+impl Unwrapped for Refusal {}
+impl Unwrapped for AdminRefusal {}
+
+impl<T, R: Unwrapped> ResultExt<T, R> for Result<T, UseCaseError<R>> {
     #[track_caller]
     fn done(self) -> T {
         match self {
@@ -19,7 +28,7 @@ impl<T> ResultExt<T> for Result<T> {
     }
 
     #[track_caller]
-    fn refusal(self) -> Refusal {
+    fn refusal(self) -> R {
         match self {
             Err(UseCaseError::Refused(refusal)) => refusal,
             Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),

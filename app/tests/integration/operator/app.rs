@@ -1,5 +1,6 @@
 //! Fixtures for the operator use cases.
 
+use std::fmt::Debug;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -45,7 +46,7 @@ fn code(digits: &str) -> Code {
     digits.parse().expect("a code")
 }
 
-pub fn refusal<T: std::fmt::Debug>(result: Result<T>) -> Refusal {
+pub fn refusal<T: Debug, R: Debug>(result: Result<T, UseCaseError<R>>) -> R {
     match result {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("{other:?}"),

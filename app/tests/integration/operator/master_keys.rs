@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
+use postern_app::holders::Invitee;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
 
@@ -64,7 +65,7 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
 async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
-    app.portal.admin.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
+    app.portal.admin.invite(Invitee::new(address("bob@example.org"), Language::English)).await.expect("an invitation");
     let invited = app.diagnose("bob@example.org").await;
     let app_with_both_keys = app.restart(&[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {

@@ -8,9 +8,9 @@ mod restored;
 use std::time::Duration;
 
 use app::{ADA, CLIENT_IP, TestApp, address, refusal};
-use futures::TryStreamExt as _;
-use postern_app::admin::{AccountSummary, Reason};
+use postern_app::admin::{AccountQuery, AccountSummary, AdminRefusal, Reason};
 use postern_app::backend::Settings;
+use postern_app::holders::Invitee;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Language, NextAttempt, Refusal, SendLimit};
@@ -19,7 +19,7 @@ use postern_core::rules::sign_up::SignUp;
 const EVE: &str = "eve@example.net";
 
 async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
-    app.portal.admin.list_accounts().await.expect("a list").try_concat().await.expect("a list")
+    app.portal.admin.accounts(&AccountQuery::default(), None).await.expect("a list").items
 }
 
 #[tokio::test]
@@ -61,7 +61,7 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     app.advance(Duration::from_hours(1));
     let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.sessions.is_empty(), "expired sessions are hidden: {view:?}");
-    assert_eq!(refusal(app.portal.admin.account(&address(EVE)).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(app.portal.admin.account(&address(EVE)).await), AdminRefusal::NoAccount);
 }
 
 #[tokio::test]
@@ -227,10 +227,10 @@ async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
 async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
     let (portal, eve) = (&app.portal, address(EVE));
-    assert_eq!(refusal(portal.admin.unblock(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.admin.reset_factors(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.admin.end_all_sessions(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.admin.delete_account(&eve).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(portal.admin.unblock(&eve).await), AdminRefusal::NoAccount);
+    assert_eq!(refusal(portal.admin.reset_factors(&eve).await), AdminRefusal::NoAccount);
+    assert_eq!(refusal(portal.admin.end_all_sessions(&eve).await), AdminRefusal::NoAccount);
+    assert_eq!(refusal(portal.admin.delete_account(&eve).await), AdminRefusal::NoAccount);
     assert!(app.emails().await.is_empty());
 }
 
@@ -239,19 +239,22 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed]);
     assert_eq!(refusal(app.person().await.sign_in(ADA).await), Refusal::SignUpClosed);
-    let invited = app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
+    let invited = app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     assert_eq!(invited.until, (app.now() + Duration::from_hours(7 * 24)).rfc3339());
     let email = app.email().await;
     assert_eq!(email.to, address(ADA));
     assert!(email.text.expose().contains("http://localhost:3000/sign-in"));
     assert_eq!(app.diagnose(ADA).await, [Reason::Invited { until: invited.until }]);
     app.account(ADA).await;
-    assert_eq!(refusal(app.portal.admin.invite(&address(ADA), Language::English).await), Refusal::AddressTaken);
+    assert_eq!(
+        refusal(app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await),
+        Refusal::AddressTaken.into()
+    );
     assert_eq!(refusal(app.person().await.sign_in(EVE).await), Refusal::SignUpClosed);
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed], "an invitation is single-use");
 
-    app.portal.admin.invite(&address(EVE), Language::English).await.expect("done");
+    app.portal.admin.invite(Invitee::new(address(EVE), Language::English)).await.expect("done");
     app.advance(Duration::from_hours(7 * 24));
     assert_eq!(app.diagnose(EVE).await, [Reason::SignUpClosed]);
 }
@@ -269,7 +272,7 @@ async fn missing_required_second_factor_is_diagnosed() {
 async fn invitation_email_uses_requested_language() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     for (language, subject) in [(Language::German, "eingeladen"), (Language::English, "invited")] {
-        app.portal.admin.invite(&address(ADA), language).await.expect("done");
+        app.portal.admin.invite(Invitee::new(address(ADA), language)).await.expect("done");
         let email = app.email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }
@@ -278,6 +281,6 @@ async fn invitation_email_uses_requested_language() {
 #[tokio::test]
 async fn invited_email_address_is_not_stored_in_plaintext() {
     let app = TestApp::open().await;
-    app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
+    app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     assert!(!app.store.contains_bytes(b"ada@example") && !app.store.contains_bytes(b"example.org"));
 }

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::TryStreamExt as _;
 use postern_app::admin::AccountSummary;
 use postern_app::backend::Settings;
 use postern_app::gate::{AppPasswordRequest, Gate, GateSettings};
+use postern_app::holders::Invitee;
 use postern_app::maintenance::{RestoreReport, Snapshot};
 use postern_app::sign_in::SignInOutcome;
 use postern_app::vault::Vaults;
@@ -39,7 +39,7 @@ async fn backup(app: &TestApp) -> Snapshot {
 
 /// Returns all accounts, without their sessions.
 async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
-    let mut summaries = app.portal.admin.list_accounts().await.expect("a store").try_concat().await.expect("a list");
+    let mut summaries = super::accounts(app).await;
     summaries.sort_by_key(|summary| summary.address.address.clone());
     summaries.into_iter().map(|summary| AccountSummary { sessions: 0, ..summary }).collect()
 }
@@ -73,7 +73,7 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
 
 async fn create_app_password(app: &TestApp, visit: &Visit) {
     let wiki = HostPattern::parse("wiki.example.org").expect("a host");
-    let access = Access::Restricted(Requirement { level: 1, max_age: None, members: Vec::new() });
+    let access = Access::Restricted(Requirement::level(1));
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
     let gate =
@@ -180,7 +180,7 @@ async fn used_invitation_and_expired_account_are_not_restored() {
     let month = Duration::from_hours(30 * 24);
     let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
-    app.portal.admin.invite(&address(BOB), Language::English).await.expect("an invitation");
+    app.portal.admin.invite(Invitee::new(address(BOB), Language::English)).await.expect("an invitation");
     let backup = backup(&app).await;
     ada.enrol_totp().await;
     app.account(BOB).await;

@@ -99,9 +99,10 @@ async fn secret_reconstruction_is_not_retried_without_new_shares() {
         submit_from(&app, &session.id, host, share).await.expect("share accepted");
     }
     app.code(&session).await.expect("a code");
-    let writes = app.store.records();
+    let records = || app.store.records().into_iter().filter(|(key, _)| !key.name().starts_with("audit"));
+    let writes: Vec<_> = records().collect();
     app.code(&session).await.expect("a code");
-    assert_eq!(app.store.records(), writes, "no further writes");
+    assert_eq!(records().collect::<Vec<_>>(), writes, "no further writes but the audit event");
 }
 
 #[tokio::test]

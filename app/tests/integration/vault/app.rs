@@ -95,7 +95,7 @@ impl TestApp {
     }
 
     pub async fn try_add(&self, hash: &str, host: u8, entries: Vec<Entry>) -> Result<AddOutcome, VaultRefusal> {
-        or_refusal(self.vaults.add(&user(hash), network(host), entries).await)
+        or_refusal(self.vaults.add(&user(hash), network(host), entries, true).await)
     }
 
     /// Adds unnamed entries and returns whether the vault was created.

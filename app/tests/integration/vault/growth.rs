@@ -12,7 +12,7 @@ const DAY: Duration = Duration::from_hours(24);
 async fn add(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
     let blobs = blobs(count);
     let texts: Vec<&str> = blobs.iter().map(String::as_str).collect();
-    or_refusal(app.vaults.add(&user(hash), network(last), entries(&texts)).await).map(drop)
+    or_refusal(app.vaults.add(&user(hash), network(last), entries(&texts), true).await).map(drop)
 }
 
 fn blobs(count: usize) -> Vec<String> {

@@ -80,7 +80,7 @@ async fn network_is_limited_to_ten_new_vaults_per_hour() {
     for number in 0..10 {
         assert!(app.try_add(&format!("user-{number}"), 1, entries(&["a"])).await.expect("new").user_created);
     }
-    let until = app.vaults.add(&user("one-more"), network(1), entries(&["a"])).await;
+    let until = app.vaults.add(&user("one-more"), network(1), entries(&["a"]), true).await;
     let Err(VaultRefusal::TooManyNewVaults { until }) = or_refusal(until) else { panic!("the eleventh") };
     assert_eq!(until, app.now() + HOUR);
     assert!(!app.try_add("user-0", 1, entries(&["b"])).await.expect("an old one").user_created);

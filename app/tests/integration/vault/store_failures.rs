@@ -13,7 +13,7 @@ async fn add_is_atomic_under_store_failure() {
         let app = TestApp::with_quota(3 * ENTRY_BYTES).await;
         app.add("ada", &["a", "b"]).await;
         app.store.fail_after(call);
-        let added = app.vaults.add(&user("ada"), network(1), entries(&["c"])).await;
+        let added = app.vaults.add(&user("ada"), network(1), entries(&["c"]), true).await;
         app.store.set_down(false);
         let list = app.list("ada").await.expect("a list");
         match added {

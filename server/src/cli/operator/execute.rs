@@ -4,31 +4,42 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 
 use data_encoding::BASE64;
-use futures::TryStreamExt as _;
+use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::Services;
-use postern_app::admin::AdminService;
+use postern_app::admin::{self, AccountQuery, AdminRefusal, AdminService, AuditQuery, ExportFormat};
+use postern_app::api::ToProblem as _;
+use postern_app::audit::Action;
 use postern_app::clients::{ApiCredentials, ClientRefusal};
-use postern_core::engine::{Result, UseCaseError};
-use postern_core::model::Refusal;
+use postern_app::holders::Invitee;
+use postern_app::partitions::Paged;
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::metrics::best_effort;
+use postern_core::model::Secret;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
-use super::protocol::{AccountsCommand, ClientsCommand, Failure, GroupCommand, Output, Reply, Request};
+use super::protocol::{
+    AccountsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand, InviteArgs,
+    Output, Reply, Request, RoleCommand, TokensCommand,
+};
 use super::text;
 use crate::backup::Export;
+use crate::indexing;
 
 /// Executes and logs a request. `user` is the caller's Unix user name.
 pub(super) async fn execute(services: &Services, request: Request, user: &str, replies: Sender<Reply>) {
     let command = request.name();
-    let (result, problem, reply) = match dispatch(services, request, &replies).await {
+    let (result, problem, reply) = match dispatch(services, &services.admin.for_command(user), request, &replies).await
+    {
         Ok(reply) => ("done", None, reply),
-        Err(UseCaseError::Refused(refusal)) => ("refused", Some(refusal.code()), failed(&refusal_message(&refusal))),
-        Err(UseCaseError::InternalError(error)) => {
+        Err(CommandError::Refused { code, message }) => ("refused", Some(code), failed(&message)),
+        Err(CommandError::Internal(error)) => {
             tracing::error!(%error, "operator command failed");
             ("fault", None, failed(&error.to_string()))
         }
     };
     tracing::info!(target: "postern::operator", command, user, result, problem, "command");
+    indexing::flush(&services.holders).await;
     // The caller may have disconnected.
     let _ = replies.send(reply).await;
 }
@@ -36,24 +47,37 @@ pub(super) async fn execute(services: &Services, request: Request, user: &str, r
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
     services: &Services,
+    admin: &AdminService,
     request: Request,
     replies: &Sender<Reply>,
-) -> Result<Reply, UseCaseError<ClientRefusal>> {
-    let Services { admin, clients, maintenance, .. } = services;
+) -> Result<Reply, CommandError> {
+    let Services { clients, maintenance, holders, .. } = services;
+    // These requests handle secrets in bulk. The others record their own events.
+    if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
+        holders.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
+    }
+    // Another process may have changed something a moment ago, or have crashed before it indexed the change.
+    if request.reads_indexes() {
+        best_effort("indexing", holders.indexer.recover().await);
+    }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
         Request::Accounts(command) => accounts(admin, command, replies).await?,
+        Request::Invitations(command) => invitations(admin, command).await?,
+        Request::Tokens(command) => tokens(admin, command).await?,
+        Request::Audit(command) => audit(admin, command, replies).await?,
+        Request::Gate(command) => gate(admin, command).await?,
         Request::Clients(ClientsCommand::Create { owner }) => {
-            let (key, secret) = clients.create_for_operator(&owner).await?;
+            let (key, secret) = clients.create_for_operator(&owner, admin.actor()).await?;
             let secret = secret.to_text();
-            Output { text: text::credentials(&key, &secret), json: json!({ "key": key, "secret": secret }) }
+            Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
         Request::Clients(ClientsCommand::List) => Output::new(clients.list().await?.as_slice(), text::clients),
         Request::Clients(ClientsCommand::Disable(client)) => {
-            done(clients.disable_for_operator(&client.key.to_string()).await?)
+            done(clients.disable_for_operator(&client.key.to_string(), admin.actor()).await?)
         }
         Request::Clients(ClientsCommand::Delete(client)) => {
-            done(clients.delete_for_operator(&client.target.key.to_string()).await?)
+            done(clients.delete_for_operator(&client.target.key.to_string(), admin.actor()).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
@@ -78,6 +102,8 @@ async fn dispatch(
             Output::done()
         }
         Request::Backup => {
+            // A store that has stopped accepting writes needs a backup most.
+            best_effort("audit event", holders.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
             let mut export = Export::begin(services, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
@@ -93,41 +119,44 @@ async fn dispatch(
     }))
 }
 
-async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Sender<Reply>) -> Result<Output> {
+async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
     use AccountsCommand as Command;
     let done = |()| Output::done();
     Ok(match command {
-        Command::List => {
-            let mut pages = pin!(admin.list_accounts().await?);
+        Command::List { search, group, status } => {
+            let query = AccountQuery { search, group, status };
+            let mut pages = pin!(pages(|cursor| admin.accounts(&query, cursor)));
             while let Some(page) = pages.try_next().await?
                 && replies.send(Reply::Accounts(page)).await.is_ok()
             {}
             Output::done()
         }
-        Command::Show(account) => Output::new(&admin.account(&account.address).await?, text::account),
-        Command::Why { account, from } => Output::new(&admin.diagnose(&account.address, from).await?, text::diagnosis),
-        Command::Unblock(account) => done(admin.unblock(&account.address).await?),
-        Command::ResetFactors(account) => done(admin.reset_factors(&account.target.address).await?),
+        Command::Show(account) => Output::new(&admin.account(&account.name).await?, text::account),
+        Command::Why { account, from } => Output::new(&admin.diagnose(&account.name, from).await?, text::diagnosis),
+        Command::Unblock(account) => done(admin.unblock(&account.name).await?),
+        Command::ResetFactors(account) => done(admin.reset_factors(&account.target.name).await?),
         Command::RecoveryLink(account) => {
-            Output::new(&admin.issue_recovery_link(&account.address).await?, text::recovery_link)
+            Output::new(&admin.issue_recovery_link(&account.name).await?, text::recovery_link)
         }
-        Command::ApproveKey { account, fingerprint } => done(admin.approve_key(&account.address, &fingerprint).await?),
-        Command::RemoveFactor { account, id } => done(admin.remove_factor(&account.address, id).await?),
-        Command::SetAddress { account, new_address } => done(admin.set_address(&account.address, &new_address).await?),
-        Command::ReleaseAddress(account) => done(admin.release_address(&account.address).await?),
-        Command::EndSessions(account) => done(admin.end_all_sessions(&account.address).await?),
-        Command::Delete(account) => done(admin.delete_account(&account.target.address).await?),
-        Command::Invite { account, language } => {
-            Output::new(&admin.invite(&account.address, language).await?, text::invitation)
-        }
+        Command::ApproveKey { account, fingerprint } => done(admin.approve_key(&account.name, &fingerprint).await?),
+        Command::RemoveFactor { account, id } => done(admin.remove_factor(&account.name, id).await?),
+        Command::SetAddress { account, new_address } => done(admin.set_address(&account.name, &new_address).await?),
+        Command::ReleaseAddress { former_address } => done(admin.release_address(&former_address).await?),
+        Command::SetName { account, name } => done(admin.set_display_name(&account.name, &name).await?),
+        Command::Disable(account) => done(admin.disable(&account.name).await?),
+        Command::Enable(account) => done(admin.enable(&account.name).await?),
+        Command::EndSessions(account) => done(admin.end_all_sessions(&account.name).await?),
+        Command::Delete(account) => done(admin.delete_account(&account.target.name).await?),
+        Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {
-            done(admin.set_group(&member.account.address, &member.group, true).await?)
+            done(admin.set_group(&member.account.name, &member.group, true).await?)
         }
         Command::Group(GroupCommand::Remove(member)) => {
-            done(admin.set_group(&member.account.address, &member.group, false).await?)
+            done(admin.set_group(&member.account.name, &member.group, false).await?)
         }
         Command::Group(GroupCommand::List) => {
-            let (mut groups, mut pages) = (BTreeMap::<_, BTreeSet<_>>::new(), pin!(admin.list_accounts().await?));
+            let (mut groups, query) = (BTreeMap::<_, BTreeSet<_>>::new(), AccountQuery::default());
+            let mut pages = pin!(pages(|cursor| admin.accounts(&query, cursor)));
             while let Some(page) = pages.try_next().await? {
                 for account in page {
                     for group in account.groups {
@@ -137,32 +166,145 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
             }
             Output::new(&groups, text::groups)
         }
+        Command::Role(RoleCommand::Grant { account, role, key }) => {
+            done(admin.grant_role(&account.name, role, key.as_deref()).await?)
+        }
+        Command::Role(RoleCommand::Revoke(account)) => done(admin.revoke_role(&account.name).await?),
     })
+}
+
+async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output> {
+    let InviteArgs { addresses, file, mut groups, language } = args;
+    groups.sort();
+    groups.dedup();
+    if let [address] = addresses.as_slice() {
+        let invitee = Invitee { groups, ..Invitee::new(address.clone(), language) };
+        return Ok(Output::new(&admin.invite(invitee).await?, text::invitation));
+    }
+    // Several addresses are validated as a whole, like a file.
+    let rows = addresses.iter().fold("address\n".to_owned(), |csv, address| format!("{csv}{address}\n"));
+    let csv = file.map_or(rows, |file| file.expose().clone());
+    let report = admin.import_invitations(&csv, &groups, language).await?;
+    Ok(Output::new(&report, |report| text::lines([report.describe()])))
+}
+
+async fn invitations(admin: &AdminService, command: InvitationsCommand) -> admin::Result<Output> {
+    Ok(match command {
+        InvitationsCommand::List => {
+            let mut all = pages(|cursor| admin.invitations(cursor)).try_concat().await?;
+            all.sort_by(|a, b| a.address.address.cmp(&b.address.address));
+            Output::new(all.as_slice(), text::invitations)
+        }
+        InvitationsCommand::Resend(invited) => {
+            Output::new(&admin.resend_invitation(&invited.address).await?, text::invitation)
+        }
+        InvitationsCommand::Revoke(invited) => {
+            admin.revoke_invitation(&invited.address).await.map(|()| Output::done())?
+        }
+    })
+}
+
+async fn tokens(admin: &AdminService, command: TokensCommand) -> admin::Result<Output> {
+    let done = |()| Output::done();
+    Ok(match command {
+        TokensCommand::Import { file, password } => {
+            let password = password.as_ref().map_or("", |password| password.expose().trim_end_matches(['\r', '\n']));
+            let report = admin.import_tokens(file, Secret::new(password.to_owned())).await?;
+            Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()))
+        }
+        TokensCommand::List => {
+            Output::new(pages(|cursor| admin.hardware_tokens(cursor)).try_concat().await?.as_slice(), text::tokens)
+        }
+        TokensCommand::Assign { serial, account } => done(admin.assign_token(&serial, Some(&account.name)).await?),
+        TokensCommand::Unassign { serial } => done(admin.assign_token(&serial, None).await?),
+    })
+}
+
+async fn audit(admin: &AdminService, command: AuditCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
+    let AuditCommand::Export { account, application, action, since, until, csv } = command else {
+        let result = admin.verify_audit_log().await?;
+        return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
+    };
+    let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
+    let mut batches =
+        admin.export_audit_log(&AuditQuery { account, application, action, since, until }, format).await?;
+    while let Some(batch) = batches.try_next().await?
+        && replies.send(Reply::Chunk(batch)).await.is_ok()
+    {}
+    Ok(Output::done())
+}
+
+async fn gate(admin: &AdminService, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
+    let verdict = admin.check_access(&account.name, &url).await?;
+    Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
+}
+
+/// Streams the pages of a list.
+fn pages<T, F: Future<Output = admin::Result<Paged<T>>>>(
+    load: impl Fn(Option<String>) -> F + Copy,
+) -> impl Stream<Item = admin::Result<Vec<T>>> {
+    // The state is the cursor, or `None` after the last page.
+    stream::try_unfold(Some(None), move |state| async move {
+        let Some(cursor) = state else { return Ok(None) };
+        let Paged { items, next } = load(cursor).await?;
+        Ok(Some((items, next.map(Some))))
+    })
+}
+
+/// Why a request has failed.
+enum CommandError {
+    /// `code` is logged, and `message` shown.
+    Refused {
+        code: &'static str,
+        message: String,
+    },
+    Internal(InternalError),
+}
+
+impl From<InternalError> for CommandError {
+    fn from(error: InternalError) -> Self {
+        Self::Internal(error)
+    }
+}
+
+impl From<UseCaseError<AdminRefusal>> for CommandError {
+    fn from(error: UseCaseError<AdminRefusal>) -> Self {
+        match error {
+            UseCaseError::InternalError(error) => error.into(),
+            UseCaseError::Refused(refusal) => {
+                let lines = text::lines([vec![refusal.message()], refusal.details()].concat());
+                Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
+            }
+        }
+    }
+}
+
+impl From<UseCaseError> for CommandError {
+    fn from(error: UseCaseError) -> Self {
+        UseCaseError::<AdminRefusal>::from(error).into()
+    }
+}
+
+impl From<UseCaseError<ClientRefusal>> for CommandError {
+    fn from(error: UseCaseError<ClientRefusal>) -> Self {
+        let refusal = match error {
+            UseCaseError::InternalError(error) => return error.into(),
+            UseCaseError::Refused(refusal) => refusal,
+        };
+        let message = match &refusal {
+            ClientRefusal::UnknownApiKey => "no client has this key".to_owned(),
+            ClientRefusal::RotationUnfinished => {
+                "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
+            }
+            ClientRefusal::InvalidCredentials | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
+                refusal.to_string()
+            }
+            other => format!("refused: {}", other.code()),
+        };
+        Self::Refused { code: refusal.code(), message }
+    }
 }
 
 fn failed(message: &str) -> Reply {
     Reply::Failed(Failure(message.to_owned()))
-}
-
-fn refusal_message(refusal: &ClientRefusal) -> String {
-    match refusal {
-        ClientRefusal::Shared(Refusal::NotEnrolled) => "no account has this address".to_owned(),
-        ClientRefusal::UnknownApiKey => "no client has this key".to_owned(),
-        ClientRefusal::RotationUnfinished => {
-            "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
-        }
-        ClientRefusal::InvalidCredentials | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
-            refusal.to_string()
-        }
-        ClientRefusal::Shared(Refusal::BadSetting(field)) if field == "group" => {
-            "an account can be in at most 32 groups".to_owned()
-        }
-        ClientRefusal::Shared(Refusal::BadSetting(field)) => format!("unknown {field}: see `postern accounts show`"),
-        ClientRefusal::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => {
-            "this address is reserved: release it with `postern accounts release-address`".to_owned()
-        }
-        ClientRefusal::Shared(Refusal::AddressNotReserved) => "this is not a reserved former address".to_owned(),
-        ClientRefusal::Shared(Refusal::AddressTaken) => "an account with this address already exists".to_owned(),
-        other => format!("refused: {}", other.code()),
-    }
 }

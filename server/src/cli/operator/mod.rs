@@ -1,4 +1,4 @@
-//! Commands for operators: `accounts`, `clients`, `backup` and `rotate-keys`.
+//! Commands for operators: `accounts`, `invitations`, `tokens`, `audit`, `gate`, `clients`, `backup` and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
@@ -13,7 +13,7 @@ mod socket;
 mod text;
 mod transfer;
 
-use std::io::{self, BufRead, IsTerminal as _};
+use std::io::{self, BufRead, IsTerminal as _, Write as _};
 
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
@@ -25,13 +25,20 @@ use serde_json::json;
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
-use self::protocol::{AccountsCommand, ClientsCommand, Confirmed, Failure, Output, Reply};
+use self::protocol::{
+    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand, Output, Reply,
+    TokensCommand,
+};
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
 use super::{examples, progress};
 use crate::config::Config;
 
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
+pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
+pub type TokensArgs = OperatorArgs<TokensCommand>;
+pub type AuditArgs = OperatorArgs<AuditCommand>;
+pub type GateArgs = OperatorArgs<GateCommand>;
 pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
 
 #[derive(Debug, Args)]
@@ -76,11 +83,13 @@ pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
 /// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
 pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
-    let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List)), Vec::new());
+    let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List { .. })), Vec::new());
+    let is_export = matches!(request, Request::Audit(AuditCommand::Export { .. }));
     let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
     let on_reply = |reply| {
         match (reply, &spinner) {
             (Reply::Accounts(page), _) => accounts.extend(page),
+            (Reply::Chunk(lines), _) => io::stdout().write_all(lines.as_bytes())?,
             (Reply::Progress(records), Some(spinner)) => {
                 spinner.set_message(format!("{} records", HumanCount(records)));
             }
@@ -92,19 +101,22 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
     drop(spinner);
     match result {
         Ok(_) if is_list => account_list(accounts).print(as_json),
+        Ok(_) if is_export => {}
         Err(error) if as_json && error.is::<Failure>() => {
             println!("{}", json!({ "error": error.to_string() }));
             bail!("the command failed");
         }
-        output => output?.print(as_json),
+        output => {
+            let output = output?;
+            output.print(as_json);
+            ensure!(!output.has_failed, "the check failed");
+        }
     }
     Ok(())
 }
 
 fn account_list(mut accounts: Vec<AccountSummary>) -> Output {
     accounts.sort_by(|a, b| a.address.address.cmp(&b.address.address));
-    // A scan may return an account twice.
-    accounts.dedup();
     Output::new(accounts.as_slice(), text::accounts)
 }
 
@@ -127,8 +139,8 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         }
         _ => return Ok(()),
     };
-    let expected = account.target.address.normalized();
-    prompt(effect, "address", &|input| input.parse::<EmailAddress>().is_ok_and(|input| input.normalized() == expected))
+    let normalize = |name: &str| name.parse::<EmailAddress>().map_or_else(|_| name.to_owned(), |it| it.normalized());
+    prompt(effect, "account", &|input| normalize(input) == normalize(&account.target.name))
 }
 
 #[cfg(test)]
@@ -157,7 +169,7 @@ mod tests {
     #[test]
     fn commands_are_parsed_and_round_trip_as_json() {
         for (name, args, expected) in [
-            ("accounts list", "", json!(null)),
+            ("accounts list", "--group staff", json!({ "search": null, "group": "staff", "status": null })),
             ("accounts show", ADA, json!(ADA)),
             ("accounts why", ADA, json!({ "account": ADA, "from": null })),
             ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
@@ -165,8 +177,12 @@ mod tests {
             ("accounts reset-factors", ADA, json!(ADA)),
             ("accounts end-sessions", ADA, json!(ADA)),
             ("accounts delete", ADA, json!(ADA)),
-            ("accounts invite", ADA, json!({ "account": ADA, "language": "en" })),
-            ("accounts invite", "ada@example.org --language de", json!({ "account": ADA, "language": "de" })),
+            ("accounts invite", ADA, json!({ "addresses": [ADA], "file": null, "groups": [], "language": "en" })),
+            (
+                "accounts invite",
+                "ada@example.org --language de --group staff",
+                json!({ "addresses": [ADA], "file": null, "groups": ["staff"], "language": "de" }),
+            ),
             ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group list", "", json!(null)),
@@ -216,7 +232,6 @@ mod tests {
             ("drop", json!(null)),
             ("accounts", json!({})),
             ("accounts", json!({ "command": "delete" })),
-            ("accounts", json!({ "command": "delete", "args": "not an address" })),
             ("accounts", json!({ "command": "delete", "args": [ADA] })),
             ("accounts", json!({ "command": "delete", "args": ADA, "yes": true })),
             ("clients", json!({ "command": "delete", "args": "abab" })),
@@ -226,8 +241,13 @@ mod tests {
     }
 
     #[test]
-    fn account_list_is_sorted_deduplicated_and_includes_punycode() {
+    fn account_list_is_sorted_and_includes_punycode() {
         let line = |address: &str| AccountSummary {
+            id: String::new(),
+            user_name: String::new(),
+            display_name: None,
+            disabled_at: None,
+            role: None,
             address: (&address.parse::<EmailAddress>().expect("an address")).into(),
             created_at: String::new(),
             last_used_at: String::new(),
@@ -237,7 +257,7 @@ mod tests {
             groups: Vec::new(),
         };
         let [ada, bob, zoe] = ["Ada@ex\u{430}mple.org", "bob@a.example", "zoe@a.example"];
-        let list = account_list([zoe, bob, ada, bob].map(line).to_vec()).json;
+        let list = account_list([zoe, bob, ada].map(line).to_vec()).json;
         assert_eq!(list, json!([ada, bob, zoe].map(line)));
         assert_eq!((&list[0]["address"], &list[0]["ascii_address"]), (&json!(ada), &json!("Ada@xn--exmple-4nf.org")));
     }
@@ -248,7 +268,9 @@ mod tests {
             "accounts",
             "accounts drop",
             "accounts show",
-            "accounts show nobody",
+            "accounts invite",
+            "accounts invite nobody",
+            "accounts role grant ada king",
             "accounts group",
             "accounts group add staff",
             "accounts group add ada@example.org a,b",

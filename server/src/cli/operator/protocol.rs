@@ -5,7 +5,8 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
-use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, Secret};
+use postern_app::ui::decode_text;
+use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, Role, Secret};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -15,6 +16,10 @@ use crate::cli::examples;
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Request {
     Accounts(AccountsCommand),
+    Invitations(InvitationsCommand),
+    Tokens(TokensCommand),
+    Audit(AuditCommand),
+    Gate(GateCommand),
     Clients(ClientsCommand),
     /// Imports users for an API client, creating the client if necessary.
     Import {
@@ -44,10 +49,20 @@ pub enum Request {
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AccountsCommand {
-    /// Lists all accounts
-    #[command(after_help = examples(&["accounts list --json"]))]
-    List,
-    /// Shows an account's factors, sessions and activity
+    /// Lists accounts
+    #[command(after_help = examples(&["accounts list --status not-enrolled"]))]
+    List {
+        /// An id, a current or former address, or the start of a name
+        #[arg(long, value_name = "TEXT")]
+        search: Option<String>,
+        /// Only the members of this group
+        #[arg(long)]
+        group: Option<String>,
+        /// Only not-enrolled, disabled or has-role accounts
+        #[arg(long)]
+        status: Option<String>,
+    },
+    /// Shows factors, sessions and activity
     #[command(after_help = examples(&["accounts show ada@example.org"]))]
     Show(Account),
     /// Explains why a user cannot sign in
@@ -62,13 +77,13 @@ pub enum AccountsCommand {
     /// Clears failed attempts and lockouts
     #[command(after_help = examples(&["accounts unblock ada@example.org"]))]
     Unblock(Account),
-    /// Removes all second factors, app passwords and sessions; the owner then needs a recovery link
+    /// Removes all second factors, app passwords and sessions
     #[command(after_help = examples(&["accounts reset-factors ada@example.org"]))]
     ResetFactors(Confirmed<Account>),
-    /// Prints a single-use link for enrolling new factors, valid for 24 hours
+    /// Prints a link for enrolling new factors, valid for 24 hours
     #[command(after_help = examples(&["accounts recovery-link ada@example.org"]))]
     RecoveryLink(Account),
-    /// Approves a security key for level 3, and lifts its suspension
+    /// Approves a security key for level 3 and the account's role
     #[command(after_help = examples(&["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
     ApproveKey {
         #[command(flatten)]
@@ -95,26 +110,180 @@ pub enum AccountsCommand {
     },
     /// Allows sign-up with an account's reserved former address
     #[command(after_help = examples(&["accounts release-address ada@example.org"]))]
-    ReleaseAddress(Account),
+    ReleaseAddress {
+        /// The former email address
+        #[arg(value_name = "ADDRESS")]
+        former_address: EmailAddress,
+    },
+    /// Sets an account's display name
+    #[command(after_help = examples(&["accounts set-name ada@example.org Ada"]))]
+    SetName {
+        #[command(flatten)]
+        account: Account,
+        /// The new name. An empty one removes it
+        name: String,
+    },
+    /// Ends all access of an account, but keeps its history
+    #[command(after_help = examples(&["accounts disable ada@example.org"]))]
+    Disable(Account),
+    /// Lets a disabled account sign in again
+    #[command(after_help = examples(&["accounts enable ada@example.org"]))]
+    Enable(Account),
     /// Signs an account out everywhere
     #[command(after_help = examples(&["accounts end-sessions ada@example.org"]))]
     EndSessions(Account),
     /// Deletes an account permanently
     #[command(after_help = examples(&["accounts delete ada@example.org"]))]
     Delete(Confirmed<Account>),
-    /// Emails an invitation, which works even if sign-up is closed
-    #[command(after_help = examples(&["accounts invite ada@example.org --language fr"]))]
-    Invite {
-        #[command(flatten)]
-        account: Account,
-        /// The language of the email, such as en or de
-        #[arg(long, value_name = "LANGUAGE", default_value = "en")]
-        language: Language,
-    },
+    /// Emails invitations, which work even if sign-up is closed
+    #[command(after_help = examples(&["accounts invite ada@example.org", "accounts invite --file staff.csv --group staff"]))]
+    Invite(InviteArgs),
     /// Manages the groups that gate rules can refer to
     #[command(subcommand, arg_required_else_help = false)]
     #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
     Group(GroupCommand),
+    /// Grants and revokes the roles of the admin console
+    #[command(subcommand, arg_required_else_help = false)]
+    #[command(after_help = examples(&["accounts role grant ada administrator"]))]
+    Role(RoleCommand),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct InviteArgs {
+    /// The email addresses
+    #[arg(value_name = "ADDRESS", required_unless_present = "file", conflicts_with = "file")]
+    pub addresses: Vec<EmailAddress>,
+    /// A file with the column address, and optionally name, username, groups and language
+    #[arg(long, value_name = "CSV", value_parser = read_text)]
+    pub file: Option<Secret<String>>,
+    /// A group for the new accounts. Can be repeated
+    #[arg(long = "group", value_name = "GROUP")]
+    #[serde(default)]
+    pub groups: Vec<GroupName>,
+    /// The language of the email, such as en or de
+    #[arg(long, value_name = "LANGUAGE", default_value = "en")]
+    pub language: Language,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum RoleCommand {
+    /// Gives an account a role, which works once a key is confirmed for it
+    #[command(after_help = examples(&["accounts role grant ada auditor --key 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
+    Grant {
+        #[command(flatten)]
+        account: Account,
+        /// administrator, help-desk or auditor
+        role: Role,
+        /// Confirms this security key for the role. Ask its owner for the fingerprint
+        #[arg(long, value_name = "FINGERPRINT")]
+        key: Option<String>,
+    },
+    /// Takes an account's role and its admin tokens away
+    #[command(after_help = examples(&["accounts role revoke ada"]))]
+    Revoke(Account),
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum InvitationsCommand {
+    /// Lists the invitations that were not accepted
+    #[command(after_help = examples(&["invitations list"]))]
+    List,
+    /// Sends an invitation again, and extends it
+    #[command(after_help = examples(&["invitations resend ada@example.org"]))]
+    Resend(InvitedAddress),
+    /// Revokes an invitation
+    #[command(after_help = examples(&["invitations revoke ada@example.org"]))]
+    Revoke(InvitedAddress),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct InvitedAddress {
+    /// The invited email address
+    #[arg(id = "invited", value_name = "ADDRESS")]
+    pub address: EmailAddress,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum TokensCommand {
+    /// Imports the seeds of hardware tokens
+    #[command(after_help = examples(&["tokens import delivery.pskc --password-file password.txt"]))]
+    Import {
+        /// A PSKC (RFC 6030) or CSV file
+        #[arg(value_parser = read_text)]
+        file: Secret<String>,
+        /// A file with the password or the hexadecimal key of an encrypted PSKC file
+        #[arg(long = "password-file", value_name = "FILE", value_parser = read_text)]
+        password: Option<Secret<String>>,
+    },
+    /// Lists all hardware tokens
+    #[command(after_help = examples(&["tokens list"]))]
+    List,
+    /// Assigns a token to an account, whose owner confirms it with two codes
+    #[command(after_help = examples(&["tokens assign 987654321 ada@example.org"]))]
+    Assign {
+        /// The token's serial number
+        serial: String,
+        #[command(flatten)]
+        account: Account,
+    },
+    /// Takes a token away from its holder
+    #[command(after_help = examples(&["tokens unassign 987654321"]))]
+    Unassign {
+        /// The token's serial number
+        serial: String,
+    },
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum AuditCommand {
+    /// Prints audit events as JSON Lines, oldest first
+    #[command(after_help = examples(&["audit export --application wiki.example.org --since 2027-01-01"]))]
+    Export {
+        /// Only events by or about this account
+        #[arg(long)]
+        account: Option<String>,
+        /// Only events of the application on this host
+        #[arg(long, value_name = "HOST")]
+        application: Option<String>,
+        /// Only this action, such as session or session.signed_in
+        #[arg(long)]
+        action: Option<String>,
+        /// The first day (UTC), or a time (RFC 3339)
+        #[arg(long, value_name = "TIME")]
+        since: Option<String>,
+        /// The last day, or the first time that is excluded
+        #[arg(long, value_name = "TIME")]
+        until: Option<String>,
+        /// Prints CSV instead
+        #[arg(long)]
+        csv: bool,
+    },
+    /// Checks that no event was changed or removed
+    #[command(after_help = examples(&["audit verify"]))]
+    Verify,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum GateCommand {
+    /// Explains whether an account can open a URL, and fails if it cannot
+    #[command(after_help = examples(&["gate check ada@example.org https://wiki.example.org/admin"]))]
+    Check {
+        #[command(flatten)]
+        account: Account,
+        /// The URL of a page behind the gate
+        url: String,
+    },
+}
+
+/// Reads an input file in the command's process, because the portal may not have access to it.
+fn read_text(path: &str) -> std::io::Result<Secret<String>> {
+    Ok(Secret::new(decode_text(Secret::new(std::fs::read(path)?).expose())))
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
@@ -165,10 +334,9 @@ pub enum ClientsCommand {
 #[derive(Debug, Args, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Account {
-    // The clap ID `address` is already taken by the listen address setting.
-    /// The account's email address
-    #[arg(id = "account", value_name = "ADDRESS")]
-    pub address: EmailAddress,
+    /// An email address (current or former), a user name or an id
+    #[arg(id = "account", value_name = "ACCOUNT")]
+    pub name: String,
 }
 
 #[derive(Debug, Args, Serialize, Deserialize)]
@@ -203,10 +371,29 @@ impl Request {
         levels.map_while(|level| level["command"].as_str()).collect::<Vec<_>>().join(" ")
     }
 
+    pub(super) const fn reads_indexes(&self) -> bool {
+        use AccountsCommand::{Group, List};
+        matches!(self, Self::Audit(_) | Self::Accounts(List { .. } | Group(GroupCommand::List)))
+    }
+
     pub(super) const fn sends_email(&self) -> bool {
-        use AccountsCommand::{Group, List, ReleaseAddress, Show, Why};
-        let Self::Accounts(command) = self else { return false };
-        !matches!(command, List | Show(_) | Why { .. } | ReleaseAddress(_) | Group(_))
+        use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetName, Show, Why};
+        match self {
+            Self::Accounts(
+                List { .. }
+                | Show(_)
+                | Why { .. }
+                | ReleaseAddress { .. }
+                | Group(_)
+                | SetName { .. }
+                | Disable(_)
+                | Enable(_),
+            ) => false,
+            Self::Accounts(_)
+            | Self::Invitations(InvitationsCommand::Resend(_))
+            | Self::Tokens(TokensCommand::Assign { .. } | TokensCommand::Unassign { .. }) => true,
+            _ => false,
+        }
     }
 }
 
@@ -228,15 +415,18 @@ pub enum Reply {
 pub struct Output {
     pub text: String,
     pub json: Value,
+    /// Whether a check has failed, which the exit status reports.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_failed: bool,
 }
 
 impl Output {
     pub(super) fn new<T: Serialize + ?Sized>(value: &T, text: impl FnOnce(&T) -> String) -> Self {
-        Self { text: text(value), json: json!(value) }
+        Self { text: text(value), json: json!(value), has_failed: false }
     }
 
     pub(super) fn done() -> Self {
-        Self { text: "Done.\n".to_owned(), json: json!({ "done": true }) }
+        Self { text: "Done.\n".to_owned(), json: json!({ "done": true }), has_failed: false }
     }
 
     pub(super) fn print(&self, as_json: bool) {

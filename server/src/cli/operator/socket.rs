@@ -23,8 +23,8 @@ use super::text::json_line;
 use crate::config::Config;
 use crate::{process, store};
 
-/// Maximum request size, chosen to fit an import batch.
-const MAX_REQUEST_BYTES: u64 = 1 << 20;
+/// Maximum request size, chosen to fit an imported file.
+const MAX_REQUEST_BYTES: u64 = 8 << 20;
 
 /// The timeout for reading a request and for writing each reply.
 const IO_TIMEOUT: Duration = Duration::from_secs(2);

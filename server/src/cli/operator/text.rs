@@ -2,11 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::{AccountSummary, AccountView, Diagnosis, FactorView, Invitation, IssuedRecoveryLink, Reason};
+use postern_app::admin::{
+    AccountSummary, AccountView, Diagnosis, FactorView, HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
+};
+use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{ApiKey, DisplayAddress, GroupName, Secret, SendLimit};
+use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;
 
 pub fn json_line(value: &impl Serialize) -> String {
@@ -16,6 +19,45 @@ pub fn json_line(value: &impl Serialize) -> String {
 
 pub fn invitation(invitation: &Invitation) -> String {
     format!("{} is invited until {}.\n", address(&invitation.address), invitation.until)
+}
+
+pub fn invitations(invitations: &[Invitation]) -> String {
+    let row = |invitation: &Invitation| {
+        [
+            address(&invitation.address),
+            sanitize(invitation.display_name.as_deref().unwrap_or("-")),
+            list(&invitation.groups),
+            if invitation.expired { "expired".to_owned() } else { invitation.until.clone() },
+        ]
+    };
+    table(["ADDRESS", "NAME", "GROUPS", "VALID UNTIL"], invitations.iter().map(row))
+}
+
+pub fn tokens(tokens: &[HardwareTokenView]) -> String {
+    let row = |token: &HardwareTokenView| {
+        let confirmed = if token.confirmed { "yes" } else { "no" };
+        [&token.serial, &token.kind, token.holder.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
+    };
+    table(["SERIAL", "KIND", "HOLDER", "CONFIRMED"], tokens.iter().map(row))
+}
+
+pub fn verification(Verification { events, problems, heads }: &Verification) -> String {
+    let heads = heads.iter().map(|head| [head.partition.clone(), head.sequence.to_string(), head.hash.clone()]);
+    let verdict = if problems.is_empty() { "the audit log is intact" } else { "the audit log was modified" };
+    format!("{}{}Checked {events} events: {verdict}.\n", table(["CHAIN", "ENTRY", "HASH"], heads), lines(problems))
+}
+
+/// Formats lines that may contain text from users.
+pub fn lines(lines: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    lines.into_iter().map(|line| sanitize(line.as_ref()) + "\n").collect()
+}
+
+fn list(items: &[impl ToString]) -> String {
+    if items.is_empty() {
+        "none".to_owned()
+    } else {
+        items.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+    }
 }
 
 pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
@@ -68,12 +110,15 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
             address(&account.address),
             account.created_at.clone(),
             account.last_used_at.clone(),
-            if account.factors.is_empty() { "none".to_owned() } else { account.factors.join(", ") },
+            list(&account.factors),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
+            account.user_name.clone(),
+            if account.disabled_at.is_some() { "disabled" } else { account.role.map_or("-", Role::name) }.to_owned(),
         ]
     };
-    table(["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS"], accounts.iter().map(row))
+    let heading = ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS"];
+    table(heading, accounts.iter().map(row))
 }
 
 pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
@@ -111,13 +156,22 @@ fn table<const COLUMNS: usize>(heading: [&str; COLUMNS], rows: impl Iterator<Ite
 }
 
 pub fn account(account: &AccountView) -> String {
-    let mut lines = vec![
-        address(&account.address),
-        format!("  created    {}", account.created_at),
-        format!("  last used  {}", account.last_used_at),
+    let fields = [
+        ("id", Some(account.id.clone())),
+        ("user name", Some(account.user_name.clone())),
+        ("name", account.display_name.clone()),
+        ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
+        ("created", Some(account.created_at.clone())),
+        ("last used", Some(account.last_used_at.clone())),
+        ("disabled", account.disabled_at.clone()),
+        ("role", account.role.map(|role| role.name().to_owned())),
+        ("groups", Some(list(&account.groups))),
     ];
+    let mut lines = vec![address(&account.address)];
+    lines.extend(fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:9}  {}", sanitize(&value?)))));
     lines.push("Factors".to_owned());
     lines.extend(or_placeholder(account.factors.iter().map(factor).collect()));
+    lines.extend(account.unconfirmed_tokens.iter().map(|serial| format!("  hardware token {serial}, not confirmed")));
     lines.push("Sessions".to_owned());
     let sessions = account.sessions.iter().map(|session| {
         let (browser, network) = (sanitize(&session.browser), sanitize(&session.network));
@@ -136,6 +190,10 @@ pub fn account(account: &AccountView) -> String {
         )
     });
     lines.extend(or_placeholder(activity.collect()));
+    if account.older_events > 0 {
+        let AccountView { older_events, user_name, .. } = account;
+        lines.push(format!("  and {older_events} older events: see `postern audit export --account {user_name}`"));
+    }
     lines.join("\n") + "\n"
 }
 
@@ -150,6 +208,7 @@ fn factor(factor: &FactorView) -> String {
         Some(format!("id {}", factor.id)),
         factor.fingerprint.as_ref().map(|fingerprint| format!("fingerprint {fingerprint}")),
         factor.needs_approval.then(|| "not approved".to_owned()),
+        factor.confirmed_for_role.then(|| "confirmed for the role".to_owned()),
         factor.suspended.then(|| "suspended".to_owned()),
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
@@ -170,17 +229,18 @@ fn split_camel_case(name: &str) -> String {
 
 pub fn diagnosis(diagnosis: &Diagnosis) -> String {
     let address = address(&diagnosis.address);
-    if diagnosis.reasons.is_empty() {
-        return format!(
-            "{address}: nothing prevents sign-in. If no code arrives, check /readyz and the mail server.\n"
-        );
+    let mut findings: Vec<_> = diagnosis.reasons.iter().map(reason_text).collect();
+    if findings.is_empty() {
+        findings.push("nothing prevents sign-in. If no code arrives, check /readyz and the mail server.".to_owned());
     }
-    let lines = diagnosis.reasons.iter().map(|reason| format!("{address}: {}", reason_text(reason)));
-    lines.collect::<Vec<_>>().join("\n") + "\n"
+    let refused = diagnosis.applications.iter().filter(|application| !application.access.is_allowed());
+    findings.extend(refused.map(|application| format!("{}: {}", application.name, application.access.describe())));
+    lines(findings.iter().map(|finding| format!("{address}: {finding}")))
 }
 
 fn reason_text(reason: &Reason) -> String {
     match reason {
+        Reason::Disabled => "the account is disabled. Run `postern accounts enable`.".to_owned(),
         Reason::NoAccount => "no account has this address. Signing in with it creates one.".to_owned(),
         Reason::SignUpClosed => {
             "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
@@ -206,7 +266,7 @@ fn reason_text(reason: &Reason) -> String {
             "level 3 needs an approved key. Run `postern accounts approve-key` once the owner has added one.".to_owned()
         }
         Reason::AddressReserved => {
-            "the address is reserved for a former account. Run `postern accounts release-address`.".to_owned()
+            "the address that you gave is a reserved former address. To free it, run `postern accounts release-address`.".to_owned()
         }
         Reason::SendsUsedUp { limit, until } => {
             let limit = match limit {
@@ -242,6 +302,11 @@ mod tests {
 
     fn summary(address: &str, factors: &[&str]) -> AccountSummary {
         AccountSummary {
+            id: String::new(),
+            user_name: address[..3].to_owned(),
+            display_name: None,
+            disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
+            role: Some(Role::Auditor),
             address: display_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: "2027-01-16T08:00:00Z".to_owned(),
@@ -257,9 +322,9 @@ mod tests {
         let accounts = vec![summary("ada@example.org", &["totp", "recovery"]), summary("bob@example.org", &[])];
         assert_eq!(
             super::accounts(&accounts),
-            "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS\n\
-             ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1\n\
-             bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1\n"
+            "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS  USER NAME  STATUS\n\
+             ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1              ada        auditor\n\
+             bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1              bob        disabled\n"
         );
     }
 
@@ -300,9 +365,19 @@ mod tests {
             id: String::new(),
             fingerprint: None,
             needs_approval: false,
+            confirmed_for_role: false,
             suspended: false,
         };
         let account = AccountView {
+            id: String::new(),
+            user_name: "ada".to_owned(),
+            display_name: Some("\u{1b}[2JAda".to_owned()),
+            former_addresses: Vec::new(),
+            disabled_at: None,
+            role: None,
+            groups: Vec::new(),
+            unconfirmed_tokens: Vec::new(),
+            older_events: 8,
             address: display_address("ada@example.org"),
             created_at: String::new(),
             last_used_at: String::new(),
@@ -313,6 +388,7 @@ mod tests {
         };
         let output = super::account(&account);
         assert!(!output.contains('\u{1b}') && output.contains("[2Jphone"), "{output:?}");
+        assert!(output.contains("and 8 older events"), "{output}");
         assert!(output.contains("  totp: ") && output.contains("never used"), "{output}");
     }
 
@@ -321,6 +397,7 @@ mod tests {
         let until = || "2027-01-15T08:00:00Z".to_owned();
         let factor = || "totp".to_owned();
         for (reason, part) in [
+            (Reason::Disabled, "accounts enable"),
             (Reason::NoAccount, "creates one"),
             (Reason::SignUpClosed, "Invite it"),
             (Reason::Invited { until: until() }, "2027-01-15"),
@@ -332,11 +409,16 @@ mod tests {
             (Reason::SecondFactorNeeded, "add one"),
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
-            let report = Diagnosis { address: display_address("ada@example.org"), reasons: vec![reason] };
+            let report = Diagnosis {
+                address: display_address("ada@example.org"),
+                reasons: vec![reason],
+                applications: Vec::new(),
+            };
             let output = diagnosis(&report);
             assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
         }
-        let no_reasons = Diagnosis { address: display_address("ada@example.org"), reasons: Vec::new() };
+        let no_reasons =
+            Diagnosis { address: display_address("ada@example.org"), reasons: Vec::new(), applications: Vec::new() };
         assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }
 

@@ -129,7 +129,7 @@ on_each_store! {
             operator.call(method, path, &json!({ "level": "off" })).await.problem(404, "not-found");
         }
         let description = operator.http.openapi_document().await;
-        assert!(!description.0.to_string().contains("admin"), "OpenAPI omits the admin routes");
+        assert!(!description.0.to_string().contains("/admin/logging"), "OpenAPI omits the status routes");
     }
 
     async fn valid_log_filter_is_applied_and_invalid_one_rejected(backend: Backend) {
@@ -204,6 +204,7 @@ async fn enabled_admin_routes_appear_in_openapi_document() {
     let mut routes: Vec<_> = description
         .operations()
         .filter_map(|(method, path, operation)| Some((method, path.strip_prefix("/api/v1/admin")?, operation)))
+        .filter(|(.., operation)| operation["security"][0]["adminToken"].is_null())
         .collect();
     routes.sort_by_key(|(method, path, _)| {
         (ROUTES.iter().position(|route| (&route.0, route.1) == (method, path)), path.len())

@@ -1,5 +1,6 @@
 //! `/api/v1/mfa/api-key`: issuing, activating, authenticating and rotating API keys.
 
+use postern_app::audit::Actor;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -243,7 +244,7 @@ async fn disabled_client_is_rejected_immediately_by_every_process() {
     let mut second_client = service.at(second);
     assert!(service.is_authorized().await && second_client.is_authorized().await);
     let operators = postern::app::open_for_command(&app.config()).await.expect("a portal").clients.clone();
-    operators.disable_for_operator(&service.key).await.expect("it is disabled");
+    operators.disable_for_operator(&service.key, &Actor::ANONYMOUS).await.expect("it is disabled");
     assert!(!service.is_authorized().await && !second_client.is_authorized().await);
 }
 

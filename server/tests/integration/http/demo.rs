@@ -13,7 +13,7 @@ fn shown_code(page: &TestResponse) -> Option<String> {
 }
 
 /// Requests an email code with the forms under `/forms{path}`, and submits the code from the demo inbox.
-async fn verify_email(browser: &mut Browser, path: &str) -> TestResponse {
+pub async fn verify_email(browser: &mut Browser, path: &str) -> TestResponse {
     let page = browser.open(path).await;
     let page = browser.submit(&page, &format!("/forms{path}/send"), &[("address", ADDRESS)]).await;
     assert!(!page.text().contains("spam"), "{}", page.text());

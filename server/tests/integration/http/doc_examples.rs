@@ -89,7 +89,7 @@ fn curl_examples_of_api_reference_are_well_formed_requests() {
     let (key, secret) = (&created["key"], &created["secret"]);
     let session = "curl -o /dev/null -b cookies.txt -c cookies.txt http://localhost:3000/api/v1/session";
     for example in examples.iter().filter(|example| !example.contains("/openapi.json")) {
-        let script = format!("X_MFA_APIKEY={key} X_MFA_APISECRET={secret}\n{session} -s\n{example} -s");
+        let script = format!("X_MFA_APIKEY={key} X_MFA_APISECRET={secret} ADMIN_TOKEN=x\n{session} -s\n{example} -s");
         let (bash, _home) = bash(&script, process.address);
         let output = bash.wait_with_output().expect("the command finishes");
         let response = String::from_utf8_lossy(&output.stdout);

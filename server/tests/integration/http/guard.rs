@@ -10,7 +10,7 @@ use testkit::browser::{Browser, TestResponse, raw};
 use testkit::on_each_store;
 
 use crate::http::helpers::{enrol_totp, visitor};
-use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
+use crate::http::test_portal::{TestPortal, needs_credentials, route_table};
 
 const ORIGIN: &str = "http://localhost:3000";
 
@@ -91,7 +91,7 @@ async fn unsafe_routes_accept_same_origin_requests() {
             store.restore_snapshot(&before);
             let response = send(&mut visitor.clone(), &method, &path, sender).await;
             // Client API routes return 401 without credentials.
-            let rejected = if needs_client_auth(&path) { vec![403, 421] } else { vec![403, 421, 401] };
+            let rejected = if needs_credentials(&path) { vec![403, 421] } else { vec![403, 421, 401] };
             assert!(!rejected.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
         }
     }

@@ -11,7 +11,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use crate::http::helpers::visitor;
-use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
+use crate::http::test_portal::{TestPortal, needs_credentials, route_table};
 use crate::http::vault::{oversized_len, with_user_hash};
 
 const BASE_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; \
@@ -112,7 +112,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
     let takes_body =
         [Method::POST, Method::PUT].contains(method) && !(*method == Method::POST && bodiless.contains(&path));
     // Clients are authenticated before the body is read.
-    let body_status = |status| takes_body.then_some(if needs_client_auth(path) { 401 } else { status });
+    let body_status = |status| takes_body.then_some(if needs_credentials(path) { 401 } else { status });
     let invalid = Method::from_bytes(b"PURGE").expect("a method");
     let accepts_any_host = ["/healthz", "/readyz", "/api/v1/forward-auth", "/api/v1/auth-request"].contains(&path)
         || path.starts_with("/assets/");

@@ -12,12 +12,12 @@ use crate::http::test_portal::TestPortal;
 
 /// Pages, and the maximum number of bytes for each.
 const BUDGET: [(&str, usize); 6] = [
-    ("/", 17_000),
-    ("/totp", 20_000),
-    ("/sign-in", 22_000),
-    ("/quorum", 33_000),
-    ("/vault", 57_000),
-    ("/api/docs", 65_000),
+    ("/", 17_600),
+    ("/totp", 20_400),
+    ("/sign-in", 22_500),
+    ("/quorum", 33_300),
+    ("/vault", 57_600),
+    ("/api/docs", 77_000),
 ];
 
 #[tokio::test]

@@ -2,24 +2,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use postern_core::model::Role;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::phone::Phone;
 
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
+use crate::http::admin_console::operator;
 use crate::http::helpers::{enrol_totp, visitor};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 14] = [
+const INFALLIBLE_FORMS: [&str; 15] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
     "/forms/account/end-session",
     "/forms/account/export",
     "/forms/account/remove-app-password",
+    "/forms/admin/audit/verify",
     "/forms/clients/another",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
@@ -73,11 +76,47 @@ async fn every_form_rejection_shows_a_distinct_message() {
     check_email_only_account(&app, &mut collector).await;
     app.advance(3600);
     check_totp_account(&app, &mut collector).await;
+    check_administrator(&mut collector).await;
     assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
 
     let all_forms = super::test_portal::session_forms().await;
     let seen: BTreeSet<String> = collector.messages.into_keys().chain(INFALLIBLE_FORMS.map(str::to_owned)).collect();
     assert_eq!(all_forms, seen);
+}
+
+/// Checks the forms of the admin console, and those for names and hardware tokens.
+async fn check_administrator(collector: &mut ErrorCollector) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let id = &*app.services().admin.account(&ADA).await.expect("an account").id;
+    let change = |operation, value| [("account", id), ("operation", operation), ("value", value)];
+    let rows: [Row<'_>; 20] = [
+        ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
+        (
+            "/forms/account/hardware-token",
+            "not assigned",
+            &[("serial", "x"), ("code", "123456"), ("next_code", "123456")],
+        ),
+        ("/forms/admin/account", "bad group", &change("add-group", "a b")),
+        ("/forms/admin/account", "own account", &change("reset-factors", "")),
+        ("/forms/admin/account", "last administrator", &change("disable", "")),
+        ("/forms/admin/release-address", "not reserved", &[("address", GRACE)]),
+        ("/forms/admin/invitations/invite", "malformed", &[("address", "ada")]),
+        ("/forms/admin/invitations/invite", "has an account", &[("address", ADA)]),
+        ("/forms/admin/invitations/invite", "name taken", &[("address", GRACE), ("username", "ada.byron")]),
+        ("/forms/admin/invitations/import", "bad row", &[("file", "address\nada")]),
+        ("/forms/admin/invitations/resend", "gone", &[("address", GRACE)]),
+        ("/forms/admin/invitations/revoke", "gone", &[("address", GRACE)]),
+        ("/forms/admin/hardware-tokens/import", "not XML", &[("file", "<")]),
+        ("/forms/admin/hardware-tokens/add", "no seed", &[("serial", "TK1")]),
+        ("/forms/admin/hardware-tokens/assign", "no account", &[("serial", "TK1"), ("account", "nobody")]),
+        ("/forms/admin/hardware-tokens/assign", "no token", &[("serial", "TK1"), ("account", ADA)]),
+        ("/forms/admin/hardware-tokens/unassign", "no token", &[("serial", "TK1")]),
+        ("/forms/admin/api-tokens/create", "no scope", &[("name", "Reports"), ("days", "30")]),
+        ("/forms/admin/api-tokens/create", "no name", &[("scope", "audit:read"), ("days", "30")]),
+        ("/forms/admin/api-tokens/revoke", "malformed", &[("token", "x")]),
+    ];
+    collector.expect_errors(&mut browser, &rows).await;
 }
 
 /// Checks form errors for a new anonymous session with no factors or pending codes.

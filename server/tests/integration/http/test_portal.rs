@@ -12,9 +12,9 @@ use postern::mail::MailHealth;
 use postern::platform::SystemEntropy;
 use postern::router::{self, RouterConfig};
 use postern_app::Services;
+use postern_app::admin::status_api::{Process, StoreStatus};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
-use postern_app::gate::{Gate, GateSettings};
 use postern_app::quorum::Streams;
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::vault::Vaults;
@@ -31,6 +31,27 @@ pub struct TestPortal {
     pub clock: Arc<ManualClock>,
     store: Arc<dyn Store>,
     pub portal: Arc<Services>,
+}
+
+struct HealthyProcess;
+
+#[async_trait::async_trait]
+impl Process for HealthyProcess {
+    async fn store_status(&self) -> StoreStatus {
+        StoreStatus { is_shared: false, version: None, is_up: true }
+    }
+
+    fn is_mail_up(&self) -> bool {
+        true
+    }
+
+    fn log_filter(&self) -> String {
+        "info".to_owned()
+    }
+
+    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
+        Ok(filter.to_owned())
+    }
 }
 
 impl TestPortal {
@@ -66,7 +87,7 @@ impl TestPortal {
             sessions,
             requests_per_network: 64,
             vaults: Vaults::new(portal.backend.clone()),
-            gate: Gate::new(portal.holders.clone(), GateSettings::default()),
+            process: Arc::new(HealthyProcess),
             health: Health {
                 store: Arc::new(StoreHealth::new(shared_portal.maintenance.clone())),
                 mail: Arc::new(MailHealth::default()),
@@ -136,6 +157,11 @@ pub const UNKNOWN_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
 pub fn needs_client_auth(path: &str) -> bool {
     path.starts_with("/api/v1/mfa/") && !path.starts_with("/api/v1/mfa/api-key") && path != "/api/v1/mfa/status"
+}
+
+/// Returns whether the route takes credentials of its own, and checks them before it reads the body.
+pub fn needs_credentials(path: &str) -> bool {
+    needs_client_auth(path) || path.starts_with("/api/v1/admin/")
 }
 
 /// Parses the route templates and their methods from the router's `Debug` output.

@@ -1,5 +1,6 @@
 //! `/api/v1/vault`: operations, validation, quotas and rate limits.
 
+use postern_app::ui::path::UPLOADS;
 use std::net::SocketAddr;
 
 use reqwest::{Method, RequestBuilder};
@@ -19,7 +20,7 @@ pub fn with_user_hash(request: RequestBuilder, path: &str) -> RequestBuilder {
 
 /// Returns a size in bytes above the path's body limit.
 pub fn oversized_len(path: &str) -> usize {
-    if path == TOTPS { 5_000_000 } else { 70_000 }
+    if path == TOTPS || UPLOADS.contains(&path) { 5_000_000 } else { 70_000 }
 }
 
 #[derive(Clone)]

@@ -6,6 +6,7 @@ mod clients;
 mod custodians;
 mod disk;
 mod doctor;
+mod organisation;
 mod progress;
 
 use std::io::{Read, Write as _};
@@ -60,7 +61,7 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["remove-factor", ADA, &id]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
     assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
-    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("unknown fingerprint"));
+    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("“fingerprint”"));
     postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("the command succeeds");
     postern.accounts(&["set-address", "eve@example.org", ADA]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");
@@ -71,7 +72,7 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["end-sessions", ADA]).expect("succeeds without sessions");
 
     let invited = postern.accounts(&["invite", ADA]).expect_err("there is an account");
-    assert!(invited.contains("an account with this address already exists"), "{invited}");
+    assert!(invited.contains("An account with this address already exists"), "{invited}");
     let invited = postern.json(&["invite", "bob@example.org"]);
     assert_eq!(postern.json(&["why", "bob@example.org"])["reasons"][0]["until"], invited["until"]);
 
@@ -79,9 +80,9 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     assert_eq!(postern.json(&["list"]), json!([]));
     let error = postern.accounts(&["show", ADA]).expect_err("already deleted");
-    assert!(error.contains("no account has this address"), "{error}");
+    assert!(error.contains("There is no such account."), "{error}");
     let error = postern.accounts(&["show", ADA, "--json"]).expect_err("already deleted");
-    assert!(error.contains(r#"{"error":"no account has this address"}"#), "{error}");
+    assert!(error.contains(r#"{"error":"There is no such account."}"#), "{error}");
 }
 
 #[tokio::test]
@@ -213,12 +214,12 @@ async fn idle_socket_connections_do_not_block_commands() {
 async fn concurrent_socket_requests_all_succeed() {
     let postern = Postern::embedded().await.with_account().await.running();
     let socket = postern.socket();
-    let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\"}}\n";
+    let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\",\"args\":{}}}\n";
     let responses: Vec<_> = std::thread::scope(|scope| {
         let threads: Vec<_> = (0..20).map(|_| scope.spawn(|| send_raw(&socket, list))).collect();
         threads.into_iter().map(|thread| thread.join().expect("a response")).collect()
     });
     for response in responses {
-        assert!(response.starts_with("{\"accounts\":[{\"address\":\"Ada@example.org\""), "{response}");
+        assert!(response.starts_with("{\"accounts\":[") && response.contains(ADA), "{response}");
     }
 }

@@ -201,7 +201,7 @@ impl VerificationContext for Context {
     fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
         let event =
             LogEntry { log: self.log.clone(), value: verified.name.clone().into(), capacity: 10, expires_at: None };
-        Ok(Committed { output: verified.clone(), event: Some(event) })
+        Ok(Committed { output: verified.clone(), effects: crate::port::SideEffects::event(Some(event)) })
     }
 }
 

@@ -7,7 +7,7 @@ mod target;
 use std::fmt;
 
 pub use path::{InvalidPrefix, PathPrefix};
-pub use requirement::{Member, Requirement, SessionProofs, Shortfall};
+pub use requirement::{MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};
 
 use path::CanonicalPath;
@@ -212,7 +212,29 @@ impl Rules {
 }
 
 impl Rule {
-    const fn requirement(&self) -> Option<&Requirement> {
+    /// Makes `next` apply to the accounts that this rule does not list, if both match the same requests. Returns
+    /// whether it did. Rules for other requests never take over, or a general rule would open a restricted path.
+    pub fn absorb(&mut self, next: &Self) -> bool {
+        let is_same = (&self.hosts, &self.paths, &self.methods) == (&next.hosts, &next.paths, &next.methods);
+        let (Access::Restricted(first), Some(next), true) = (&mut self.access, next.requirement(), is_same) else {
+            return false;
+        };
+        let is_covered = |it: &Requirement| {
+            it.members.is_empty() || (!next.members.is_empty() && next.members.iter().all(|m| it.members.contains(m)))
+        };
+        if first.alternatives().any(is_covered) {
+            return false;
+        }
+        let mut last = &mut first.otherwise;
+        while let Some(requirement) = last {
+            last = &mut requirement.otherwise;
+        }
+        *last = Some(Box::new(next.clone()));
+        true
+    }
+
+    /// Returns what the rule requires, or `None` if it is public.
+    pub const fn requirement(&self) -> Option<&Requirement> {
         match &self.access {
             Access::Public => None,
             Access::Restricted(requirement) => Some(requirement),

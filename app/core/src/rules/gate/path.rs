@@ -26,6 +26,12 @@ pub enum InvalidPrefix {
     Pattern,
 }
 
+impl std::fmt::Display for PathPrefix {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "/{}", self.0.join("/"))
+    }
+}
+
 impl PathPrefix {
     /// Parses a path such as `/admin`. A slash at its end makes no difference.
     ///

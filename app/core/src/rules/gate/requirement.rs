@@ -7,6 +7,9 @@ use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
 
+/// How long a verified mailbox counts as membership of its domain. A leaver may keep a passkey, but loses the mailbox.
+pub const MAX_MAILBOX_PROOF_AGE: Duration = Duration::from_hours(90 * 24);
+
 /// The conditions that a session must meet for access.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Requirement {
@@ -16,6 +19,8 @@ pub struct Requirement {
     pub max_age: Option<Duration>,
     /// The allowed accounts. Empty allows every account.
     pub members: Vec<Member>,
+    /// The requirement for accounts that are not among the `members`. `None` denies them.
+    pub otherwise: Option<Box<Self>>,
 }
 
 /// An entry in a rule's list of allowed accounts.
@@ -28,6 +33,11 @@ pub enum Member {
 }
 
 impl Member {
+    /// Returns the name, if this is a group.
+    pub const fn group(&self) -> Option<&GroupName> {
+        if let Self::Group(name) = self { Some(name) } else { None }
+    }
+
     fn includes(&self, address: &str, groups: &[GroupName]) -> bool {
         match self {
             Self::Listed(entry) => entry.matches(address),
@@ -43,6 +53,8 @@ pub struct SessionProofs<'a> {
     pub address: &'a EmailAddress,
     /// The groups of the account.
     pub groups: &'a [GroupName],
+    /// When the account last verified an email code for its address.
+    pub mailbox_verified_at: Option<Timestamp>,
     /// Whether the account has a second factor.
     pub has_second_factor: bool,
     /// The level of the session.
@@ -56,6 +68,8 @@ pub struct SessionProofs<'a> {
 pub enum Shortfall {
     /// The account is not on the rule's allow list, so step-up cannot help.
     Account,
+    /// The account is allowed only by its email domain, and must verify its mailbox again.
+    Mailbox,
     /// The session needs this level.
     Level(u8),
     /// The session must re-authenticate at this assurance level.
@@ -63,24 +77,46 @@ pub enum Shortfall {
 }
 
 impl Requirement {
+    /// Returns a requirement that every account with this level meets.
+    pub const fn level(level: u8) -> Self {
+        Self { level, max_age: None, members: Vec::new(), otherwise: None }
+    }
+
+    /// Returns this requirement, followed by those for other accounts.
+    pub fn alternatives(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |requirement| requirement.otherwise.as_deref())
+    }
+
+    /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
+    pub fn for_account(&self, address: &EmailAddress, groups: &[GroupName]) -> Option<&Self> {
+        self.alternatives().find(|it| it.members.is_empty() || it.matches(address, groups).next().is_some())
+    }
+
+    fn matches(&self, address: &EmailAddress, groups: &[GroupName]) -> impl Iterator<Item = &Member> {
+        let address = if self.members.is_empty() { String::new() } else { address.normalized() };
+        self.members.iter().filter(move |member| member.includes(&address, groups))
+    }
+
     /// Checks that a session meets the requirement at `now`.
     ///
     /// # Errors
     /// Returns the first unmet condition.
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
-        let is_member = || {
-            let address = session.address.normalized();
-            self.members.iter().any(|member| member.includes(&address, session.groups))
-        };
-        if !self.members.is_empty() && !is_member() {
-            return Err(Shortfall::Account);
+        let rule = self.for_account(session.address, session.groups).ok_or(Shortfall::Account)?;
+        if session.level.number() < rule.level {
+            return Err(Shortfall::Level(rule.level));
         }
-        if session.level.number() < self.level {
-            return Err(Shortfall::Level(self.level));
+        let is_domain = |member: &Member| matches!(member, Member::Listed(AllowListEntry::Domain(_)));
+        let is_mailbox_recent = session.mailbox_verified_at.is_some_and(|at| now <= at + MAX_MAILBOX_PROOF_AGE);
+        if !is_mailbox_recent
+            && !rule.members.is_empty()
+            && rule.matches(session.address, session.groups).all(is_domain)
+        {
+            return Err(Shortfall::Mailbox);
         }
         // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
-        let grade = Grade::for_level(self.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
+        let grade = Grade::for_level(rule.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
         let is_fresh = |max_age| step_up::grade_within(max_age, session.proofs, now) >= Some(grade);
-        if self.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
+        if rule.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
     }
 }

@@ -10,7 +10,7 @@ use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 
 fn restricted(level: u8) -> Access {
-    Access::Restricted(Requirement { level, max_age: None, members: Vec::new() })
+    Access::Restricted(Requirement::level(level))
 }
 
 fn rule(hosts: &[&str], paths: &[&str], methods: &[&str], access: Access) -> Rule {
@@ -254,12 +254,37 @@ fn requirement_checks_membership_then_level_then_proof_age() {
                 None => Member::Listed(AllowListEntry::parse(who).expect("an entry")),
             })
             .collect(),
+        otherwise: None,
     };
-    let check = |requirement: Requirement, groups: &[GroupName]| {
-        let level = Level::for_account(&proofs, true, false);
-        requirement
-            .check(&SessionProofs { address: &ada, groups, has_second_factor: true, level, proofs: &proofs }, now)
+    let check_at = |requirement: &Requirement, groups: &[GroupName], time| {
+        let (level, mailbox_verified_at) = (Level::for_account(&proofs, true, false), Some(now));
+        let session = SessionProofs {
+            address: &ada,
+            groups,
+            mailbox_verified_at,
+            has_second_factor: true,
+            level,
+            proofs: &proofs,
+        };
+        requirement.check(&session, time)
     };
+    let check = |requirement: Requirement, groups: &[GroupName]| check_at(&requirement, groups, now);
+
+    // The first alternative that lists the account decides.
+    let per_group =
+        Requirement { otherwise: Some(Box::new(Requirement::level(2))), ..requirement(3, None, &["group:staff"]) };
+    assert_eq!(check_at(&per_group, std::slice::from_ref(&staff), now), Err(Shortfall::Level(3)));
+    assert_eq!(check_at(&per_group, &[], now), Ok(()));
+
+    // Only access by domain needs a recent proof of the mailbox.
+    let last_moment = now + Duration::from_hours(90 * 24);
+    let (by_domain, too_late) =
+        (requirement(1, None, &["@example.org", "group:staff"]), last_moment + Duration::from_secs(1));
+    assert_eq!(check_at(&by_domain, &[], last_moment), Ok(()));
+    assert_eq!(check_at(&by_domain, &[], too_late), Err(Shortfall::Mailbox));
+    assert_eq!(check_at(&by_domain, std::slice::from_ref(&staff), too_late), Ok(()));
+    assert_eq!(check_at(&requirement(1, None, &["ada@example.org"]), &[], too_late), Ok(()));
+
     assert_eq!(check(requirement(2, Some(600), &["@example.org"]), &[]), Ok(()));
     assert_eq!(check(requirement(2, Some(600), &["ada@example.org", "group:admins"]), &[]), Ok(()));
     assert_eq!(check(requirement(2, None, &["group:staff"]), &[staff]), Ok(()));

@@ -1,0 +1,161 @@
+//! Administrative roles, their permissions, and tokens for the admin API.
+
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+
+use super::{AppPasswordId, AppPasswordValue, FactorId, IdError, Secret, Timestamp, secret};
+
+/// What an account may do in the admin console and API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Role {
+    /// May do everything.
+    Administrator,
+    /// Supports people without a role. Cannot change groups or addresses.
+    HelpDesk,
+    /// May read everything and change nothing.
+    Auditor,
+}
+
+/// Error returned when parsing a [`Role`] fails.
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+#[error("expected administrator, help-desk or auditor")]
+pub struct UnknownRole;
+
+impl Role {
+    /// All roles.
+    pub const ALL: [Self; 3] = [Self::Administrator, Self::HelpDesk, Self::Auditor];
+
+    /// Returns the name used in commands, the API and the audit log.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Administrator => "administrator",
+            Self::HelpDesk => "help-desk",
+            Self::Auditor => "auditor",
+        }
+    }
+
+    /// Returns the permissions of the role.
+    pub const fn permissions(self) -> &'static [Permission] {
+        match self {
+            Self::Administrator => &Permission::ALL,
+            Self::HelpDesk => &[Permission::ReadAccounts, Permission::SupportAccounts],
+            Self::Auditor => &[Permission::ReadAccounts, Permission::ReadAuditLog],
+        }
+    }
+}
+
+impl FromStr for Role {
+    type Err = UnknownRole;
+
+    fn from_str(text: &str) -> Result<Self, UnknownRole> {
+        Self::ALL.into_iter().find(|role| role.name() == text).ok_or(UnknownRole)
+    }
+}
+
+/// A group of admin operations. Permissions are also the scopes of an [`AdminToken`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Permission {
+    /// Reading accounts, invitations and hardware tokens.
+    ReadAccounts,
+    /// Inviting without groups, unlocking, recovering, disabling and enabling, and assigning hardware tokens.
+    SupportAccounts,
+    /// Changing groups and addresses, deleting accounts and importing hardware tokens.
+    ManageAccounts,
+    /// Granting and revoking roles. Also needed for any change to an account that has a role.
+    ManageRoles,
+    /// Reading, exporting and verifying the audit log.
+    ReadAuditLog,
+}
+
+impl Permission {
+    /// All permissions.
+    pub const ALL: [Self; 5] =
+        [Self::ReadAccounts, Self::SupportAccounts, Self::ManageAccounts, Self::ManageRoles, Self::ReadAuditLog];
+
+    /// Returns the name of the scope.
+    pub const fn scope(self) -> &'static str {
+        match self {
+            Self::ReadAccounts => "accounts:read",
+            Self::SupportAccounts => "accounts:support",
+            Self::ManageAccounts => "accounts:manage",
+            Self::ManageRoles => "roles:manage",
+            Self::ReadAuditLog => "audit:read",
+        }
+    }
+
+    /// Returns whether the permission allows changes.
+    pub const fn is_write(self) -> bool {
+        !matches!(self, Self::ReadAccounts | Self::ReadAuditLog)
+    }
+}
+
+/// The role of an account.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RoleGrant {
+    /// The role.
+    pub role: Role,
+    /// The security keys that an administrator confirmed for the role. It works only with one of them.
+    pub confirmed_keys: Vec<FactorId>,
+    /// The account's tokens for the admin API, oldest first.
+    pub tokens: Vec<AdminToken>,
+}
+
+/// A bearer token for the admin API. Only the hash of its secret is stored.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct AdminToken {
+    /// Identifies the token within its account.
+    pub id: AppPasswordId,
+    #[serde(with = "secret::bytes")]
+    digest: Secret<Vec<u8>>,
+    /// The name that its creator chose.
+    pub name: String,
+    /// The token has those of these permissions that its creator's role has now.
+    pub scopes: Vec<Permission>,
+    /// The confirmed key that authorised the token. The token ends with it.
+    pub key: FactorId,
+    /// When the token expires.
+    pub expires_at: Timestamp,
+}
+
+impl AdminToken {
+    /// Returns the stored form of a new token.
+    pub fn new(
+        value: &AdminTokenValue,
+        name: String,
+        scopes: Vec<Permission>,
+        key: FactorId,
+        expires_at: Timestamp,
+    ) -> Self {
+        Self { id: value.0.id, digest: Secret::new(value.0.digest().to_vec()), name, scopes, key, expires_at }
+    }
+
+    /// Returns whether `value` is this token. Compares in constant time.
+    pub fn matches(&self, value: &AdminTokenValue) -> bool {
+        self.id == value.0.id && self.digest.expose().as_slice().ct_eq(&value.0.digest()).into()
+    }
+}
+
+/// An admin token as its owner presents it: the format of an app password, with another prefix.
+#[derive(Clone, Debug)]
+pub struct AdminTokenValue(pub AppPasswordValue);
+
+impl AdminTokenValue {
+    const PREFIX: &str = "postern_admin_";
+
+    /// Returns the text that is shown once.
+    pub fn to_text(&self) -> Secret<String> {
+        Secret::new(self.0.to_text().expose().replacen(AppPasswordValue::PREFIX, Self::PREFIX, 1))
+    }
+}
+
+impl FromStr for AdminTokenValue {
+    type Err = IdError;
+
+    fn from_str(text: &str) -> Result<Self, IdError> {
+        let encoded = text.strip_prefix(Self::PREFIX).ok_or(IdError)?;
+        Secret::new([AppPasswordValue::PREFIX, encoded].concat()).expose().parse().map(Self)
+    }
+}

@@ -1,0 +1,100 @@
+//! User names: short, unique and permanent names of accounts.
+
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
+use super::EmailAddress;
+
+/// The maximum length. It is below that of an account id, so that no text is both.
+const MAX_CHARS: usize = 20;
+
+/// A user name: 1 to 20 lower-case ASCII letters and digits, with single dots, dashes or underscores between them.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub struct UserName(String);
+
+/// Error returned when parsing a [`UserName`] fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a user name has 1 to 20 letters and digits, with single dots, dashes or underscores between them")]
+pub struct InvalidUserName;
+
+impl UserName {
+    /// Derives a name from the local part of an address, without its subaddress. `suffix` tells equal names apart.
+    pub fn derive(address: &EmailAddress, suffix: Option<u32>) -> Self {
+        let local = address.local().split('+').next().unwrap_or_default().to_ascii_lowercase();
+        let words: Vec<_> = local.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        let suffix = suffix.map(|suffix| suffix.to_string()).unwrap_or_default();
+        let mut name = local.parse::<Self>().map_or_else(|_| words.join("."), String::from);
+        name.truncate(MAX_CHARS - suffix.len());
+        let name = name.trim_end_matches(is_separator);
+        Self(format!("{}{suffix}", if name.is_empty() { "user" } else { name }))
+    }
+
+    /// Returns the name.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+const fn is_separator(c: char) -> bool {
+    matches!(c, '.' | '-' | '_')
+}
+
+impl FromStr for UserName {
+    type Err = InvalidUserName;
+
+    /// Parses a user name and converts it to lower case.
+    fn from_str(text: &str) -> Result<Self, InvalidUserName> {
+        let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        let is_valid = text.len() <= MAX_CHARS && text.split(is_separator).all(is_word);
+        if is_valid { Ok(Self(text.to_ascii_lowercase())) } else { Err(InvalidUserName) }
+    }
+}
+
+impl TryFrom<String> for UserName {
+    type Error = InvalidUserName;
+
+    fn try_from(text: String) -> Result<Self, InvalidUserName> {
+        text.parse()
+    }
+}
+
+impl From<UserName> for String {
+    fn from(name: UserName) -> Self {
+        name.0
+    }
+}
+
+impl fmt::Display for UserName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn derived_name_is_valid_for_any_address() {
+        for (local, suffix, expected) in [
+            ("Ada_Lovelace+news", None, "ada_lovelace"),
+            ("o'brien", Some(2), "o.brien2"),
+            ("+", None, "user"),
+            ("abcdefghijklmnopqrs.tuv", None, "abcdefghijklmnopqrs"),
+            ("abcdefghijklmnopqrstuv", Some(u32::MAX), "abcdefghij4294967295"),
+        ] {
+            let name = UserName::derive(&format!("{local}@example.org").parse().expect(local), suffix);
+            assert_eq!(Ok(name), expected.parse());
+        }
+    }
+
+    #[test]
+    fn malformed_names_are_rejected() {
+        for text in ["", "-ada", "ada.", "a..b", "ada@example.org", "\u{e4}", "a b", &"a".repeat(21)] {
+            assert_eq!(text.parse::<UserName>(), Err(InvalidUserName), "{text}");
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! Decides who an operator is and what they may do, and manages admin tokens.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::assurance;
+use postern_core::factor::security_key;
+use postern_core::model::{
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Holder, HolderId, Network,
+    Permission, Refusal, Secret, SessionHandle, Visit,
+};
+use postern_core::port::Count;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+
+use super::error::{AdminRefusal, Result};
+use super::service::AdminService;
+use crate::audit::{Action, Actor, ActorKind, AuditEvent};
+use crate::holders::{VisitState, checked_name};
+use crate::session::Notes;
+
+/// The maximum number of admin tokens of an account.
+const MAX_TOKENS: usize = 10;
+
+/// The longest lifetime of an admin token, in days.
+const MAX_TOKEN_DAYS: u64 = 365;
+
+/// Who is calling the use cases.
+#[derive(Clone)]
+pub(super) struct Operator {
+    pub actor: Actor,
+    permissions: Vec<Permission>,
+    network: Option<Network>,
+    /// Whether changes need a step-up first.
+    is_stale: bool,
+    /// The confirmed key that proved the session.
+    key: Option<FactorId>,
+    session: Option<SessionHandle>,
+}
+
+impl Operator {
+    /// Returns an operator who may do everything.
+    pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
+        let actor = Actor { kind, id: None, name };
+        Self { actor, permissions: Permission::ALL.to_vec(), network: None, is_stale: false, key: None, session: None }
+    }
+}
+
+/// Hands out the [`AdminService`] with the permissions of a request. Routes get nothing else, so they cannot forget to
+/// authenticate.
+#[derive(Clone)]
+pub struct Authorizer(AdminService);
+
+impl Authorizer {
+    pub fn new(admin: &AdminService) -> Self {
+        Self(admin.clone())
+    }
+
+    /// Authorises a session. Its role works only if a confirmed key has proved it.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden` without a role, `KeyNotConfirmed` without a confirmed key, and otherwise a step-up with that key.
+    pub fn for_session(&self, visit: &Visit, state: &VisitState) -> Result<AdminService, AdminRefusal> {
+        let holder = state.holder();
+        let grant = holder.role().ok_or(AdminRefusal::Forbidden)?;
+        let Some(proof) = assurance::role_proof(holder, visit.session.handle) else {
+            return Err(if has_confirmed_key(holder) { step_up() } else { AdminRefusal::KeyNotConfirmed });
+        };
+        Ok(self.0.acting_as(Operator {
+            actor: Actor::account(ActorKind::Session, visit.session.holder, holder),
+            permissions: grant.role.permissions().to_vec(),
+            network: Some(visit.network),
+            is_stale: state.now > proof.at + MAX_PROOF_AGE,
+            key: Some(proof.factor),
+            session: Some(visit.session.handle),
+        }))
+    }
+
+    /// Authorises an admin token.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidToken`, or `TooManyInvalidTokens` once the network is rate limited. A valid token is never limited.
+    pub async fn for_token(&self, text: &str, network: Network) -> Result<AdminService> {
+        let (backend, value) = (&self.0.backend, text.parse::<AdminTokenValue>().ok());
+        if let Some(value) = &value
+            && let Some((holder, _)) = self.0.holders.repository.load(value.0.holder, backend.now()).await?
+            && let Some(grant) = holder.role()
+            && let Some(token) = grant.tokens.iter().find(|token| token.matches(value))
+            && backend.now() < token.expires_at
+            && assurance::is_confirmed_for_role(&holder, token.key)
+        {
+            let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
+            return Ok(self.0.acting_as(Operator {
+                actor: Actor::account(ActorKind::AdminToken, value.0.holder, &holder),
+                permissions: permissions.collect(),
+                network: Some(network),
+                is_stale: false,
+                key: None,
+                session: None,
+            }));
+        }
+        let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
+        if let Count::Over(until) =
+            backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?
+        {
+            return Err(AdminRefusal::TooManyInvalidTokens { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
+        Err(AdminRefusal::InvalidToken.into())
+    }
+
+    /// Returns the demo's administrator, or `None` if the portal is no demo. It cannot grant roles, because they would
+    /// still work if the store were later used for a real portal.
+    pub(super) fn for_demo(&self, network: Network) -> Option<AdminService> {
+        let permissions = Permission::ALL.into_iter().filter(|it| *it != Permission::ManageRoles).collect();
+        let operator =
+            Operator { network: Some(network), permissions, ..Operator::unrestricted(ActorKind::Demo, None) };
+        self.0.backend.settings.is_demo.then(|| self.0.acting_as(operator))
+    }
+
+    pub(super) fn notes(&self) -> Notes {
+        Notes::new(Arc::clone(&self.0.backend))
+    }
+
+    pub(super) fn is_demo(&self) -> bool {
+        self.0.backend.settings.is_demo
+    }
+}
+
+/// The parameters of a new admin token.
+#[derive(Clone, Copy, Debug)]
+pub struct NewAdminToken<'a> {
+    pub name: &'a str,
+    /// A subset of the creator's permissions. Not empty.
+    pub scopes: &'a [Permission],
+    /// The lifetime: 1 to 365 days.
+    pub days: u64,
+}
+
+impl AdminService {
+    /// Returns the service for a command that this Unix user runs.
+    #[must_use]
+    pub fn for_command(&self, user: &str) -> Self {
+        self.acting_as(Operator::unrestricted(ActorKind::CommandLine, Some(user.to_owned())))
+    }
+
+    pub const fn actor(&self) -> &Actor {
+        &self.operator.actor
+    }
+
+    /// Returns whether the operator has a permission, even if using it needs a step-up.
+    pub fn has(&self, permission: Permission) -> bool {
+        self.operator.permissions.contains(&permission)
+    }
+
+    /// Checks that the operator may use a permission now.
+    pub(super) fn require(&self, permission: Permission) -> Result<(), AdminRefusal> {
+        match (self.has(permission), permission.is_write() && self.operator.is_stale) {
+            (false, _) => Err(AdminRefusal::Forbidden),
+            (true, true) => Err(step_up()),
+            (true, false) => Ok(()),
+        }
+    }
+
+    /// Checks that the operator may change this account. Whoever could change an account with a role could take it over.
+    pub(super) fn check_target(&self, holder: &Holder) -> Result<(), AdminRefusal> {
+        if holder.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
+    }
+
+    /// Returns an audit event by this operator.
+    pub fn event(&self, action: Action) -> AuditEvent {
+        let event = self.holders.audit.event(action, self.operator.actor.clone(), self.operator.network);
+        AuditEvent { level: self.operator.key.map(|_| Grade::Key.level()), ..event }
+    }
+
+    /// Returns the operator's account and key. Only a session with a fresh key manages tokens, never another token.
+    fn token_owner(&self) -> Result<(HolderId, FactorId), AdminRefusal> {
+        let owner = self.operator.actor.id.zip(self.operator.key).ok_or(AdminRefusal::Forbidden)?;
+        if self.operator.is_stale { Err(step_up()) } else { Ok(owner) }
+    }
+
+    /// Creates an admin token for the operator, and returns its value, which is not stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
+    pub async fn create_token(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
+        let ((id, key), name) = (self.token_owner()?, checked_name(new.name)?);
+        if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.has(*scope)) {
+            return Err(AdminRefusal::invalid("scope").into());
+        }
+        if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
+            return Err(AdminRefusal::invalid("days").into());
+        }
+        let entropy = &*self.backend.entropy;
+        let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
+        let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
+        let created = self.holders.update_account_with(id, |holder, tx| {
+            // The session may have been ended since it was authorised, and the token must not outlive that.
+            let is_current = self.operator.session.is_some_and(|it| assurance::role_proof(holder, it).is_some());
+            let grant = holder.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
+            let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
+            tokens.retain(|token| tx.now < token.expires_at);
+            if tokens.len() >= MAX_TOKENS {
+                return Err(AdminRefusal::TooMany.into());
+            }
+            let expires_at = tx.now + Duration::from_hours(24 * new.days);
+            tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
+            tx.audit.push(self.event(Action::AdminTokenCreated).about(id, holder).detail(&name));
+            Ok(())
+        });
+        created.await.map(|()| value.to_text())
+    }
+
+    /// Revokes one of the operator's admin tokens. Does nothing if there is none with this id.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless the operator is a session with a fresh key.
+    pub async fn revoke_token(&self, token: AppPasswordId) -> Result<()> {
+        let (id, _) = self.token_owner()?;
+        self.holders
+            .update_account_with(id, |holder, tx| {
+                let grant = holder.account.as_mut().and_then(|account| account.role.as_mut());
+                let removed = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next());
+                tx.audit
+                    .extend(removed.map(|it| self.event(Action::AdminTokenRevoked).about(id, holder).detail(it.name)));
+                Ok(())
+            })
+            .await
+    }
+}
+
+/// Returns whether the account has a usable key with which its role works.
+pub(super) fn has_confirmed_key(holder: &Holder) -> bool {
+    holder.factors.iter().any(|factor| assurance::is_confirmed_for_role(holder, factor.id))
+}
+
+fn step_up() -> AdminRefusal {
+    Refusal::StepUp { with: vec![security_key::KIND] }.into()
+}

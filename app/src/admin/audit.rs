@@ -1,0 +1,185 @@
+//! Reads, exports and verifies the audit log.
+
+use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::Permission::{ReadAccounts, ReadAuditLog};
+use postern_core::model::{HolderId, Timestamp};
+use postern_core::port::Order;
+use serde::{Deserialize, Serialize};
+use utoipa::IntoParams;
+
+use super::error::{AdminRefusal, Result};
+use super::operation::non_blank;
+use super::service::AdminService;
+use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
+use crate::holders::Coverage;
+use crate::partitions::Paged;
+
+/// The number of events on a page.
+const PAGE_SIZE: usize = 50;
+
+/// The number of events that an export holds in memory.
+const EXPORT_BATCH: usize = 1_000;
+
+/// Selects audit events. Blank members are ignored.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct AuditQuery {
+    /// The actor or subject: an id, a user name, or a current or former address. Ids and user names also find the
+    /// events of deleted accounts.
+    pub account: Option<String>,
+    /// The host of an application.
+    pub application: Option<String>,
+    /// An action such as `session.signed_in`, or the part before its dot.
+    pub action: Option<String>,
+    /// The first day (`2027-01-31`, UTC), or a time (RFC 3339).
+    pub since: Option<String>,
+    /// The last day, or the first time that is excluded.
+    pub until: Option<String>,
+}
+
+/// The format of an export.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ExportFormat {
+    /// JSON Lines.
+    #[default]
+    Jsonl,
+    /// CSV (RFC 4180), with a header.
+    Csv,
+}
+
+impl ExportFormat {
+    /// Returns the media type and the file name extension.
+    pub(super) const fn file_type(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Jsonl => ("application/jsonl", "jsonl"),
+            Self::Csv => ("text/csv; charset=utf-8", "csv"),
+        }
+    }
+
+    fn encode(self, records: Vec<AuditRecord>, is_first: bool) -> String {
+        if self == Self::Jsonl {
+            return records
+                .iter()
+                .filter_map(|record| serde_json::to_string(record).ok())
+                .map(|line| line + "\n")
+                .collect();
+        }
+        let mut writer = csv::WriterBuilder::new().has_headers(is_first).from_writer(Vec::new());
+        for mut record in records {
+            // People choose these texts, and a spreadsheet would run one that begins like a formula.
+            for text in [&mut record.address, &mut record.detail, &mut record.application].into_iter().flatten() {
+                if text.starts_with(['=', '+', '-', '@']) {
+                    text.insert(0, '\'');
+                }
+            }
+            // Writing a flat struct to memory cannot fail.
+            let _ = writer.serialize(record);
+        }
+        writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
+    }
+}
+
+/// The figures of the console's start page.
+pub(super) struct Statistics {
+    /// The last 30 days, oldest first.
+    pub days: Vec<(Timestamp, DailyCounts)>,
+    pub coverage: Coverage,
+}
+
+impl AdminService {
+    /// Returns a page of audit events, newest first. A page may be short or empty and still have a successor.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read the audit log, or a member of the query is invalid.
+    pub async fn audit_events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
+        let filter = self.prepare_query(query).await?;
+        Ok(self.holders.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+    }
+
+    /// Returns the latest events of one account, which the help desk may see too.
+    pub(super) async fn recent_events(&self, id: HolderId, limit: usize) -> Result<Paged<AuditRecord>> {
+        self.require(ReadAccounts)?;
+        self.catch_up().await;
+        let filter = AuditFilter { account: Some(id), ..AuditFilter::default() };
+        Ok(self.holders.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
+    }
+
+    /// Streams the matching events, oldest first and in constant memory. The export is audited itself.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::audit_events`].
+    pub async fn export_audit_log(
+        &self,
+        query: &AuditQuery,
+        format: ExportFormat,
+    ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
+        let (filter, audit) = (self.prepare_query(query).await?, self.holders.audit.clone());
+        metrics::best_effort("audit event", audit.record(self.event(Action::AuditExported)).await);
+        // The state is the cursor, and whether nothing was written yet. `None` ends the stream.
+        let batches = stream::try_unfold(Some((None, true)), move |state| {
+            let (filter, audit) = (filter.clone(), audit.clone());
+            async move {
+                let Some((cursor, is_first)) = state else { return Ok(None) };
+                let page = audit.page(&filter, Order::Ascending, cursor, EXPORT_BATCH).await?.map(AuditRecord::from);
+                let state = page.next.map(|next| (Some(next), is_first && page.items.is_empty()));
+                Ok(Some((format.encode(page.items, is_first), state)))
+            }
+        });
+        Ok(batches.boxed())
+    }
+
+    /// Checks the hash chains and indexes of the whole audit log.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read the audit log.
+    pub async fn verify_audit_log(&self) -> Result<Verification> {
+        self.require(ReadAuditLog)?;
+        self.catch_up().await;
+        Ok(self.holders.audit.verify().await?)
+    }
+
+    pub(super) async fn statistics(&self) -> Result<Statistics> {
+        self.require(ReadAccounts)?;
+        self.catch_up().await;
+        Ok(Statistics {
+            days: self.holders.audit.daily_counts().await?,
+            coverage: self.holders.directory.coverage().await?,
+        })
+    }
+
+    /// Indexes what this instance has written, so that operators see their own changes. Reading goes on if it fails.
+    pub(super) async fn catch_up(&self) {
+        metrics::best_effort("indexing", self.holders.indexer.flush().await);
+    }
+
+    async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
+        self.require(ReadAuditLog)?;
+        self.catch_up().await;
+        let given = |text: &Option<String>| non_blank(text.as_ref()).map(str::to_owned);
+        let time = |text: &Option<String>, field, time_of_day| {
+            let parse = |text: String| text.parse().or_else(|_| format!("{text}T{time_of_day}Z").parse::<Timestamp>());
+            given(text).map(parse).transpose().map_err(|_| AdminRefusal::invalid(field))
+        };
+        let account = match given(&query.account) {
+            Some(account) => Some(self.find_id(&account).await?),
+            None => None,
+        };
+        let action = given(&query.action);
+        if action.as_deref().is_some_and(|name| !Action::ALL.iter().any(|action| action.is_selected_by(name))) {
+            return Err(AdminRefusal::invalid("action").into());
+        }
+        Ok(AuditFilter {
+            account,
+            application: given(&query.application).map(|name| name.to_lowercase()),
+            action,
+            since: time(&query.since, "since", "00:00:00")?,
+            until: time(&query.until, "until", "23:59:59.999")?,
+        })
+    }
+}

@@ -1,0 +1,79 @@
+//! `/admin/accounts`: lists and searches accounts.
+
+use postern_core::model::Permission;
+
+use super::components::{
+    SCRIPTS, account_url, card, disclosure, filter_form, form, link, names, next_page, page, select, table, text_field,
+    time, two_lines,
+};
+use super::{Frame, authorize, done, load};
+use crate::admin::operation::parse;
+use crate::admin::{AccountQuery, AccountSummary, AdminService, Result};
+use crate::holders::AccountStatus;
+use crate::i18n;
+use crate::partitions::Paged;
+use crate::ui::factor::FactorCatalog;
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminAccounts;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Release>(PAGE, &[field!(Release.address)])
+}
+
+async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+    let filter = AccountQuery { search: query("search"), group: query("group"), status: query("status") };
+    let accounts = frame.or_show(admin.accounts(&filter, query("cursor")).await)?.unwrap_or_default();
+    Ok(Reply::page(t!("admin-accounts"), SCRIPTS, view(&frame, &filter, accounts, &catalog())))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
+async fn release(address: Input) -> UiResult {
+    authorize().await?.release_address(&parse(address.text(), "address")?).await?;
+    Ok(done(PAGE, t!("admin-released")))
+}
+
+pub fn view(frame: &Frame, filter: &AccountQuery, accounts: Paged<AccountSummary>, catalog: &FactorCatalog) -> AnyView {
+    let parameters = [("search", &filter.search), ("group", &filter.group), ("status", &filter.status)];
+    let parameters = parameters.map(|(name, value)| (name, value.as_deref()));
+    let [search, group, status] = parameters.map(|(_, value)| value.unwrap_or_default());
+    let statuses = vec![
+        ("", t!("admin-any")),
+        (AccountStatus::NotEnrolled.name(), t!("admin-status-not-enrolled")),
+        (AccountStatus::Disabled.name(), t!("admin-status-disabled")),
+        (AccountStatus::HasRole.name(), t!("admin-status-has-role")),
+    ];
+    let fields = [
+        text_field("search", "search", t!("admin-search-label"), search, None),
+        text_field("group", "group", t!("admin-group"), group, None),
+        select("status", "status", t!("admin-status"), statuses, status),
+    ];
+    let rows = accounts.items.into_iter().map(|account| {
+        let mut kinds: Vec<_> = catalog.iter().map(postern_core::factor::Factor::kind).collect();
+        kinds.retain(|kind| account.factors.iter().any(|name| name == kind.as_str()));
+        let status = account.disabled_at.map(|_| t!("admin-status-disabled"));
+        let name = link(account_url(&account.id), account.display_name.unwrap_or(account.user_name));
+        [
+            two_lines(name, Some(account.address.address)),
+            names(kinds.iter().map(|kind| catalog.label(kind).name)),
+            names(account.groups),
+            names(status.into_iter().chain(account.role.map(i18n::role))),
+            time(&account.last_used_at, frame.now),
+        ]
+    });
+    let headings =
+        [t!("admin-person"), t!("admin-factors"), t!("admin-groups"), t!("admin-status"), t!("admin-last-used")];
+    let release = frame.has(Permission::ManageAccounts).then(|| {
+        let (name, hint) = (field!(Release.address), Some(t!("admin-release-hint")));
+        let field = text_field(name, name, t!("admin-address"), frame.echoed(Release::PATH, name), hint);
+        let form = form(Release::PATH, field, t!("recovery-release"), Kind::Outlined);
+        card(disclosure(t!("admin-release"), frame.flash.is_from(Release::PATH), form))
+    });
+    let content = (
+        filter_form(PAGE, fields, t!("admin-search")),
+        table(headings, rows, t!("admin-no-accounts")),
+        next_page(PAGE, &parameters, accounts.next.as_deref()),
+        release,
+    );
+    page(frame, t!("admin-accounts"), content)
+}

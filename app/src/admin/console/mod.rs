@@ -1,0 +1,165 @@
+//! The admin console, `/admin`. Pages show only what their operator may do, and the use cases check it again.
+
+mod account;
+mod accounts;
+mod api_tokens;
+mod audit;
+mod components;
+mod hardware_tokens;
+mod invitations;
+mod overview;
+#[cfg(test)]
+pub mod samples;
+
+use http::StatusCode;
+use postern_core::factor::security_key;
+use postern_core::model::{Permission, Refusal, Timestamp, Visit};
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+
+use super::access::{Authorizer, has_confirmed_key};
+use super::error::{AdminRefusal, Result, UseCaseError};
+use super::service::AdminService;
+use crate::holders::VisitState;
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use crate::ui::{ErrorPage, RefusedForm, handle_refusal, sign_in_first};
+
+/// The session note that makes a session the demo's administrator.
+const DEMO_NOTE: &str = "/admin/demo";
+
+pub fn routes(authorizer: &Authorizer) -> Routes {
+    let routes = Routes::from_iter([
+        overview::routes(),
+        accounts::routes(),
+        account::routes(),
+        invitations::routes(),
+        hardware_tokens::routes(),
+        audit::routes(authorizer),
+        api_tokens::routes(),
+    ]);
+    if authorizer.is_demo() { routes.form::<EnterDemo>(Page::Admin, &[]) } else { routes }.provide(authorizer.clone())
+}
+
+/// What every page of the console is rendered with.
+#[derive(Clone)]
+pub(super) struct Frame {
+    pub page: Page,
+    pub permissions: Vec<Permission>,
+    pub flash: FlashMessage,
+    pub now: Timestamp,
+}
+
+impl Frame {
+    pub fn has(&self, permission: Permission) -> bool {
+        self.permissions.contains(&permission)
+    }
+
+    /// Returns what was entered in a field of the form at `path`, if that form was refused.
+    pub fn echoed(&self, path: &str, field: &str) -> String {
+        self.flash.echoed(field).filter(|_| self.flash.is_from(path)).unwrap_or_default().to_owned()
+    }
+
+    /// Shows a refusal of the page's own query like that of a form, and returns an empty result instead.
+    pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
+        match result {
+            Err(UseCaseError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
+                self.flash = refusal.into();
+                Ok(None)
+            }
+            result => result.map(Some),
+        }
+    }
+}
+
+/// Authorises a session by its role or, in the demo, by its note.
+async fn authorize_visit(authorizer: &Authorizer, visit: &Visit, state: Option<&VisitState>) -> Result<AdminService> {
+    let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(visit, state));
+    if by_role.is_err()
+        && let Some(demo) = authorizer.for_demo(visit.network)
+        && authorizer.notes().get::<bool>(visit, DEMO_NOTE).await?.is_some()
+    {
+        return Ok(demo);
+    }
+    Ok(by_role?)
+}
+
+/// Returns the use cases with the permissions of the current request.
+async fn authorize() -> Result<AdminService> {
+    let (context, authorizer) = context::<Authorizer>()?;
+    let state = if context.visit.is_signed_in() { Some(context.state().await?) } else { None };
+    authorize_visit(&authorizer, &context.visit, state.as_deref()).await
+}
+
+/// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
+async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminService, Frame) -> F) -> UiResult {
+    let (context, site) = (request()?, site());
+    let reply = async {
+        let (admin, flash) = (authorize().await?, context.flash(page).await?.unwrap_or_default());
+        let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
+        load(admin, Frame { page, permissions, flash, now: site.now() }).await
+    };
+    match reply.await {
+        Ok(reply) => Ok(reply),
+        Err(UseCaseError::InternalError(error)) => Err(error.into()),
+        Err(UseCaseError::Refused(refusal @ AdminRefusal::Shared(Refusal::StepUp { .. }))) => {
+            let (path, echoed) = (page.to_string(), Vec::new());
+            let form = RefusedForm { path, has_submission_token: false, has_all_fields: false, page, echoed };
+            Ok(Reply::redirect(handle_refusal(&context, form, refusal.into()).await?))
+        }
+        Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
+            Ok(sign_in_first(&site, page))
+        }
+        Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
+            Ok(ErrorPage::NotFound.reply(StatusCode::NOT_FOUND, &site, page.path()))
+        }
+        Err(UseCaseError::Refused(_)) => {
+            let state = context.state().await?;
+            let needs_key = state.holder().role().is_some() && !has_confirmed_key(state.holder());
+            let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), security_key::fingerprint(key)?)));
+            let keys = needs_key.then(|| keys.collect());
+            let status =
+                if site.demo && !context.visit.is_signed_in() { StatusCode::OK } else { StatusCode::FORBIDDEN };
+            Ok(Reply::page(t!("admin-title"), &[], view! { <NoAccessPage keys is_demo=site.demo /> }).status(status))
+        }
+    }
+}
+
+/// Redirects to a page, which says that a form has succeeded.
+fn done(page: Page, text: String) -> Reply {
+    Reply::flash(FlashMessage::custom(&text), page)
+}
+
+/// Makes this session the demo's administrator. The route exists only in the demo, and nothing but a session note is
+/// written, so a store that began as a demo keeps no way in.
+#[server(prefix = "/forms", endpoint = "admin/demo", protocol = HtmlForm)]
+async fn enter_demo() -> UiResult {
+    let (context, authorizer) = context::<Authorizer>()?;
+    authorizer.notes().put_with_ttl(&context.visit, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await?;
+    Ok(Reply::redirect(Page::Admin))
+}
+
+/// `keys` are the names and fingerprints of the account's keys, if it has a role and none is confirmed for it.
+#[component]
+fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl IntoView {
+    let Message { title, text } = match (&keys, is_demo) {
+        (Some(_), _) => message!("admin-key-needed"),
+        (None, true) => message!("admin-demo"),
+        (None, false) => message!("admin-no-access"),
+    };
+    let keys = keys.map(|keys| {
+        let facts = keys.into_iter().map(|(name, fingerprint)| view! { <Fact name><code>{fingerprint}</code></Fact> });
+        view! {
+            <Card>
+                <Facts>{facts.collect_view()}</Facts>
+                <p><ButtonLink label=t!("gate-add-key") href=Page::SecurityKeys.path() kind=Kind::Outlined /></p>
+            </Card>
+        }
+    });
+    view! {
+        <SingleColumn class="act">
+            <Heading title lede=text />
+            {keys}
+            {is_demo.then(|| view! { <ButtonForm action=EnterDemo::PATH label=t!("admin-demo", "button") /> })}
+        </SingleColumn>
+    }
+}

@@ -1,0 +1,151 @@
+//! The console's pages with fixture data.
+
+use std::time::Duration;
+
+use postern_core::model::{DisplayAddress, EmailAddress, Permission, Role};
+
+use super::account::Person;
+use super::{Frame, NoAccessPage, account, accounts, api_tokens, audit, hardware_tokens, invitations, overview};
+use crate::admin::audit::Statistics;
+use crate::admin::{
+    AccountQuery, AccountSummary, AccountView, AdminRefusal, AuditQuery, Diagnosis, FactorView, HardwareTokenView,
+    Invitation, Reason, SessionView,
+};
+use crate::audit::{AuditRecord, DailyCounts};
+use crate::gate::{AccessVerdict, ApplicationVerdict};
+use crate::holders::Coverage;
+use crate::import::{FileProblem, invalid};
+use crate::partitions::Paged;
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+
+pub fn samples(samples: &mut Samples) {
+    let frame = |page, role: Role| Frame {
+        page,
+        permissions: role.permissions().into(),
+        flash: FlashMessage::default(),
+        now: at(),
+    };
+    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
+    };
+    let day = |ago: u64| (at() - Duration::from_hours(24 * ago), DailyCounts { sign_ins: 3 * ago, failures: ago % 2 });
+    let coverage = Coverage { with_key: 21, with_code: 14, not_enrolled: 4, disabled: 1 };
+    let statistics = Statistics { days: (0..3).rev().map(day).collect(), coverage };
+    add("overview", Page::Admin, &|frame| overview::view(&frame, &statistics, true, false));
+    let (query, catalog) = (AccountQuery::default(), crate::factors::built_in(1));
+    add("accounts", Page::AdminAccounts, &|frame| accounts::view(&frame, &query, first_page(summary()), &catalog));
+    add("account", Page::AdminAccount, &|frame| account::view(&frame, person()));
+    add("account-read-only", Page::AdminAccount, &|frame| {
+        account::view(&Frame { permissions: vec![Permission::ReadAccounts], ..frame }, person())
+    });
+    add("invitations", Page::AdminInvitations, &|frame| {
+        let flash = AdminRefusal::from(vec![FileProblem::new("7", invalid("address"))]).into();
+        let (display_name, user_name, groups, until) = (None, None, Vec::new(), at().rfc3339());
+        let invitation = Invitation { address: address(), display_name, user_name, groups, until, expired: true };
+        invitations::view(&Frame { flash, ..frame }, first_page(invitation))
+    });
+    add("hardware-tokens", Page::AdminHardwareTokens, &|frame| {
+        let token = HardwareTokenView {
+            serial: "TK0001".into(),
+            kind: "totp".into(),
+            holder: Some("ada".into()),
+            confirmed: false,
+        };
+        hardware_tokens::view(&frame, first_page(token))
+    });
+    add("audit", Page::AdminAudit, &|frame| audit::view(&frame, &AuditQuery::default(), first_page(event())));
+    add("api-tokens", Page::AdminApiTokens, &|frame| api_tokens::view(&frame, Some(&[])));
+    add("key-needed", Page::Admin, &|_| {
+        view! { <NoAccessPage keys=Some(vec![("YubiKey".into(), "1A2B-3C4D".into())]) is_demo=false /> }.into_any()
+    });
+    add("demo", Page::Admin, &|_| view! { <NoAccessPage keys=None is_demo=true /> }.into_any());
+}
+
+fn first_page<T>(item: T) -> Paged<T> {
+    Paged { items: vec![item], next: Some("cursor".to_owned()) }
+}
+
+fn address() -> DisplayAddress {
+    (&"ada@example.org".parse::<EmailAddress>().expect("an address")).into()
+}
+
+fn summary() -> AccountSummary {
+    AccountSummary {
+        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
+        user_name: "ada".into(),
+        display_name: Some("Ada Lovelace".into()),
+        address: address(),
+        created_at: at().rfc3339(),
+        last_used_at: at().rfc3339(),
+        disabled_at: None,
+        role: Some(Role::Auditor),
+        factors: vec!["totp".into()],
+        sessions: 1,
+        app_passwords: 0,
+        groups: vec!["staff".parse().expect("a group")],
+    }
+}
+
+fn event() -> AuditRecord {
+    AuditRecord {
+        time: at().rfc3339(),
+        action: "application.opened".into(),
+        actor_type: "session".into(),
+        actor: Some("ada".into()),
+        actor_id: Some(summary().id),
+        application: Some("wiki.example.org".into()),
+        level: Some(2),
+        count: 3,
+        ..AuditRecord::default()
+    }
+}
+
+fn person() -> Person {
+    let (AccountSummary { id, user_name, display_name, role, groups, .. }, now) = (summary(), || at().rfc3339());
+    let key = FactorView {
+        id: id.clone(),
+        kind: "security-key".into(),
+        name: "YubiKey".into(),
+        added_at: now(),
+        last_used_at: None,
+        left: None,
+        fingerprint: Some("1A2B-3C4D".into()),
+        needs_approval: true,
+        confirmed_for_role: false,
+        suspended: false,
+    };
+    let account = AccountView {
+        id,
+        user_name,
+        display_name,
+        address: address(),
+        former_addresses: vec!["byron@example.org".into()],
+        created_at: now(),
+        last_used_at: now(),
+        disabled_at: None,
+        role,
+        groups,
+        factors: vec![key],
+        unconfirmed_tokens: vec!["TK0001".into()],
+        sessions: vec![SessionView {
+            browser: "Firefox".into(),
+            network: "192.0.2.7".into(),
+            begun_at: now(),
+            last_seen_at: now(),
+        }],
+        app_passwords: 0,
+        activity: Vec::new(),
+        older_events: 0,
+    };
+    let access = AccessVerdict::LevelTooLow { level: 3, reachable: 2 };
+    let applications = vec![ApplicationVerdict { name: "wiki.example.org".into(), url: String::new(), access }];
+    let reasons = vec![Reason::FactorBlocked { factor: "totp".into() }, Reason::ApprovedKeyNeeded];
+    let checked = Some(("git.example.org".into(), AccessVerdict::Allowed { level: 2 }));
+    Person {
+        account,
+        diagnosis: Diagnosis { address: address(), reasons, applications },
+        checked,
+        events: vec![event()],
+    }
+}

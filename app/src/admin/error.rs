@@ -1,0 +1,140 @@
+//! The reasons for which an admin operation is refused.
+
+use postern_core::engine::{self, ProductRefusal};
+use postern_core::model::{Refusal, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use crate::api::{Problem, ToProblem, problem_kind};
+use crate::import::FileProblem;
+use crate::ui::FlashRefusal;
+
+/// How many problems of a file are reported.
+const MAX_PROBLEMS: usize = 40;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AdminRefusal {
+    Shared(Refusal),
+    /// The operator has no role, or lacks the permission.
+    Forbidden,
+    /// The account has a role, but none of its usable keys is confirmed for it.
+    KeyNotConfirmed,
+    /// The admin token is malformed, unknown or expired, or has ended with its role or key.
+    InvalidToken,
+    TooManyInvalidTokens {
+        until: Timestamp,
+    },
+    /// Operators change their own factors and address on their account page, which asks for the right proof.
+    OwnAccount,
+    NoAccount,
+    /// Several accounts have or had the address.
+    Ambiguous,
+    NoInvitation,
+    NoHardwareToken,
+    LastAdministrator,
+    /// The field of this name is missing or invalid.
+    Invalid(String),
+    /// The account has the maximum number of groups, hardware tokens or admin tokens.
+    TooMany,
+    /// Verification has found these problems.
+    AuditLogModified(Vec<String>),
+    /// Nothing was imported. `more` counts the problems that are not listed.
+    InvalidFile {
+        problems: Vec<FileProblem>,
+        more: usize,
+    },
+}
+
+pub type UseCaseError = engine::UseCaseError<AdminRefusal>;
+
+pub type Result<T, E = UseCaseError> = std::result::Result<T, E>;
+
+impl AdminRefusal {
+    pub(super) fn invalid(field: &str) -> Self {
+        Self::Invalid(field.to_owned())
+    }
+
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Forbidden => t!("admin-refusal-forbidden"),
+            Self::KeyNotConfirmed => t!("admin-refusal-key-not-confirmed"),
+            Self::InvalidToken | Self::TooManyInvalidTokens { .. } => t!("admin-refusal-invalid-token"),
+            Self::OwnAccount => t!("admin-refusal-own-account"),
+            Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => t!("admin-refusal-no-account"),
+            Self::Ambiguous => t!("admin-refusal-ambiguous"),
+            Self::NoInvitation => t!("admin-refusal-no-invitation"),
+            Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
+            Self::LastAdministrator => t!("admin-refusal-last-administrator"),
+            Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
+            Self::TooMany => t!("admin-refusal-too-many"),
+            Self::AuditLogModified(_) => t!("admin-refusal-audit-log"),
+            Self::InvalidFile { .. } => t!("admin-refusal-invalid-file"),
+            Self::Shared(Refusal::AddressTaken) => t!("admin-refusal-address-taken"),
+            Self::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => t!("import-address-reserved"),
+            Self::Shared(Refusal::AddressNotReserved) => t!("admin-refusal-address-not-reserved"),
+            Self::Shared(Refusal::AccountDisabled) => t!("admin-reason-disabled"),
+            Self::Shared(other) => t!("admin-refusal-other", code = other.code()),
+        }
+    }
+
+    /// Returns one line for each problem of a file or of the audit log.
+    pub fn details(&self) -> Vec<String> {
+        let (problems, more) = match self {
+            Self::InvalidFile { problems, more } => (problems, more),
+            Self::AuditLogModified(problems) => return problems.clone(),
+            _ => return Vec::new(),
+        };
+        let more = (*more > 0).then(|| t!("import-more-problems", count = more));
+        problems.iter().map(ToString::to_string).chain(more).collect()
+    }
+}
+
+impl From<Refusal> for AdminRefusal {
+    fn from(refusal: Refusal) -> Self {
+        Self::Shared(refusal)
+    }
+}
+
+impl From<Vec<FileProblem>> for AdminRefusal {
+    fn from(mut problems: Vec<FileProblem>) -> Self {
+        let more = problems.len().saturating_sub(MAX_PROBLEMS);
+        problems.truncate(MAX_PROBLEMS);
+        Self::InvalidFile { problems, more }
+    }
+}
+
+impl From<AdminRefusal> for UseCaseError {
+    fn from(refusal: AdminRefusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+impl ProductRefusal for AdminRefusal {}
+
+impl FlashRefusal for AdminRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+}
+
+impl ToProblem for AdminRefusal {
+    fn to_problem(&self) -> Problem {
+        let kind = match self {
+            Self::TooManyInvalidTokens { until } => {
+                return Problem::from(problem_kind::TOO_MANY_REFUSALS).retry_at(*until);
+            }
+            Self::InvalidToken => problem_kind::INVALID_TOKEN,
+            Self::Forbidden | Self::KeyNotConfirmed | Self::OwnAccount => problem_kind::FORBIDDEN,
+            Self::NoAccount | Self::NoInvitation | Self::NoHardwareToken | Self::Shared(Refusal::NotEnrolled) => {
+                problem_kind::NO_ADMIN_OBJECT
+            }
+            Self::Invalid(_) | Self::InvalidFile { .. } | Self::Shared(Refusal::BadSetting(_)) => {
+                problem_kind::BAD_SETTING
+            }
+            Self::Ambiguous | Self::LastAdministrator | Self::TooMany | Self::AuditLogModified(_) | Self::Shared(_) => {
+                problem_kind::ADMIN_CONFLICT
+            }
+        };
+        Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
+    }
+}

@@ -1,0 +1,207 @@
+//! Imports hardware tokens, and assigns them to accounts.
+
+use std::collections::BTreeSet;
+
+use futures::future::try_join_all;
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{AssignedToken, FactorState, Holder, HolderId, Network, Secret};
+use postern_core::port::{Expect, SideEffects, WorkOrder, WorkPriority};
+
+use super::error::{AdminRefusal, Result};
+use super::service::{AccountRef, AdminService, Change, account_mut};
+use super::views::{HardwareTokenView, TokenImportReport};
+use crate::audit::Action;
+use crate::email::AccountChange;
+use crate::hardware_tokens::{InventoryRecord, SeedFile, TokenSeed, TokenState, read_seed_file};
+use crate::holders::{FoundAccount, Transaction};
+use crate::i18n;
+use crate::import::FileProblem;
+use crate::partitions::Paged;
+
+/// The number of tokens on a page.
+const PAGE_SIZE: usize = 100;
+
+/// The maximum number of tokens that are assigned to one account.
+const MAX_ASSIGNED: usize = 5;
+
+impl AdminService {
+    /// Imports the tokens of a PSKC or CSV file; see [`read_seed_file`] and [`Self::add_tokens`].
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the problems of the file.
+    pub async fn import_tokens(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
+        self.require(ManageAccounts)?;
+        let (language, now) = (i18n::current(), self.backend.now());
+        let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
+        let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
+        self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::from)?).await
+    }
+
+    /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
+    /// are, so that an import can be repeated and never resets a counter.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` if a serial number or a seed belongs to another token.
+    pub async fn add_tokens(&self, SeedFile { tokens, skipped }: SeedFile) -> Result<TokenImportReport> {
+        self.require(ManageAccounts)?;
+        let (mut report, mut problems) = (TokenImportReport { skipped, ..TokenImportReport::default() }, Vec::new());
+        let (mut serials, mut seeds, mut new_tokens) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        for token in tokens {
+            let seed_key = self.hardware_tokens.seed_key(&token.state);
+            let seed_owner = self.backend.records.load::<String>(&seed_key, self.backend.now()).await?;
+            let known = self.hardware_tokens.load(&token.serial).await?;
+            if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.clone()) {
+                problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
+            } else if let Some((other, _)) = seed_owner.filter(|(serial, _)| *serial != token.serial) {
+                problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
+            } else if known.as_ref().is_some_and(|known| self.hardware_tokens.seed_key(&known.state) == seed_key) {
+                report.already_known += 1;
+            } else if known.as_ref().is_some_and(|known| !is_replaceable(known)) {
+                problems.push(FileProblem::new(&token.serial, t!("import-serial-in-use")));
+            } else {
+                new_tokens.push(token);
+            }
+        }
+        if !problems.is_empty() {
+            return Err(AdminRefusal::from(problems).into());
+        }
+        for token in new_tokens {
+            self.add_token(token).await?;
+            report.imported += 1;
+        }
+        Ok(report)
+    }
+
+    /// Fails with `Contended` if a concurrent import has taken the seed or the serial number.
+    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
+        let (records, now) = (&self.backend.records, self.backend.now());
+        let (seed_key, key) = (self.hardware_tokens.seed_key(&state), self.hardware_tokens.key(&serial));
+        records.write(&seed_key, Expect::Absent, &serial, None, SideEffects::default(), now).await?;
+        let owns_seed = records.load::<String>(&seed_key, now).await?.is_some_and(|(owner, _)| owner == serial);
+        let mut update = records.update(&key, now);
+        let is_free = update.load().await?.is_none_or(|known| is_replaceable(&known));
+        let event = self.event(Action::HardwareTokenImported).detail(&serial);
+        let record = InventoryRecord { serial, state, was_used: false, holder: None, previous_holder: None };
+        let is_added = owns_seed && is_free && self.holders.audit.write(&update, &record, None, Some(event)).await?;
+        if is_added { Ok(()) } else { Err(InternalError::Contended) }
+    }
+
+    /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. The previous holder loses
+    /// the factor. If this is interrupted, repeating it completes it.
+    ///
+    /// # Errors
+    ///
+    /// `NoHardwareToken`, or as [`Self::apply`] for either account.
+    pub async fn assign_token(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
+        self.require(SupportAccounts)?;
+        let target = match account {
+            Some(account) => Some(self.find_target(SupportAccounts, account).await?),
+            None => None,
+        };
+        if target.as_ref().is_some_and(|found| other_tokens(&found.holder, serial) >= MAX_ASSIGNED) {
+            return Err(AdminRefusal::TooMany.into());
+        }
+        let key = self.hardware_tokens.key(serial);
+        let mut update = self.backend.records.update(&key, self.backend.now());
+        loop {
+            let mut record: InventoryRecord = update.load().await?.ok_or(AdminRefusal::NoHardwareToken)?;
+            let previous = record.previous_holder.take();
+            if let Some(previous) = previous {
+                let last_state = self.withdraw(previous, serial).await?;
+                record.was_used |= last_state.as_ref().is_none_or(|state| !state.expose().is_empty());
+                record.state = last_state.iter().try_fold(record.state, TokenState::merge)?;
+            } else if record.holder == target.as_ref().map(|found| found.id) {
+                break;
+            } else {
+                if let Some(found) = self.load_account(record.holder).await? {
+                    self.check_target(&found.holder)?;
+                }
+                record.previous_holder = std::mem::replace(&mut record.holder, target.as_ref().map(|found| found.id));
+            }
+            if update.write(&record, None, SideEffects::default()).await?.is_some()
+                && let Some(previous) = self.load_account(previous).await?
+            {
+                // The inventory has the token's state now, so the account can forget it.
+                let forget = |holder: &mut Holder, _: &mut Transaction<'_>| -> Result<()> {
+                    account_mut(holder)?.hardware_tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
+                    Ok(())
+                };
+                self.holders.update_account_with(previous.id, forget).await?;
+            }
+        }
+        let Some(target) = target else { return Ok(()) };
+        self.update_account(&target, |holder| {
+            let tokens = &mut account_mut(holder)?.hardware_tokens;
+            tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
+            if tokens.iter().all(|token| token.serial != serial) {
+                let (factor, last_state) = (self.backend.entropy.id(), Secret::new(Vec::new()));
+                tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state, is_withdrawn: false });
+            }
+            Ok(self.notify(AccountChange::TokenAssigned(serial.to_owned())))
+        })
+        .await
+    }
+
+    /// Returns an account's tokens to the inventory, so that their counters outlive the account.
+    pub(super) async fn take_back_tokens(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<()> {
+        for token in holder.account.iter().flat_map(|account| &account.hardware_tokens) {
+            let holder = self.hardware_tokens.load(&token.serial).await?.and_then(|record| record.holder);
+            if holder == Some(*id) {
+                Box::pin(self.assign_token(&token.serial, None)).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes a token's factor from an account. Returns its last state, or `None` if the account no longer exists.
+    async fn withdraw(&self, id: HolderId, serial: &str) -> Result<Option<FactorState>> {
+        let Some(found) = self.load_account(Some(id)).await? else { return Ok(None) };
+        let mut last_state = Secret::new(Vec::new());
+        self.update_account(&found, |holder| {
+            let mut change = Change::from(self.event(Action::HardwareTokenWithdrawn).detail(serial));
+            let mut tokens = account_mut(holder)?.hardware_tokens.iter_mut();
+            let Some(token) = tokens.find(|token| token.serial == serial) else { return Ok(change) };
+            token.is_withdrawn = true;
+            last_state = token.last_state.clone();
+            let id = token.factor;
+            if let Some(factor) = holder.any_factor(id) {
+                change.notification = Some(AccountChange::FactorRemoved(factor.name.clone()));
+                assurance::revoke_factors(holder, None, |factor| factor.id == id);
+            }
+            Ok(change)
+        })
+        .await?;
+        Ok(Some(last_state))
+    }
+
+    /// Returns a page of the inventory, ordered by serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn hardware_tokens(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
+        self.require(ReadAccounts)?;
+        let Paged { items, next } = self.hardware_tokens.page(cursor, PAGE_SIZE).await?;
+        let holders = try_join_all(items.iter().map(|record| self.load_account(record.holder))).await?;
+        let views = items.into_iter().zip(holders).map(|(record, holder)| HardwareTokenView::new(record, holder));
+        Ok(Paged { items: views.collect(), next })
+    }
+
+    async fn load_account(&self, id: Option<HolderId>) -> Result<Option<FoundAccount>, InternalError> {
+        let Some(id) = id else { return Ok(None) };
+        Ok(self.holders.repository.load(id, self.backend.now()).await?.map(|(holder, _)| FoundAccount { id, holder }))
+    }
+}
+
+/// Returns whether an import may correct the seed of a token.
+const fn is_replaceable(token: &InventoryRecord) -> bool {
+    !token.was_used && token.holder.is_none() && token.previous_holder.is_none()
+}
+
+fn other_tokens(holder: &Holder, serial: &str) -> usize {
+    holder.account.iter().flat_map(|account| &account.hardware_tokens).filter(|token| token.serial != serial).count()
+}

@@ -1,0 +1,248 @@
+//! Invites people, one at a time or from a file.
+
+use std::collections::BTreeSet;
+
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{EmailAddress, GroupName, Language, Refusal};
+use postern_core::port::{Lane, SideEffects};
+use postern_core::rules::limits;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::error::{AdminRefusal, Result};
+use super::operation::non_blank;
+use super::service::{AdminService, MAX_GROUPS};
+use super::views::{Invitation, InvitationReport};
+use crate::audit::Action;
+use crate::holders::{InvitationRecord, Invitee, checked_display_name};
+use crate::import::{Csv, FileProblem, Row, invalid};
+use crate::partitions::Paged;
+use crate::{email, i18n};
+
+/// The number of invitations on a page.
+const PAGE_SIZE: usize = 200;
+
+const ADDRESS: [&str; 4] = ["address", "email", "emailaddress", "mail"];
+const OTHER_COLUMNS: [&str; 6] = ["name", "displayname", "username", "groups", "group", "language"];
+
+/// A person to invite.
+#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[schema(as = Invitee)]
+pub(super) struct InviteeFields {
+    /// The email address.
+    #[schema(format = "email", example = "ada@example.org")]
+    pub address: String,
+    /// The name of the person, up to 64 characters.
+    #[schema(example = "Ada Lovelace")]
+    pub name: Option<String>,
+    /// The user name, up to 20 characters. By default it is derived from the address.
+    #[schema(example = "ada")]
+    pub username: Option<String>,
+    /// The groups of the new account, separated by spaces.
+    #[schema(example = "staff finance")]
+    pub groups: Option<String>,
+    /// The language of the email.
+    #[schema(example = "en")]
+    pub language: Option<String>,
+}
+
+impl InviteeFields {
+    /// Adds `groups`, and uses `language` by default. Fails with the name of the first invalid field.
+    pub fn parse(&self, groups: &[GroupName], language: Language) -> Result<Invitee, &'static str> {
+        Ok(Invitee {
+            address: self.address.parse().map_err(|_| "address")?,
+            display_name: checked_display_name(self.name.as_deref().unwrap_or_default()).map_err(|_| "name")?,
+            user_name: non_blank(self.username.as_ref()).map(str::parse).transpose().map_err(|_| "username")?,
+            groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups).ok_or("groups")?,
+            language: non_blank(self.language.as_ref()).map_or(Ok(language), str::parse).map_err(|_| "language")?,
+        })
+    }
+}
+
+impl AdminService {
+    /// Emails an invitation, which allows sign-up even when it is closed. An earlier one is extended, and keeps its
+    /// names unless `invitee` has others. Its groups are replaced if the operator may change groups.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the address or the user name is in use or reserved, or if the operator may not give groups.
+    pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
+        self.require_for(&invitee)?;
+        if self.has_account(&invitee.address).await? {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if self.holders.index.is_protected(&invitee.address).await? {
+            return Err(Refusal::AddressReserved.into());
+        }
+        self.send_invitation(invitee).await
+    }
+
+    /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default.
+    /// Nothing is written unless all rows are valid. People who have an account or this very invitation are skipped, so
+    /// repeating an interrupted import completes it.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the bad rows.
+    pub async fn import_invitations(
+        &self,
+        csv: &str,
+        groups: &[GroupName],
+        language: Language,
+    ) -> Result<InvitationReport> {
+        self.require(SupportAccounts)?;
+        let file = Csv::parse(csv, &[&ADDRESS[..], &OTHER_COLUMNS].concat(), &ADDRESS[..1]).map_err(|it| vec![it]);
+        let rows =
+            file.and_then(|file| file.convert(|row| read_row(row, groups, language))).map_err(AdminRefusal::from)?;
+        let (mut report, mut problems, mut invitees) = (InvitationReport::default(), Vec::new(), Vec::new());
+        let (mut addresses, mut names) = (BTreeSet::new(), BTreeSet::new());
+        for (place, invitee) in rows {
+            self.require_for(&invitee)?;
+            let Invitee { address, user_name, .. } = &invitee;
+            if !addresses.insert(address.normalized()) || user_name.clone().is_some_and(|name| !names.insert(name)) {
+                problems.push(FileProblem::new(&place, t!("import-duplicate")));
+            } else if self.has_account(address).await? {
+                report.have_account += 1;
+            } else if self.holders.index.is_protected(address).await? {
+                problems.push(FileProblem::new(&place, t!("import-address-reserved")));
+            } else if let Some(name) = user_name
+                && !self.holders.user_names.is_available(name, address).await?
+            {
+                problems.push(FileProblem::new(&place, t!("import-name-taken")));
+            } else {
+                let existing = self.holders.invitations.find_valid(address).await?;
+                if existing.is_some_and(|it| it.is_sent && self.merge(invitee.clone(), &it.invitee) == it.invitee) {
+                    report.already_invited += 1;
+                } else {
+                    invitees.push(invitee);
+                }
+            }
+        }
+        if !problems.is_empty() {
+            return Err(AdminRefusal::from(problems).into());
+        }
+        for invitee in invitees {
+            self.send_invitation(invitee).await?;
+            report.invited += 1;
+        }
+        Ok(report)
+    }
+
+    /// Sends an invitation again, even an expired one, and extends it.
+    ///
+    /// # Errors
+    ///
+    /// `NoInvitation`, or as [`Self::invite`].
+    pub async fn resend_invitation(&self, address: &EmailAddress) -> Result<Invitation> {
+        self.require(SupportAccounts)?;
+        let record = self.holders.invitations.load(address).await?.ok_or(AdminRefusal::NoInvitation)?;
+        let groups = if self.has(ManageAccounts) { record.invitee.groups } else { Vec::new() };
+        self.invite(Invitee { groups, ..Invitee::new(record.invitee.address, record.invitee.language) }).await
+    }
+
+    /// Revokes an invitation.
+    ///
+    /// # Errors
+    ///
+    /// `NoInvitation` if the address has none.
+    pub async fn revoke_invitation(&self, address: &EmailAddress) -> Result<()> {
+        self.require(SupportAccounts)?;
+        let (key, now) = (self.holders.invitations.key(address), self.backend.now());
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut record: InvitationRecord = update.load().await?.ok_or(AdminRefusal::NoInvitation)?;
+            // A deletion cannot have side effects, so this writes a record that has already expired.
+            record.expires_at = now - limits::CLOCK_SKEW;
+            let event = self.event(Action::InvitationRevoked).address(address);
+            if self.holders.audit.write(&update, &record, Some(record.expires_at), Some(event)).await? {
+                if let Some(name) = &record.invitee.user_name {
+                    self.holders.user_names.reserve(name, address, record.expires_at).await?;
+                }
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns a page of invitations, including those that expired within 30 days. Each page is sorted by address.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn invitations(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
+        self.require(ReadAccounts)?;
+        let mut page = self.holders.invitations.page(cursor, PAGE_SIZE).await?;
+        page.items.sort_by_key(|record| record.invitee.address.normalized());
+        Ok(page.map(|record| Invitation::new(record, self.backend.now())))
+    }
+
+    /// Fills in what a new invitation leaves open from an earlier one.
+    fn merge(&self, new: Invitee, earlier: &Invitee) -> Invitee {
+        Invitee {
+            display_name: new.display_name.or_else(|| earlier.display_name.clone()),
+            user_name: new.user_name.or_else(|| earlier.user_name.clone()),
+            groups: if self.has(ManageAccounts) { new.groups } else { earlier.groups.clone() },
+            ..new
+        }
+    }
+
+    fn require_for(&self, invitee: &Invitee) -> Result<(), AdminRefusal> {
+        self.require(SupportAccounts)?;
+        if invitee.groups.is_empty() { Ok(()) } else { self.require(ManageAccounts) }
+    }
+
+    async fn has_account(&self, address: &EmailAddress) -> Result<bool> {
+        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.is_some())
+    }
+
+    async fn send_invitation(&self, invitee: Invitee) -> Result<Invitation> {
+        let (key, now) = (self.holders.invitations.key(&invitee.address), self.backend.now());
+        let mut update = self.backend.records.update(&key, now);
+        let mut record = loop {
+            let earlier: Option<InvitationRecord> = update.load().await?;
+            let invitee =
+                earlier.map_or_else(|| invitee.clone(), |earlier| self.merge(invitee.clone(), &earlier.invitee));
+            let record = InvitationRecord { invitee, expires_at: now + limits::INVITATION_LIFETIME, is_sent: false };
+            let Invitee { address, user_name, groups, .. } = &record.invitee;
+            if let Some(name) = user_name
+                && !self.holders.user_names.reserve(name, address, record.kept_until()).await?
+            {
+                return Err(AdminRefusal::from(vec![FileProblem::new("", t!("import-name-taken"))]).into());
+            }
+            let mut event = self.event(Action::InvitationSent).address(address);
+            event.detail =
+                (!groups.is_empty()).then(|| groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(" "));
+            if self.holders.audit.write(&update, &record, Some(record.kept_until()), Some(event)).await? {
+                break record;
+            }
+        };
+        self.holders.invitations.open_period(record.expires_at).await?;
+        let Invitee { address, language, .. } = &record.invitee;
+        let email = i18n::with_language(*language, || email::invitation(self.emails.sender(), address.clone(), now));
+        self.emails.enqueue(Lane::Bulk, &email).await?;
+        // After a conflict, the invitation was accepted, revoked or replaced.
+        if update.load::<InvitationRecord>().await?.is_some_and(|stored| stored.invitee == record.invitee) {
+            record.is_sent = true;
+            update.write(&record, Some(record.kept_until()), SideEffects::default()).await?;
+        }
+        Ok(Invitation::new(record, now))
+    }
+}
+
+/// Parses groups that are separated by spaces, commas or semicolons, and adds `others`. The result is sorted.
+pub(super) fn parse_groups(text: &str, others: &[GroupName]) -> Option<Vec<GroupName>> {
+    let names = text.split([' ', ',', ';']).filter(|name| !name.is_empty()).map(|name| name.parse().ok());
+    let groups: BTreeSet<GroupName> = names.chain(others.iter().cloned().map(Some)).collect::<Option<_>>()?;
+    (groups.len() <= MAX_GROUPS).then(|| groups.into_iter().collect())
+}
+
+fn read_row(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
+    let cell = |names: &[&str]| row.get(names).map(str::to_owned);
+    let fields = InviteeFields {
+        address: cell(&ADDRESS).unwrap_or_default(),
+        name: cell(&["name", "displayname"]),
+        username: cell(&["username"]),
+        groups: cell(&["groups", "group"]),
+        language: cell(&["language"]),
+    };
+    fields.parse(groups, language).map_err(invalid)
+}

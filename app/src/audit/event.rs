@@ -1,0 +1,315 @@
+//! Audit events and their exported form.
+
+use postern_core::model::{EmailAddress, EventKind, FactorKind, Holder, HolderId, Timestamp};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+tokio::task_local! {
+    static REQUEST_ID: u64;
+}
+
+/// Runs a request, so that its audit events have its id.
+pub fn with_request_id<F: Future>(id: u64, request: F) -> impl Future<Output = F::Output> {
+    REQUEST_ID.scope(id, request)
+}
+
+pub(super) fn current_request_id() -> Option<String> {
+    REQUEST_ID.try_with(|id| format!("{id:016x}")).ok()
+}
+
+macro_rules! actions {
+    ($($variant:ident $name:literal,)*) => {
+        /// What happened. The names are stored and exported, so they never change.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+        pub enum Action {
+            $(#[serde(rename = $name)] $variant,)*
+        }
+
+        impl Action {
+            pub const ALL: &[Self] = &[$(Self::$variant),*];
+
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $name,)*
+                }
+            }
+        }
+    };
+}
+
+actions! {
+    AccountCreated "account.created",
+    AccountDeleted "account.deleted",
+    AccountDisabled "account.disabled",
+    AccountEnabled "account.enabled",
+    AccountExported "account.exported",
+    AccountRenamed "account.renamed",
+    AccountReported "account.reported",
+    AccountUnlocked "account.unlocked",
+    AddressChanged "address.changed",
+    AddressReleased "address.released",
+    AddressRestored "address.restored",
+    AdminTokenCreated "admin_token.created",
+    AdminTokenRevoked "admin_token.revoked",
+    ApiKeyActivated "api_key.activated",
+    ApiKeyDeleted "api_key.deleted",
+    ApiKeyDisabled "api_key.disabled",
+    ApiKeyRotated "api_key.rotated",
+    AppPasswordCreated "app_password.created",
+    AppPasswordRemoved "app_password.removed",
+    ApplicationOpened "application.opened",
+    AuditExported "audit.exported",
+    CommandRun "command.run",
+    FactorAdded "factor.added",
+    FactorAnomaly "factor.anomaly",
+    FactorApproved "factor.approved",
+    FactorCloned "factor.cloned",
+    FactorLocked "factor.locked",
+    FactorRemoved "factor.removed",
+    FactorRenamed "factor.renamed",
+    FactorThrottled "factor.throttled",
+    FactorVerified "factor.verified",
+    FactorsReset "factor.reset",
+    GroupJoined "group.joined",
+    GroupLeft "group.left",
+    HardwareTokenAssigned "hardware_token.assigned",
+    HardwareTokenImported "hardware_token.imported",
+    HardwareTokenWithdrawn "hardware_token.withdrawn",
+    InvitationRevoked "invitation.revoked",
+    InvitationSent "invitation.sent",
+    QuorumCodeShown "quorum.code_shown",
+    QuorumDealt "quorum.dealt",
+    QuorumRedealt "quorum.redealt",
+    QuorumRequested "quorum.requested",
+    RecoveryCodesRenewed "recovery.codes_renewed",
+    RecoveryLinkIssued "recovery.link_issued",
+    RecoveryLinkRedeemed "recovery.link_redeemed",
+    RoleGranted "role.granted",
+    RoleRevoked "role.revoked",
+    SessionsEnded "session.ended",
+    SignInFailed "session.failed",
+    SignedIn "session.signed_in",
+    SignedOut "session.signed_out",
+    TrustRevoked "session.trust_revoked",
+}
+
+impl Action {
+    /// Returns the part of the name before its dot.
+    pub fn category(self) -> &'static str {
+        self.name().split('.').next().unwrap_or_default()
+    }
+
+    /// Returns whether `text` is the name or the category of the action.
+    pub fn is_selected_by(self, text: &str) -> bool {
+        text == self.name() || text == self.category()
+    }
+}
+
+impl From<EventKind> for Action {
+    fn from(kind: EventKind) -> Self {
+        match kind {
+            EventKind::Enrolled => Self::FactorAdded,
+            EventKind::Passed => Self::FactorVerified,
+            EventKind::Renamed => Self::FactorRenamed,
+            EventKind::Removed => Self::FactorRemoved,
+            EventKind::Cloned => Self::FactorCloned,
+            EventKind::BecameSynced | EventKind::CountNotRisen => Self::FactorAnomaly,
+            EventKind::AccountMade => Self::AccountCreated,
+            EventKind::SignedIn | EventKind::RecoveryUsed => Self::SignedIn,
+            EventKind::SignedOut => Self::SignedOut,
+            EventKind::CodesRenewed => Self::RecoveryCodesRenewed,
+            EventKind::AddressChanged | EventKind::AddressReplaced => Self::AddressChanged,
+            EventKind::AddressRestored => Self::AddressRestored,
+            EventKind::WrongAnswers => Self::FactorThrottled,
+            EventKind::FactorLocked => Self::FactorLocked,
+            EventKind::SessionsEnded => Self::SessionsEnded,
+            EventKind::Exported => Self::AccountExported,
+            EventKind::Deleted => Self::AccountDeleted,
+            EventKind::Disowned => Self::AccountReported,
+            EventKind::KeyApproved => Self::FactorApproved,
+            EventKind::RecoveryLinkIssued => Self::RecoveryLinkIssued,
+            EventKind::RecoveryLinkRedeemed => Self::RecoveryLinkRedeemed,
+            EventKind::AddressReleased => Self::AddressReleased,
+            EventKind::Reset => Self::FactorsReset,
+            EventKind::Unblocked => Self::AccountUnlocked,
+            EventKind::AppPasswordCreated => Self::AppPasswordCreated,
+            EventKind::AppPasswordRemoved => Self::AppPasswordRemoved,
+            EventKind::RoleChanged => Self::RoleGranted,
+            EventKind::TokenAssigned => Self::HardwareTokenAssigned,
+        }
+    }
+}
+
+/// The account that an event is about. Its user name is never reused, so it stays meaningful after a deletion.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Subject {
+    pub id: HolderId,
+    pub user_name: String,
+}
+
+impl Subject {
+    /// Returns `None` unless the holder is an account.
+    pub fn new(id: HolderId, holder: &Holder) -> Option<Self> {
+        holder.account.as_ref().map(|account| Self { id, user_name: account.user_name.to_string() })
+    }
+}
+
+/// How an actor was authenticated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ActorKind {
+    /// Not as an account. The request may still have had a link, an API secret or a share.
+    Anonymous,
+    Session,
+    AppPassword,
+    AdminToken,
+    CommandLine,
+    /// The demo's administrator.
+    Demo,
+}
+
+impl ActorKind {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Anonymous => "anonymous",
+            Self::Session => "session",
+            Self::AppPassword => "app_password",
+            Self::AdminToken => "admin_token",
+            Self::CommandLine => "command_line",
+            Self::Demo => "demo",
+        }
+    }
+}
+
+/// Who caused an event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Actor {
+    pub kind: ActorKind,
+    pub id: Option<HolderId>,
+    /// The user name of the account, or the Unix user of a command.
+    pub name: Option<String>,
+}
+
+impl Actor {
+    pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None };
+
+    pub fn account(kind: ActorKind, id: HolderId, holder: &Holder) -> Self {
+        let name = holder.account.as_ref().map(|account| account.user_name.to_string());
+        Self { kind, id: Some(id), name }
+    }
+}
+
+/// An entry of the audit log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AuditEvent {
+    /// Unique, and ordered by time: hexadecimal digits, of which the first 12 are `at` in milliseconds.
+    pub id: String,
+    pub at: Timestamp,
+    pub action: Action,
+    pub actor: Actor,
+    pub subject: Option<Subject>,
+    /// The host of an application behind the gate.
+    pub application: Option<String>,
+    pub factor: Option<FactorKind>,
+    /// The level of the actor's session.
+    pub level: Option<u8>,
+    pub network: Option<String>,
+    pub request_id: Option<String>,
+    /// An address that the event concerns. The process log shows it masked.
+    pub address: Option<EmailAddress>,
+    /// A name that the action concerns: of a factor, group, role or token. Never a secret or a whole address.
+    pub detail: Option<String>,
+    /// How many equal events this one stands for.
+    pub count: u32,
+}
+
+impl AuditEvent {
+    #[must_use]
+    pub fn about(self, id: HolderId, holder: &Holder) -> Self {
+        Self { subject: Subject::new(id, holder), ..self }
+    }
+
+    #[must_use]
+    pub fn detail(self, detail: impl std::fmt::Display) -> Self {
+        Self { detail: Some(detail.to_string()), ..self }
+    }
+
+    #[must_use]
+    pub fn address(self, address: &EmailAddress) -> Self {
+        Self { address: Some(address.clone()), ..self }
+    }
+
+    pub fn subject_id(&self) -> Option<HolderId> {
+        self.subject.as_ref().map(|subject| subject.id)
+    }
+
+    /// Returns whether the event needed no administrative role, so that anybody could repeat it at will.
+    pub(super) fn is_unprivileged(&self) -> bool {
+        match self.actor.kind {
+            _ if matches!(self.action.category(), "admin_token" | "group" | "role") => false,
+            ActorKind::Anonymous => true,
+            ActorKind::Session | ActorKind::AppPassword => self.actor.id == self.subject_id(),
+            ActorKind::AdminToken | ActorKind::CommandLine | ActorKind::Demo => false,
+        }
+    }
+}
+
+/// An audit event as it is exported. Members that do not apply are null.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AuditRecord {
+    /// Unique, and ordered by time.
+    pub id: String,
+    /// When the event happened.
+    #[schema(format = DateTime)]
+    pub time: String,
+    /// What happened, such as `account.disabled`.
+    pub action: String,
+    /// `session`, `app_password`, `admin_token`, `command_line`, `demo` or `anonymous`.
+    pub actor_type: String,
+    /// The user name of the acting account, or the Unix user of a command.
+    pub actor: Option<String>,
+    /// The id of the acting account.
+    pub actor_id: Option<String>,
+    /// The user name of the account that the event is about.
+    pub subject: Option<String>,
+    /// The id of that account.
+    pub subject_id: Option<String>,
+    /// The application that was opened.
+    pub application: Option<String>,
+    /// The kind of factor that was used or changed.
+    pub factor: Option<String>,
+    /// The level of the actor's session, 1 to 3.
+    pub level: Option<u8>,
+    /// The IPv4 address or IPv6 /64 of the request.
+    pub network: Option<String>,
+    /// The `X-Request-Id` of the request.
+    pub request_id: Option<String>,
+    /// An email address that the event concerns.
+    pub address: Option<String>,
+    /// The name of the factor, group, role or token that the event concerns.
+    pub detail: Option<String>,
+    /// How many equal events within 10 minutes this one stands for.
+    pub count: u32,
+}
+
+impl From<AuditEvent> for AuditRecord {
+    fn from(event: AuditEvent) -> Self {
+        Self {
+            subject_id: event.subject_id().map(String::from),
+            id: event.id,
+            time: event.at.rfc3339(),
+            action: event.action.name().to_owned(),
+            actor_type: event.actor.kind.name().to_owned(),
+            actor: event.actor.name,
+            actor_id: event.actor.id.map(String::from),
+            subject: event.subject.map(|subject| subject.user_name),
+            application: event.application,
+            factor: event.factor.map(|kind| kind.to_string()),
+            level: event.level,
+            network: event.network,
+            request_id: event.request_id,
+            address: event.address.map(|address| address.to_string()),
+            detail: event.detail,
+            count: event.count,
+        }
+    }
+}

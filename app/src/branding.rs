@@ -1,0 +1,178 @@
+//! The operator's logo and accent colour, for pages and emails.
+
+use std::fmt;
+use std::str::FromStr;
+use std::sync::Arc;
+
+use data_encoding::HEXLOWER;
+use sha2::{Digest as _, Sha256};
+
+/// The minimum contrast of text (WCAG 2.2, success criterion 1.4.3).
+const MIN_CONTRAST: f64 = 4.5;
+
+// The backgrounds of `style/tokens.css` on which the accent is hardest to read, and those of cards.
+const LIGHT_PAGE: Color = Color([0xf4, 0xf1, 0xea]);
+const DARK_CARD: Color = Color([0x1b, 0x20, 0x1e]);
+const WHITE: Color = Color([0xff; 3]);
+
+/// The maximum size of a logo, in bytes.
+const MAX_LOGO_BYTES: usize = 256 << 10;
+
+#[derive(Clone, Debug, Default)]
+pub struct Branding {
+    pub logo: Option<Logo>,
+    pub accent: Option<Accent>,
+}
+
+/// An image that replaces Postern's mark.
+#[derive(Clone)]
+pub struct Logo {
+    /// The URL path, with a fingerprint of the content.
+    pub path: String,
+    pub media_type: &'static str,
+    pub content: Arc<[u8]>,
+}
+
+/// Error returned when a file cannot be used as a logo.
+#[derive(Debug, thiserror::Error)]
+#[error("expected a PNG, JPEG or SVG image of at most 256 KiB")]
+pub struct InvalidLogo;
+
+impl Logo {
+    /// Recognises the format of an image by its content.
+    ///
+    /// # Errors
+    /// Fails for other formats and for large files.
+    pub fn new(content: &[u8]) -> Result<Self, InvalidLogo> {
+        let (media_type, extension) = match content {
+            _ if content.len() > MAX_LOGO_BYTES => return Err(InvalidLogo),
+            [0x89, b'P', b'N', b'G', ..] => ("image/png", "png"),
+            [0xff, 0xd8, 0xff, ..] => ("image/jpeg", "jpg"),
+            _ if str::from_utf8(content).is_ok_and(|text| text.contains("<svg")) => ("image/svg+xml", "svg"),
+            _ => return Err(InvalidLogo),
+        };
+        Ok(Self {
+            path: format!("/assets/logo.{}.{extension}", fingerprint(content)),
+            media_type,
+            content: content.into(),
+        })
+    }
+}
+
+impl fmt::Debug for Logo {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.path)
+    }
+}
+
+/// An sRGB colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Color([u8; 3]);
+
+impl Color {
+    /// Returns the relative luminance as WCAG 2.2 defines it.
+    fn luminance(self) -> f64 {
+        let [red, green, blue] = self.0.map(|channel| match f64::from(channel) / 255.0 {
+            value if value <= 0.040_45 => value / 12.92,
+            value => ((value + 0.055) / 1.055).powf(2.4),
+        });
+        0.2126 * red + 0.7152 * green + 0.0722 * blue
+    }
+
+    fn contrast(self, other: Self) -> f64 {
+        let (a, b) = (self.luminance() + 0.05, other.luminance() + 0.05);
+        a.max(b) / a.min(b)
+    }
+
+    /// Mixes in `percent` of another colour.
+    fn mix(self, other: Self, percent: u16) -> Self {
+        let channel = |index: usize| u16::from(self.0[index]) * (100 - percent) + u16::from(other.0[index]) * percent;
+        Self(std::array::from_fn(|index| u8::try_from(channel(index) / 100).unwrap_or(u8::MAX)))
+    }
+}
+
+impl fmt::Display for Color {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{}", HEXLOWER.encode(&self.0))
+    }
+}
+
+/// The colour of links and primary buttons, for the light and the dark theme.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Accent {
+    pub light: Color,
+    pub dark: Color,
+}
+
+/// Error returned when parsing an [`Accent`] fails.
+#[derive(Debug, PartialEq, thiserror::Error)]
+pub enum InvalidAccent {
+    #[error("expected a colour such as #0e6656")]
+    Malformed,
+    #[error(
+        "the colour has a contrast of {0:.2}:1 with the page, and text needs {MIN_CONTRAST}:1; choose a darker one"
+    )]
+    LowContrast(f64),
+}
+
+impl Accent {
+    /// Postern's own colours.
+    pub const DEFAULT: Self = Self { light: Color([0x0e, 0x66, 0x56]), dark: Color([0x63, 0xcb, 0xb6]) };
+
+    /// Returns the URL path and the content of a stylesheet that overrides the colours in `style/tokens.css`.
+    pub fn stylesheet(self) -> (String, String) {
+        let rule = |color: Color, wash: Color| format!(":root{{--patina:{color};--patina-wash:{wash}}}");
+        let (light, dark) =
+            (rule(self.light, self.light.mix(WHITE, 94)), rule(self.dark, self.dark.mix(DARK_CARD, 88)));
+        let css = format!("{light}@media (prefers-color-scheme:dark){{{dark}}}\n");
+        (format!("/assets/accent.{}.css", fingerprint(css.as_bytes())), css)
+    }
+}
+
+impl FromStr for Accent {
+    type Err = InvalidAccent;
+
+    /// Parses `#rrggbb`, and lightens the colour until it can be read in the dark theme.
+    fn from_str(text: &str) -> Result<Self, InvalidAccent> {
+        let bytes = text.strip_prefix('#').and_then(|hex| HEXLOWER.decode(hex.to_ascii_lowercase().as_bytes()).ok());
+        let light = Color(bytes.and_then(|bytes| bytes.try_into().ok()).ok_or(InvalidAccent::Malformed)?);
+        if light.contrast(LIGHT_PAGE) < MIN_CONTRAST {
+            return Err(InvalidAccent::LowContrast(light.contrast(LIGHT_PAGE)));
+        }
+        // 7:1 leaves enough contrast on tinted backgrounds.
+        let dark = (0..=100).map(|percent| light.mix(WHITE, percent)).find(|color| color.contrast(DARK_CARD) >= 7.0);
+        Ok(Self { light, dark: dark.unwrap_or(WHITE) })
+    }
+}
+
+fn fingerprint(content: &[u8]) -> String {
+    HEXLOWER.encode(&Sha256::digest(content)[..6])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn accepted_accent_is_readable_in_both_themes() {
+        for text in ["#000000", "#0000FF", "#b00020", "#6e6e6e", "#007a00"] {
+            let Accent { light, dark } = text.parse().expect(text);
+            assert!(light.contrast(light.mix(WHITE, 94)) >= MIN_CONTRAST, "{text}");
+            assert!(dark.contrast(dark.mix(DARK_CARD, 88)) >= MIN_CONTRAST, "{text}");
+        }
+    }
+
+    #[test]
+    fn pale_or_malformed_accent_is_rejected() {
+        assert!(matches!("#ffcc00".parse::<Accent>(), Err(InvalidAccent::LowContrast(contrast)) if contrast < 1.5));
+        for text in ["", "red", "#fff", "0e6656", "#0e6656;}"] {
+            assert_eq!(text.parse::<Accent>(), Err(InvalidAccent::Malformed), "{text}");
+        }
+    }
+
+    #[test]
+    fn logo_format_is_recognised_by_content() {
+        assert_eq!(Logo::new(b"\x89PNG\r\n").expect("a logo").media_type, "image/png");
+        assert!(Logo::new(b"<html>").is_err() && Logo::new(&b"<svg>".repeat(MAX_LOGO_BYTES)).is_err());
+    }
+}

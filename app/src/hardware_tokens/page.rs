@@ -1,0 +1,80 @@
+//! `/account/hardware-token`: confirms a hardware token that an operator has assigned.
+
+use postern_core::engine::UseCaseError;
+use postern_core::model::{Hint, Refusal, Timestamp};
+
+use super::service::HardwareTokens;
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::ConfirmToken;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, load_page).form::<Confirm>(PAGE, &[field!(Confirm.serial)])
+}
+
+async fn load_page() -> UiResult {
+    let context = request()?;
+    let state = context.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
+    let tokens = HardwareTokens::unconfirmed(state.holder());
+    let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
+        return Ok(Reply::redirect(Page::Account));
+    };
+    let page = view! { <ConfirmTokenPage serial=token.serial.clone() flash now=state.now /> };
+    Ok(Reply::page(t!("hardware-token-heading"), &["countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
+async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
+    let (context, tokens) = context::<HardwareTokens>()?;
+    match tokens.confirm(&context.visit, serial.text(), &code.code()?, &next_code.code()?).await {
+        Ok(name) => Ok(Reply::done(Outcome::FactorAdded, Page::Account).with("name", name)),
+        // The token was taken back, so its page is gone.
+        Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::Account)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+#[component]
+fn ConfirmTokenPage(serial: String, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &TokenWording));
+    let refused = flash.refusal().is_some_and(Refusal::is_input_error);
+    let lede = t!("hardware-token-intro", serial = &serial);
+    view! {
+        <SingleColumn class="act">
+            <Heading title=t!("hardware-token-heading") lede />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <PostForm once=true action=Confirm::PATH class="stack">
+                    <input type="hidden" name=field!(Confirm.serial) value=serial />
+                    <CodeField label=t!("hardware-token-first-code") refused />
+                    <CodeField label=t!("hardware-token-next-code") id="next-code" name=field!(Confirm.next_code) refused />
+                    <div class="actions">
+                        <Submit label=t!("hardware-token-confirm") />
+                        <ButtonLink label=t!("app-password-back") href=Page::Account.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </SingleColumn>
+    }
+}
+
+struct TokenWording;
+
+impl Wording for TokenWording {
+    fn wrong(&self, _: Option<&Hint>) -> Message {
+        message!("hardware-token-wrong")
+    }
+}
+
+#[cfg(test)]
+pub fn samples(samples: &mut crate::ui::samples::Samples) {
+    let wrong = Refusal::Wrong { next: postern_core::model::NextAttempt::Left(1), hint: None };
+    for (name, flash) in [("new", FlashMessage::default()), ("wrong", wrong.into())] {
+        let page = || view! { <ConfirmTokenPage serial="TK0001".to_owned() flash now=crate::ui::samples::at() /> };
+        samples.add(format!("hardware-token-{name}"), PAGE, page);
+    }
+}

@@ -1,0 +1,68 @@
+//! Forms that upload a text file (RFC 7578). They are converted to URL-encoded forms, in which the file is a field.
+
+use std::convert::Infallible;
+
+use axum::body::Bytes;
+use futures::stream;
+use http::HeaderMap;
+use multer::Multipart;
+use url::form_urlencoded::Serializer;
+
+use crate::api::header;
+
+/// The maximum number of fields in a form with a file.
+const MAX_FIELDS: usize = 16;
+
+/// The largest form that is decoded for somebody without a role. Decoding can take ten times its size in memory.
+pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
+
+/// Returns the boundary if the body is `multipart/form-data`.
+pub(super) fn boundary(headers: &HeaderMap) -> Option<String> {
+    multer::parse_boundary(header::text(headers, "content-type")).ok()
+}
+
+/// Returns `None` if the body is malformed or has too many fields.
+pub(super) async fn to_urlencoded(boundary: String, body: Bytes) -> Option<Bytes> {
+    let mut multipart = Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
+    let mut fields = Vec::new();
+    while let Some(field) = multipart.next_field().await.ok()? {
+        if fields.len() == MAX_FIELDS {
+            return None;
+        }
+        fields.push((field.name()?.to_owned(), decode_text(&field.bytes().await.ok()?)));
+    }
+    Some(Serializer::new(String::new()).extend_pairs(fields).finish().into())
+}
+
+/// Decodes a text file as UTF-8, or as UTF-16 if its byte order mark says so. Invalid bytes become U+FFFD.
+pub fn decode_text(bytes: &[u8]) -> String {
+    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
+        String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+    };
+    match bytes {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn byte_order_mark_selects_the_encoding() {
+        for bytes in [&b"\xff\xfe\xe4\0"[..], b"\xfe\xff\0\xe4", b"\xef\xbb\xbf\xc3\xa4", b"\xc3\xa4"] {
+            assert_eq!(decode_text(bytes), "\u{e4}");
+        }
+    }
+
+    #[tokio::test]
+    async fn file_becomes_a_field_and_truncated_body_is_rejected() {
+        let part = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\na,b&c\r\n";
+        let convert = async |body: String| to_urlencoded("b".to_owned(), body.into()).await;
+        assert_eq!(convert(format!("{part}--b--\r\n")).await.as_deref(), Some(&b"file=a%2Cb%26c"[..]));
+        assert_eq!(convert(part.to_owned()).await, None);
+        assert_eq!(convert(part.repeat(MAX_FIELDS + 1) + "--b--\r\n").await, None);
+    }
+}

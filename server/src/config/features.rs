@@ -1,0 +1,41 @@
+//! Settings whose default depends on whether sign-up is open.
+
+use postern_core::rules::features::{Availability, Features};
+
+use super::parse::{self, one_of};
+use super::schema::{Field, Reader, optional, settings};
+
+settings! {
+    struct FeaturesSection {
+        /// Who can use the walkthrough: `off`, `accounts` or `everyone`. Default: `everyone` with open sign-up,
+        /// otherwise `accounts`.
+        walkthrough: Availability = availability("features.walkthrough"),
+        /// Who can create a vault. Values and default as for `features.walkthrough`.
+        vault: Availability = availability("features.vault"),
+        /// Who can create a quorum. Values and default as for `features.walkthrough`.
+        quorum: Availability = availability("features.quorum"),
+        /// Who can request an API key for the MFA API. Values and default as for `features.walkthrough`.
+        clients: Availability = availability("features.clients"),
+    }
+}
+
+pub(super) fn section() -> Field<Features> {
+    FeaturesSection::section().validate(|FeaturesSection { walkthrough, vault, quorum, clients }, _| {
+        Some(Features { walkthrough, vault, quorum, clients })
+    })
+}
+
+/// Declares a permission that account owners have by default only if sign-up is open.
+pub(super) fn self_service(name: &'static str) -> Field<bool> {
+    optional(name, parse::from_str("true or false")).validate(|value, reader| value.or(Some(is_sign_up_open(reader))))
+}
+
+fn availability(name: &'static str) -> Field<Availability> {
+    use Availability::{Accounts, Everyone, Off};
+    optional(name, one_of([("off", Off), ("accounts", Accounts), ("everyone", Everyone)]))
+        .validate(|value, reader| value.or(Some(if is_sign_up_open(reader) { Everyone } else { Accounts })))
+}
+
+fn is_sign_up_open(reader: &Reader) -> bool {
+    reader.text("sign_up") == Some("open")
+}

@@ -1,0 +1,46 @@
+//! Background tasks that keep the audit log and the account directory up to date.
+
+use std::time::Duration;
+
+use postern_app::holders::Holders;
+use postern_core::metrics::best_effort;
+use tokio::time::{sleep, timeout};
+
+/// How long events are collected, so that one write to a hash chain covers many.
+const BATCH_DELAY: Duration = Duration::from_secs(1);
+/// How often the failures that were counted in memory are written.
+const FLUSH_INTERVAL: Duration = Duration::from_mins(10);
+const FLUSHES_PER_HOUR: u64 = 6;
+/// The limit for the last flush, so that a store outage cannot delay shutdown.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Indexes the events of this process soon after they are written.
+pub async fn follow_changes(holders: Holders) {
+    loop {
+        holders.audit.wait().await;
+        sleep(BATCH_DELAY).await;
+        best_effort("indexing", holders.indexer.catch_up().await);
+    }
+}
+
+/// Indexes what a crashed process has left and applies the retention period, at startup and then hourly.
+pub async fn run_upkeep(holders: Holders) {
+    for round in 0_u64.. {
+        if round.is_multiple_of(FLUSHES_PER_HOUR) {
+            best_effort("indexing", holders.indexer.recover().await);
+            best_effort("audit retention", holders.audit.prune().await);
+        }
+        if round % (24 * FLUSHES_PER_HOUR) == 1 {
+            best_effort("indexing", holders.directory.remove_expired().await);
+        }
+        sleep(FLUSH_INTERVAL).await;
+        best_effort("indexing", holders.indexer.flush().await);
+    }
+}
+
+/// Indexes all events of a process that is about to exit. What remains in the outbox is found by [`run_upkeep`].
+pub async fn flush(holders: &Holders) {
+    if let Ok(result) = timeout(SHUTDOWN_TIMEOUT, holders.indexer.flush()).await {
+        best_effort("indexing", result);
+    }
+}

@@ -1,0 +1,219 @@
+//! Every route of the admin console and of the admin API, against every role.
+
+use std::collections::BTreeSet;
+
+use postern_core::model::{Permission, Role};
+use postern_core::testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+
+use crate::http::accounts::{ADA, GRACE, signed_in};
+use crate::http::accounts_step_up::add_key;
+use crate::http::demo::verify_email;
+use crate::http::helpers::ADDRESS;
+
+use Role::{Administrator, Auditor, HelpDesk};
+
+type Fields<'a> = &'a [(&'a str, &'a str)];
+
+const ALL: &[Role] = &[Administrator, HelpDesk, Auditor];
+const SUPPORT: &[Role] = &[Administrator, HelpDesk];
+const MANAGE: &[Role] = &[Administrator];
+const AUDIT: &[Role] = &[Administrator, Auditor];
+
+const SEED: &str = "3132333435363738393031323334353637383930";
+const FORBIDDEN: &str = "You do not have permission";
+/// An account with a role, which is not the operator's.
+const COLLEAGUE: &str = "colleague@example.org";
+
+/// The changes to an account, with their value and the roles that may make them.
+const OPERATIONS: [(&str, &str, &[Role]); 16] = [
+    ("unblock", "", SUPPORT),
+    ("end-sessions", "", SUPPORT),
+    ("reset-factors", "", SUPPORT),
+    ("remove-factor", "p9Qmdm3yT0mXcJ9mUuVZ1g", SUPPORT),
+    ("approve-key", "1A2B-3C4D-5E6F-7A8B-9C0D", SUPPORT),
+    ("recovery-link", "", SUPPORT),
+    ("assign-token", "TK1", SUPPORT),
+    ("set-name", "Grace", SUPPORT),
+    ("disable", "", SUPPORT),
+    ("enable", "", SUPPORT),
+    ("set-address", "other@example.org", MANAGE),
+    ("add-group", "staff", MANAGE),
+    ("remove-group", "staff", MANAGE),
+    ("grant-role", "auditor", MANAGE),
+    ("revoke-role", "", MANAGE),
+    ("delete", "", MANAGE),
+];
+
+/// Returns a portal with the accounts `grace.hopper` and `colleague`, and Ada's browser, which her key has proved.
+async fn portal_with_operator(role: Option<Role>) -> (TestApp, Browser) {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, GRACE).await;
+    signed_in(&app, COLLEAGUE).await;
+    app.services().admin.grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
+    let browser = operator(&app, role).await;
+    (app, browser)
+}
+
+/// Creates Ada's account with a role, and returns a browser that her key has proved.
+pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
+    let (mut browser, mut key) = (signed_in(app, ADA).await, Authenticator::new(1));
+    add_key(&mut browser, &mut key).await;
+    let admin = &app.services().admin;
+    let factors = admin.account(&ADA).await.expect("an account").factors;
+    if let Some(role) = role {
+        let fingerprint = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+        admin.grant_role(&ADA, role, fingerprint).await.expect("a role");
+    }
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let assertion = key.get(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, "/security-keys/authentication", assertion).await.expect(200);
+    browser
+}
+
+/// Creates an admin token with all scopes of the operator's role.
+pub async fn create_token(browser: &mut Browser, role: Role) -> String {
+    let mut fields = vec![("name", "Everything"), ("days", "30")];
+    fields.extend(role.permissions().iter().copied().map(Permission::scope).map(|scope| ("scope", scope)));
+    browser.post_form("/forms/admin/api-tokens/create", &fields).await.texts("#secret").pop().expect("a token")
+}
+
+/// Submits a form, and returns whether it got past authorisation.
+async fn may_submit(browser: &mut Browser, path: &str, fields: Fields<'_>) -> bool {
+    let response = browser.post_form(&format!("/forms/admin/{path}"), fields).await;
+    let page = browser.follow(response).await;
+    assert!(matches!(page.status, 200 | 403), "{path} {fields:?}: {}", page.status);
+    page.status == 200 && !page.text().contains(FORBIDDEN)
+}
+
+#[tokio::test]
+async fn console_pages_and_forms_allow_exactly_their_roles() {
+    let key_file = format!("TK1,{SEED}");
+    let token = [("serial", "TK2"), ("seed", &SEED[2..]), ("encoding", "hex"), ("kind", "hotp")];
+    let forms: [(&str, Fields<'_>, &[Role]); 14] = [
+        ("invitations/invite", &[("address", "new@example.org")], SUPPORT),
+        ("invitations/invite", &[("address", "new@example.org"), ("groups", "staff")], MANAGE),
+        ("invitations/import", &[("file", "next@example.org")], SUPPORT),
+        ("invitations/import", &[("file", "address,groups\nnext@example.org,staff")], MANAGE),
+        ("invitations/resend", &[("address", "new@example.org")], SUPPORT),
+        ("invitations/revoke", &[("address", "new@example.org")], SUPPORT),
+        ("release-address", &[("address", "old@example.org")], MANAGE),
+        ("hardware-tokens/import", &[("file", &key_file)], MANAGE),
+        ("hardware-tokens/add", &token, MANAGE),
+        ("hardware-tokens/assign", &[("serial", "TK1"), ("account", "grace.hopper")], SUPPORT),
+        ("hardware-tokens/unassign", &[("serial", "TK1")], SUPPORT),
+        ("audit/verify", &[], AUDIT),
+        ("api-tokens/create", &[("name", "Reports"), ("scope", "accounts:read"), ("days", "30")], ALL),
+        ("api-tokens/revoke", &[("token", "p9Qmdm3yT0mXcJ9mUuVZ1g")], ALL),
+    ];
+    for role in [None, Some(Administrator), Some(HelpDesk), Some(Auditor)] {
+        let (app, mut browser) = portal_with_operator(role).await;
+        let is_among = |roles: &[Role]| role.is_some_and(|role| roles.contains(&role));
+        for (path, roles) in [
+            ("", ALL),
+            ("/accounts", ALL),
+            ("/account?id=grace.hopper", ALL),
+            ("/invitations", ALL),
+            ("/hardware-tokens", ALL),
+            ("/api-tokens", ALL),
+            ("/audit", AUDIT),
+            ("/audit/export?format=csv", AUDIT),
+        ] {
+            let path = format!("/admin{path}");
+            assert_eq!(browser.open(&path).await.status, if is_among(roles) { 200 } else { 403 }, "{role:?} {path}");
+            assert!(app.browser().open(&path).await.path.starts_with("/sign-in"), "{path}");
+        }
+        for (path, fields, roles) in forms {
+            assert_eq!(may_submit(&mut browser, path, fields).await, is_among(roles), "{role:?} {path} {fields:?}");
+        }
+        for (account, limit) in [("grace.hopper", ALL), ("colleague", MANAGE)] {
+            let id = app.services().admin.account(&account).await.expect("an account").id;
+            for (operation, value, roles) in OPERATIONS {
+                let fields = [("account", &*id), ("operation", operation), ("value", value)];
+                let is_allowed = may_submit(&mut browser, "account", &fields).await;
+                assert_eq!(is_allowed, is_among(roles) && is_among(limit), "{role:?} {operation} {account}");
+            }
+        }
+        assert_eq!(browser.post_form("/forms/admin/demo", &[]).await.status, 404);
+    }
+}
+
+async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
+    let (mut client, path) = (app.api_client(), format!("/api/v1/admin{path}"));
+    let request = client.request(method.clone(), &path).bearer_auth(token);
+    let response = client.send(if body.is_null() { request } else { request.json(body) }).await;
+    client.openapi_document().await.check(method, path.split('?').next().unwrap_or_default(), &response);
+    response
+}
+
+#[tokio::test]
+async fn api_routes_allow_exactly_their_roles() {
+    let (get, post, delete, none) = (&Method::GET, &Method::POST, &Method::DELETE, Value::Null);
+    let routes = [
+        (get, "/accounts", "?search=gra", none.clone(), ALL, 200),
+        (get, "/accounts/{account}", "", none.clone(), ALL, 200),
+        (get, "/accounts/{account}/diagnosis", "", none.clone(), ALL, 200),
+        (get, "/accounts/{account}/access", "?url=wiki.example.org", none.clone(), ALL, 200),
+        (post, "/accounts/{account}/actions", "", json!({ "action": "recovery-link" }), SUPPORT, 200),
+        (post, "/invitations", "", json!({ "address": "new@example.org" }), SUPPORT, 200),
+        (post, "/invitations/import", "", json!({ "file": "next@example.org", "groups": "staff" }), MANAGE, 200),
+        (get, "/invitations", "", none.clone(), ALL, 200),
+        (delete, "/invitations/{address}", "", none.clone(), SUPPORT, 204),
+        (delete, "/reserved-addresses/{address}", "", none.clone(), MANAGE, 409),
+        (post, "/hardware-tokens/import", "", json!({ "file": format!("TK1,{SEED}") }), MANAGE, 200),
+        (get, "/hardware-tokens", "", none.clone(), ALL, 200),
+        (delete, "/hardware-tokens/{serial}/holder", "", none.clone(), SUPPORT, 404),
+        (get, "/audit/events", "?account=grace.hopper", none.clone(), AUDIT, 200),
+        (get, "/audit/export", "?format=csv", none.clone(), AUDIT, 200),
+        (get, "/audit/verification", "", none.clone(), AUDIT, 200),
+    ];
+    for &role in ALL {
+        let (app, mut browser) = portal_with_operator(Some(role)).await;
+        let token = create_token(&mut browser, role).await;
+        for (method, route, query, body, roles, status) in &routes {
+            let path = route.replace("{account}", "grace.hopper").replace("{address}", "new@example.org");
+            let path = path.replace("{serial}", "TK9") + query;
+            let response = call(&app, &token, method, &path, body).await;
+            assert_eq!(response.status, if roles.contains(&role) { *status } else { 403 }, "{role:?} {method} {path}");
+            assert_eq!(call(&app, &token[..token.len() - 1], method, &path, body).await.status, 401, "{path}");
+        }
+
+        let document = browser.openapi_document().await;
+        let paths = document.0["paths"].as_object().expect("paths");
+        let operations = paths.iter().flat_map(|(path, item)| {
+            let operations = item.as_object().into_iter().flatten();
+            let with_token =
+                operations.filter(|(_, operation)| operation["security"].to_string().contains("adminToken"));
+            with_token.map(move |(method, _)| format!("{} {path}", method.to_uppercase()))
+        });
+        let tested = routes.iter().map(|(method, route, ..)| format!("{method} /api/v1/admin{route}"));
+        assert_eq!(operations.collect::<BTreeSet<_>>(), tested.collect());
+    }
+}
+
+#[tokio::test]
+async fn only_somebody_with_a_role_can_upload_a_large_file() {
+    let padding = "\n".repeat(100_000);
+    for (role, status) in [(None, 413), (Some(HelpDesk), 303)] {
+        let (_app, mut browser) = portal_with_operator(role).await;
+        let fields = [("file", &*format!("new@example.org{padding}"))];
+        assert_eq!(browser.post_form("/forms/admin/invitations/import", &fields).await.status, status);
+    }
+}
+
+#[tokio::test]
+async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    let page = browser.open("/admin").await;
+    assert!(browser.submit(&page, "/forms/admin/demo", &[]).await.text().contains("Sign-ins in the last 30 days"));
+    verify_email(&mut app.browser(), "/sign-in").await;
+    let id = &app.services().admin.account(&ADDRESS).await.expect("an account").id;
+    for (operation, value, is_allowed) in [("add-group", "staff", true), ("grant-role", "administrator", false)] {
+        let fields = [("account", &**id), ("operation", operation), ("value", value)];
+        assert_eq!(may_submit(&mut browser, "account", &fields).await, is_allowed, "{operation}");
+    }
+}

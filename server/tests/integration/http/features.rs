@@ -1,0 +1,63 @@
+//! Features that are off or need an account, and the operator's logo and accent colour.
+
+use serde_json::json;
+use testkit::app::{Backend, TestApp};
+
+use crate::http::accounts::{ADA, signed_in};
+
+const PAGES: [&str; 4] = ["/totp", "/vault", "/quorum", "/clients"];
+
+#[tokio::test]
+async fn feature_that_is_off_has_no_routes_links_or_documentation() {
+    let features = ["WALKTHROUGH", "VAULT", "QUORUM", "CLIENTS"].map(|name| format!("POSTERN_FEATURES_{name}"));
+    let app = TestApp::with(Backend::Embedded, &features.each_ref().map(|name| (name.as_str(), "off"))).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let links = browser.open("/account").await.attributes("a", "href");
+    for path in ["/try", "/vault", "/quorum", "/clients"] {
+        assert_eq!(browser.get(path).await.status, 404, "{path}");
+        assert!(!links.iter().any(|link| link.starts_with(path)), "{path}");
+    }
+    assert_eq!(browser.get("/totp").await.status, 200, "accounts still enrol factors");
+    let document = browser.openapi_document().await;
+    for path in document.0["paths"].as_object().expect("paths").keys() {
+        assert!(!["/vault/", "/quorum", "/mfa/"].iter().any(|name| path.contains(name)), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn with_restricted_sign_up_only_accounts_create_anything() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "example.org")]).await;
+    let (mut stranger, mut ada) = (app.browser(), signed_in(&app, ADA).await);
+    for path in PAGES {
+        assert!(stranger.open(path).await.path.starts_with("/sign-in"), "{path}");
+        assert_eq!(ada.get(path).await.status, 200, "{path}");
+    }
+    let secret = "otpauth://totp/root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+    for (path, body) in [
+        ("/mfa/api-key", json!({ "email": ADA })),
+        ("/quorum/shares", json!({ "totp_secret_key": secret, "shares": 3, "threshold": 2 })),
+    ] {
+        stranger.api_post(path, body.clone()).await.problem(403, "account-required");
+        assert!(ada.api_post(path, body).await.status < 300, "{path}");
+    }
+    stranger.api_post("/totp", json!({})).await.problem(403, "account-required");
+    // Disabling her account would not reach this key.
+    ada.api_post("/mfa/api-key", json!({ "email": "private@example.net" })).await.problem(403, "account-required");
+    assert!(ada.open("/account").await.text().contains("contact your administrator"));
+}
+
+#[tokio::test]
+async fn logo_and_accent_colour_are_on_pages() {
+    let (folder, image) = (tempfile::tempdir().expect("a folder"), r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#);
+    let file = folder.path().join("logo.svg");
+    std::fs::write(&file, image).expect("a file");
+    let settings = [("POSTERN_PORTAL_LOGO_FILE", file.to_str().expect("UTF-8")), ("POSTERN_PORTAL_ACCENT", "#8a1c4a")];
+    let app = TestApp::with(Backend::Embedded, &settings).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let page = browser.open("/account").await;
+    let logo = browser.get(&page.attribute("header img", "src").expect("a logo")).await;
+    assert_eq!((&*logo.body, logo.header("cross-origin-resource-policy")), (image, Some("cross-origin")));
+    assert!(logo.header("content-security-policy").is_some_and(|policy| policy.contains("default-src 'none'")));
+    let stylesheet = page.attributes("link[rel=stylesheet]", "href").pop().expect("a stylesheet");
+    assert!(browser.get(&stylesheet).await.body.contains("#8a1c4a"));
+}
