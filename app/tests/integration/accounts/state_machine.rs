@@ -1,10 +1,10 @@
-//! Model-based test of security guarantees G1 to G5 in `docs/security.md`. Owner, attacker, operator and clock events
+//! Model-based test of security guarantees G1 to G7 in `docs/security.md`. Owner, attacker, operator and clock events
 //! run in random order. The model tracks only credential ownership and revocation, independently of the policy under
 //! test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
 use std::time::Duration;
 
-use postern_app::admin::AccountView;
+use postern_app::admin::{AccountView, Authorizer, NewAdminToken};
 use postern_app::factors::totp::TotpStatus;
 use postern_app::gate::AppPasswordRequest;
 use postern_app::holders::{FactorAnswer, SignedIn};
@@ -13,7 +13,7 @@ use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{self, recovery_codes};
-use postern_core::model::{EmailAddress, FactorId, Refusal, SessionHandle, Timestamp};
+use postern_core::model::{EmailAddress, FactorId, Network, Permission, Refusal, Role, SessionHandle, Timestamp};
 use postern_core::testing::Authenticator;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -57,6 +57,7 @@ enum Action {
     Keep,
     Approve,
     CreateAppPassword,
+    CreateAdminToken,
     ChangeAddress,
     RestoreAddress,
     Report,
@@ -73,6 +74,10 @@ enum Event {
     OperatorRemoves,
     OperatorApproves,
     OperatorSetsAddress,
+    /// Disables the account, lets both actors try to get in, and enables it again.
+    OperatorDisables,
+    OperatorGrantsRole,
+    OperatorRevokesRole,
     OwnerRecovers,
     BackUp,
     RestoreBackup,
@@ -125,6 +130,10 @@ struct Model {
     app_passwords: Vec<String>,
     /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
     revoked: (usize, usize),
+    /// The keys that the operator has confirmed for the account's role. `None` without a role.
+    role_keys: Option<Vec<FactorId>>,
+    /// The admin tokens, each with whether it must have stopped working.
+    admin_tokens: Vec<(String, bool)>,
     /// The session that began the last TOTP enrolment.
     enrolling: Option<SessionHandle>,
     /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
@@ -161,6 +170,8 @@ impl Model {
             emails_read: 0,
             app_passwords: Vec::new(),
             revoked: (0, 0),
+            role_keys: None,
+            admin_tokens: Vec::new(),
             enrolling: None,
             recovery: None,
             backup: None,
@@ -229,6 +240,11 @@ impl Model {
 
     fn revoke_access(&mut self) {
         self.revoked = (self.sessions.len(), self.app_passwords.len());
+        self.revoke_admin_tokens();
+    }
+
+    fn revoke_admin_tokens(&mut self) {
+        self.admin_tokens.iter_mut().for_each(|(_, is_revoked)| *is_revoked = true);
     }
 
     fn set_status(&mut self, status: Status, filter: impl Fn(&Credential) -> bool) {
@@ -384,6 +400,12 @@ impl Model {
                 let access = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
                 self.app_passwords.push(accepted(browser.try_create_password(access, &["wiki.example.org"]).await)?);
             }
+            Action::CreateAdminToken => {
+                let new = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAuditLog], days: 365 };
+                let token = browser.as_operator().await.ok()?.create_token(new).await.ok()?;
+                assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
+                self.admin_tokens.push((token.expose().clone(), false));
+            }
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
                 accepted(portal.accounts.begin_address_change(visit, &address).await)?;
@@ -527,6 +549,33 @@ impl Model {
                 let at = self.choose(index, |it| it.holder == Actor::Owner && matches!(it.device, Device::Key(_)))?;
                 portal.admin.approve_key(&address, &self.fingerprint(at).await?).await.done();
                 self.record_approval(at);
+                self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
+            }
+            Event::OperatorDisables => {
+                portal.admin.disable(&address).await.done();
+                self.revoke_access();
+                let sessions = self.sessions.len();
+                for actor in [Actor::Owner, Actor::Attacker] {
+                    for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
+                        Box::pin(self.act(actor, action, index)).await;
+                        self.next_step().await;
+                    }
+                }
+                assert_eq!(self.sessions.len(), sessions, "G6: somebody signed in to a disabled account");
+                portal.admin.enable(&address).await.done();
+            }
+            Event::OperatorGrantsRole => {
+                portal.admin.grant_role(&address, Role::Auditor, None).await.done();
+                self.role_keys.get_or_insert_default();
+                Box::pin(self.apply(Event::OperatorApproves, index)).await?;
+                self.next_step().await;
+                Box::pin(self.act(Actor::Owner, Action::SignInWithPasskey, index)).await?;
+                self.change(Actor::Owner, Action::CreateAdminToken, index).await?;
+            }
+            Event::OperatorRevokesRole => {
+                self.role_keys.take()?;
+                portal.admin.revoke_role(&address).await.done();
+                self.revoke_admin_tokens();
             }
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
@@ -575,6 +624,17 @@ impl Model {
         for password in &self.app_passwords[..self.revoked.1] {
             assert!(send(&self.app, WIKI, password).await.is_err(), "G3, G4: a revoked app password works");
         }
+        let authorizer = Authorizer::new(&self.app.portal.admin);
+        for (token, _) in self.admin_tokens.iter().filter(|(_, is_revoked)| *is_revoked) {
+            assert!(authorizer.for_token(token, Network::LOCAL).await.is_err(), "G6, G7: a revoked admin token works");
+        }
+        if self.browsers[0].as_operator().await.is_ok() {
+            let is_confirmed = |it: &Credential| self.role_keys.iter().flatten().any(|id| *id == it.id);
+            let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && is_confirmed(it));
+            assert!(has_key, "G7: a role works without a confirmed key");
+        }
+        let is_attacker_operator = self.threat != Threat::StaleCookie && self.browsers[1].as_operator().await.is_ok();
+        assert!(!is_attacker_operator, "G7: the attacker uses the role");
         for factor in self.account().await.factors {
             let credential =
                 self.credentials.iter().rfind(|it| it.id.to_string() == factor.id).expect("a known factor");
@@ -606,11 +666,13 @@ fn event() -> impl Strategy<Value = Event> {
         30 => select(&[SignIn, StepUp, BeginTotp, AddKey, Report, Keep][..]),
         30 => select(&[SignInAndTrust, SignInWithPasskey, SignUpWithFormerAddress, AddTotp, AddHotp, Remove, Approve, CreateAppPassword, ChangeAddress, RestoreAddress][..]),
         1 => select(&[Action::RenewRecoveryCodes, Action::DeleteAccount][..]),
+        2 => Just(Action::CreateAdminToken),
     ];
     prop_oneof![
         24 => (select(&[Actor::Owner, Actor::Attacker][..]), action).prop_map(|(actor, action)| Event::Act(actor, action)),
         2 => select(&[11, 65, 6 * 24 * 60, 8 * 24 * 60][..]).prop_map(|minutes| Event::Wait(Duration::from_mins(minutes))),
         3 => select(&[Event::StealCookie, Event::StealCookie, OwnerRecovers][..]),
+        2 => select(&[Event::OperatorDisables, Event::OperatorGrantsRole, Event::OperatorGrantsRole, Event::OperatorRevokesRole][..]),
         4 => select(&[StrangerFloods, OperatorResets, OperatorRemoves, OperatorApproves, OperatorSetsAddress, BackUp, RestoreBackup][..]),
     ]
 }
