@@ -5,9 +5,11 @@ import email.policy
 import functools
 import ipaddress
 import itertools
+import json
 import os
 import queue
 import re
+import subprocess
 from dataclasses import dataclass, field
 
 import pyotp
@@ -152,9 +154,9 @@ def security_key(key=None, signed_in=False):
 
 
 @fixture("PUT /security-keys/authentication")
-def key_assertion():
+def key_assertion(signed_in=False):
     key = Authenticator(ORIGIN)
-    cookies = security_key(key).cookies
+    cookies = security_key(key, signed_in).cookies
     return Fixture(cookies, body=key.get(call("POST", "/security-keys/authentication", cookies=cookies)["publicKey"]))
 
 
@@ -303,3 +305,68 @@ def original_request():
 @fixture("PUT /admin/logging")
 def log_level():
     return Fixture(body={"level": "info"})
+
+
+def accounts(*arguments: str):
+    """Runs `postern accounts` and returns its result."""
+    command = [os.environ["BINARY"], "accounts", *arguments, "--json", "--data-dir", os.environ["DATA_DIR"]]
+    return json.loads(subprocess.run(command, env={}, check=True, capture_output=True).stdout)
+
+
+@functools.cache
+def admin_token() -> dict[str, str]:
+    """Creates an administrator, and returns the header with a token that has all scopes."""
+    assertion = key_assertion(signed_in=True)
+    account = accounts("show", next(reversed(inboxes)))
+    fingerprint = next(factor["fingerprint"] for factor in account["factors"] if factor["fingerprint"])
+    accounts("role", "grant", account["id"], "administrator", "--key", fingerprint)
+    call("PUT", "/security-keys/authentication", assertion.body, cookies=assertion.cookies)
+    scopes = ["accounts:read", "accounts:support", "accounts:manage", "roles:manage", "audit:read"]
+    form = {"name": "Fuzzer", "days": "1", "scope": scopes}
+    url, headers = f"{ORIGIN}/forms/admin/api-tokens/create", {"Origin": ORIGIN}
+    page = requests.post(url, data=form, headers=headers, cookies=assertion.cookies, timeout=TIMEOUT_SECONDS)
+    return {"Authorization": "Bearer " + re.search(r'id="secret"[^>]*>([^<]+)', page.text)[1]}
+
+
+@fixture(*(f"GET /admin/accounts/{{account}}{tail}" for tail in ["", "/diagnosis", "/access"]))
+@fixture("POST /admin/accounts/{account}/actions")
+def account():
+    new_session(signed_in=True)
+    return Fixture(path={"account": next(reversed(inboxes))}, body={"action": "unblock"})
+
+
+@fixture("DELETE /admin/reserved-addresses/{address}")
+def reserved_address():
+    security_key(signed_in=True)
+    address = next(reversed(inboxes))
+    accounts("set-address", address, new_address())
+    return Fixture(path={"address": address})
+
+
+@fixture("POST /admin/invitations")
+def invitee():
+    return Fixture(body={"address": new_address(), "name": None, "username": None, "groups": None, "language": None})
+
+
+@fixture("POST /admin/invitations/import")
+def invitation_file():
+    return Fixture(body={"file": new_address(), "groups": None})
+
+
+@fixture("DELETE /admin/invitations/{address}")
+def invitation():
+    body = {"address": new_address()}
+    call("POST", "/admin/invitations", body, headers=admin_token())
+    return Fixture(path=body)
+
+
+@fixture("POST /admin/hardware-tokens/import")
+def key_file():
+    return Fixture(body={"file": f"TK{next(serial)},{os.urandom(20).hex()}"})
+
+
+@fixture("DELETE /admin/hardware-tokens/{serial}/holder")
+def hardware_token():
+    body = key_file().body
+    call("POST", "/admin/hardware-tokens/import", body, headers=admin_token())
+    return Fixture(path={"serial": body["file"].split(",")[0]})

@@ -38,6 +38,8 @@ class Credentials:
     def set(self, case, data, context):
         if "operator" in data:
             case.headers.update(fixtures.ADMIN)
+        if "adminToken" in data:
+            case.headers.update(fixtures.admin_token())
         if "apiKey" in data:
             case.headers.update(fixtures.client())
         if "session" in data:

@@ -6,6 +6,7 @@ import { FormClient, extract } from "../fixtures/form-client.ts";
 import type { MailServer } from "../fixtures/mail.ts";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { Account } from "./account.ts";
+import { Admin } from "./admin.ts";
 import { AppPassword } from "./app-password.ts";
 import { ChangeAddress, DeleteAccount, EndSessions, RemoveFactor } from "./account-actions.ts";
 import { Challenge } from "./challenge.ts";
@@ -46,6 +47,8 @@ export class Visitor {
   readonly deleteAccount: DeleteAccount;
   readonly appPassword: AppPassword;
 
+  readonly admin: Admin;
+
   readonly clients: Clients;
   readonly clientSecret: ClientSecret;
   readonly disableClient: DisableClient;
@@ -81,6 +84,7 @@ export class Visitor {
     this.changeAddress = new ChangeAddress(page, monitor);
     this.deleteAccount = new DeleteAccount(page, monitor);
     this.appPassword = new AppPassword(page, monitor);
+    this.admin = new Admin(page, monitor);
     this.clients = new Clients(page, monitor);
     this.clientSecret = new ClientSecret(page, monitor);
     this.disableClient = new DisableClient(page, monitor, "/clients/disable");

@@ -1,5 +1,6 @@
 // All scenarios.
 import { accountScenarios } from "./account-scenarios.ts";
+import { adminScenarios } from "./admin-scenarios.ts";
 import { clientScenarios } from "./client-scenarios.ts";
 import { quorumScenarios } from "./quorum-scenarios.ts";
 import { recoveryScenarios } from "./recovery-scenarios.ts";
@@ -7,4 +8,4 @@ import { referenceScenarios } from "./reference-scenarios.ts";
 import { vaultScenarios } from "./vault-scenarios.ts";
 import { visitScenarios } from "./scenarios.ts";
 
-export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...recoveryScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios });
+export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...recoveryScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios, ...adminScenarios });

@@ -1,0 +1,150 @@
+// A company of 40 people runs Postern from the admin console.
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { hotpCode } from "../fixtures/authenticator.ts";
+import { Monitor } from "../fixtures/monitor.ts";
+import { SecurityKey } from "../fixtures/security-key.ts";
+import { expect, test } from "../fixtures/test.ts";
+import { ADA, Visitor } from "../pages/visitor.ts";
+import { KEY_FILE } from "../visual/admin-scenarios.ts";
+import { Proxy } from "../visual/gate-scenarios.ts";
+
+const WIKI = "files.postern.localhost";
+const [PERSON_1, PERSON_2] = ["person1@example.org", "person2@example.org"];
+
+test.describe(() => {
+  test.use({
+    mailDelivery: "mail server",
+    ignoreHTTPSErrors: true,
+    rules: `[[rule]]\nhosts = "${WIKI}"\nlevel = 2\nwho = "group:staff"`,
+    settings: {
+      POSTERN_SIGN_UP: "closed",
+      POSTERN_REQUIRE_SECOND_FACTOR: "true",
+      POSTERN_FEATURES_VAULT: "off",
+      POSTERN_PORTAL_ACCENT: "#8a1c4a",
+      POSTERN_PORTAL_LOGO_FILE: fileURLToPath(new URL("../fixtures/logo.svg", import.meta.url)),
+    },
+  });
+
+  test("an administrator takes people from invitation to leaving @redis", async ({ visitor: ada, newVisitor, browser, portal, mail }) => {
+    const { admin } = ada;
+    // This browser is not monitored, because it also visits the application.
+    const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
+    const first = new Visitor(await context.newPage(), new Monitor(portal.origin), mail);
+    const second = await newVisitor({ ignoreHTTPSErrors: true });
+    const openWiki = async () => {
+      const tab = await context.newPage();
+      await tab.goto(`https://${WIKI}/`);
+      return tab.getByRole("heading", { level: 1 });
+    };
+
+    await test.step("the command line creates the first administrator", async () => {
+      portal.accounts("invite", ADA);
+      await ada.signInByEmail();
+      await SecurityKey.plugIn(ada.page);
+      await ada.securityKeys.open();
+      await ada.securityKeys.register();
+      portal.accounts("role", "grant", ADA, "administrator");
+      await admin.open();
+      portal.accounts("approve-key", ADA, await ada.page.locator("main dd code").innerText());
+      await admin.open();
+      await admin.expectHeading("Administration");
+    });
+
+    await test.step("the portal has the company's logo and no vault", async () => {
+      await expect(ada.page.locator("header img")).not.toHaveJSProperty("naturalWidth", 0);
+      await expect(ada.page.getByRole("link", { name: "Vault" })).toHaveCount(0);
+      expect((await ada.page.request.get("/vault")).status()).toBe(404);
+    });
+
+    await test.step("40 people are invited from a file", async () => {
+      const people = Array.from({ length: 40 }, (_, index) => `person${index + 1}@example.org,Person ${index + 1}`);
+      await admin.followLink("Invitations");
+      await admin.submit("invitations/import", { file: { file: ["address,name", ...people].join("\n") }, groups: "staff" });
+      await admin.expectMessage("Invited: 40.");
+      await expect(admin.rows).toHaveCount(40);
+      expect((await mail?.read(PERSON_1, /invited/))?.html).toContain("#8a1c4a");
+    });
+
+    await test.step("a list shows who has no second factor", async () => {
+      await first.signInByEmail(PERSON_1);
+      await first.enrolTotp();
+      await second.signInByEmail(PERSON_2);
+      await admin.followLink("Accounts");
+      await admin.filter({ status: "not-enrolled" });
+      await expect(admin.rows).toHaveText([/Person 2/]);
+    });
+
+    await test.step("staff with a second factor open the application", async () => {
+      await new Proxy(context, portal).start();
+      await expect(first.page.getByRole("link", { name: WIKI })).toBeVisible();
+      await expect(await openWiki()).toHaveText(`Hello ${PERSON_1}`);
+      await admin.followLink("Person 2", admin.rows);
+      await expect(admin.rows.filter({ hasText: WIKI })).toContainText("this needs level 2");
+    });
+
+    await test.step("a hardware token is the second factor of somebody without a phone", async () => {
+      await admin.followLink("Hardware tokens");
+      await admin.submit("hardware-tokens/import", { file: { file: KEY_FILE } });
+      await admin.submit("hardware-tokens/assign", { serial: "TK0002", account: "person2" });
+      await second.account.open();
+      await second.account.followLink("Confirm token TK0002");
+      await second.page.getByLabel("First code").fill("969429");
+      await second.page.getByLabel("Next code").fill(hotpCode("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", 4));
+      await second.account.press("Confirm token");
+      await admin.reload();
+      await expect(admin.rows).not.toContainText("Not confirmed yet");
+    });
+
+    await test.step("a lost phone is replaced with a recovery link", async () => {
+      await admin.followLink("Accounts");
+      await admin.filter({ search: PERSON_1 });
+      await admin.followLink("Person 1", admin.rows);
+      await admin.change("reset-factors");
+      await admin.change("recovery-link");
+      portal.clock.advance(30);
+      const recovery = first.at(await admin.secret.innerText());
+      await recovery.open();
+      await recovery.navigate(() => first.page.getByRole("main").getByRole("button").click());
+      await first.signIn.type(await first.readCode(PERSON_1));
+      await first.enrolTotp();
+      await expect(await openWiki()).toHaveText(`Hello ${PERSON_1}`);
+    });
+
+    await test.step("a leaver loses access with the next request, once the administrator has used her key again", async () => {
+      await admin.followLink("Back");
+      portal.clock.advance(11 * 60);
+      await admin.change("disable");
+      await ada.stepUp.touch();
+      await admin.press("Continue");
+      await expect(await openWiki()).toHaveText(/Sign in/);
+    });
+
+    await test.step("the audit log says who opened the application", async () => {
+      await admin.followLink("Audit log");
+      await admin.filter({ application: WIKI });
+      await expect(admin.rows).toHaveText([/person1/, /person1/]);
+      const download = ada.page.waitForEvent("download");
+      await ada.page.getByRole("link", { name: "Export as CSV" }).click();
+      expect((await readFile(await (await download).path(), "utf8")).match(/application\.opened/g)).toHaveLength(2);
+      await admin.submit("audit/verify");
+      await admin.expectMessage("The audit log is intact");
+    });
+    await context.close();
+  });
+});
+
+test.describe(() => {
+  test.use({ javaScriptEnabled: false });
+
+  test("in the demo, a newcomer reaches the console in two clicks and uses it without scripts", async ({ visitor }) => {
+    const { admin } = visitor;
+    await visitor.overview.open();
+    await admin.followLink("Admin");
+    await admin.press("Open as demo administrator");
+    await admin.expectHeading("Administration");
+    await admin.followLink("Invitations");
+    await admin.submit("invitations/import", { file: { file: PERSON_1 } });
+    await admin.expectMessage("Invited: 1.");
+  });
+});
