@@ -35,6 +35,7 @@ pub async fn measure(sizes: &[String]) {
         let (template, mut accounts) = (account_values(&*postern.process.store().await).await, 1);
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
             copy_account(&*postern.process.store().await, &template, size - accounts).await;
+            postern.services().await.0.holders.directory.rebuild().await.expect("a store");
             accounts = size;
             measure_row(&postern, accounts).await;
         }
@@ -153,27 +154,28 @@ async fn measure_row(postern: &Postern, accounts: usize) {
 }
 
 /// Returns the Redis dataset size in bytes.
-fn dataset_bytes(redis: &RedisServer) -> u64 {
+pub fn dataset_bytes(redis: &RedisServer) -> u64 {
     let used = redis.cli(&["info", "memory"]);
     let used = used.lines().find_map(|line| line.strip_prefix("used_memory_dataset:"));
     used.expect("a line").trim().parse().expect("a number")
 }
 
 /// Returns the stored values that belong to the store's only account.
-async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
+pub async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let now = SystemClock.now();
     let slots = store.slots("holder", now).await.expect("the store responds");
     let (mut scan, mut found) = (store.scan(Scope::Everything, now).await.expect("a scan"), Vec::new());
     while let Some(values) = scan.next().await.expect("values") {
-        found.extend(
-            values.into_iter().filter(|value| value.key.slot() == slots[0] || value.key.name() == "account-of-address"),
-        );
+        found.extend(values.into_iter().filter(|value| {
+            value.key.slot() == slots[0] && !value.key.name().starts_with("audit")
+                || value.key.name() == "account-of-address"
+        }));
     }
     found
 }
 
 /// Writes `count` copies of an account with unique ids and email addresses. The copies do not support sign-in.
-async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
+pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
     let (now, entropy) = (SystemClock.now(), Arc::new(SystemEntropy) as Arc<dyn Entropy>);
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
     for offset in (0..count).step_by(BATCH_SIZE) {
