@@ -112,7 +112,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await checkpoint("account-new-from-application");
 
   const heading = page.getByRole("heading", { level: 1 });
-  await visitor.account.followLink(/calendar/);
+  await visitor.account.navigate(() => page.locator('main a[href^="/gate"]').click());
   await expect(heading).toHaveText("Hello ada@example.org");
   expect(page.url()).toBe("https://calendar.postern.localhost/week");
   proxy.losesCookie = true;

@@ -29,7 +29,7 @@ test("client adds, replaces and removes list entries", async () => {
   assert.deepEqual(await server.list("you"), []);
 });
 
-test("requests send the user hash in a header, omit cookies and bypass the cache", async () => {
+test("requests send the user hash in a header, send cookies only to the portal and bypass the cache", async () => {
   /** @type {any[]} */
   const requests = [];
   const server = new Server(async (...request) => {
@@ -44,7 +44,7 @@ test("requests send the user hash in a header, omit cookies and bypass the cache
     method: "POST",
     headers: { accept: "application/json", "x-user-hash": "me", "content-type": "application/json" },
     body: '{"totps":[{"enc_secret":"a","name":null}]}',
-    credentials: "omit",
+    credentials: "same-origin",
     cache: "no-store",
     redirect: "error",
   });

@@ -1,9 +1,12 @@
 //! Features that are off or need an account, and the operator's logo and accent colour.
 
+use reqwest::Method;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
 
 use crate::http::accounts::{ADA, signed_in};
+use crate::http::vault::{TOTPS, with_user_hash};
 
 const PAGES: [&str; 4] = ["/totp", "/vault", "/quorum", "/clients"];
 
@@ -44,6 +47,20 @@ async fn with_restricted_sign_up_only_accounts_create_anything() {
     // Disabling her account would not reach this key.
     ada.api_post("/mfa/api-key", json!({ "email": "private@example.net" })).await.problem(403, "account-required");
     assert!(ada.open("/account").await.text().contains("contact your administrator"));
+}
+
+#[tokio::test]
+async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_FEATURES_VAULT", "accounts")]).await;
+    let (mut program, mut ada) = (app.api_client(), signed_in(&app, ADA).await);
+    let add = async |browser: &mut Browser, secret: &str| {
+        let request = with_user_hash(browser.request(Method::POST, TOTPS), TOTPS);
+        let request = request.json(&json!({ "totps": [{ "enc_secret": secret }] }));
+        browser.send(browser.with_browser_headers(request, "/vault")).await
+    };
+    add(&mut program, "first").await.problem(403, "account-required");
+    add(&mut ada, "first").await.expect(200);
+    add(&mut program, "second").await.expect(200);
 }
 
 #[tokio::test]

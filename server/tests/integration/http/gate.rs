@@ -2,13 +2,16 @@
 
 use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
+use serde_json::json;
 use tempfile::NamedTempFile;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::process::MASTER_KEY;
 
-use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step_on, pending_sign_in, signed_in};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, codes_sent_to, forms, pass_email_step_on, pending_sign_in, signed_in, wait_for_code,
+};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::{enrol_totp, verify_address, visitor};
 
@@ -54,6 +57,11 @@ who = "grace.hopper@example.org"
 hosts = "hr.example.org"
 level = 1
 who = ["group:payroll", "grace.hopper@example.org"]
+
+[[rule]]
+hosts = "intranet.example.org"
+level = 1
+who = "@example.org"
 "#;
 
 /// The headers that a proxy sends: `X-Forwarded-*` or `X-Original-*`.
@@ -144,6 +152,25 @@ pub fn assert_allowed(response: &TestResponse, email: &str, level: &str) {
     let identity = IDENTITY_HEADERS.map(|name| response.header(name).unwrap_or_else(|| panic!("no {name}")));
     assert_eq!((identity[1], identity[2], identity[3], identity[4]), (email, email, "", level));
     assert_eq!(identity[0].is_empty(), email.is_empty());
+}
+
+#[tokio::test]
+async fn access_by_domain_asks_a_passkey_user_for_an_email_code_after_90_days() {
+    let (app, _rules) = open(Backend::Embedded, &[]).await;
+    let (address, mut key) = ("https://intranet.example.org/", Authenticator::new(1));
+    add_key(&mut signed_in(&app, ADA).await, &mut key).await;
+    app.advance(91 * 24 * 3_600);
+    let mut browser = app.browser();
+    let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);
+    let assertion = key.get(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, "/passkeys/authentication", assertion).await.expect(200);
+
+    let page = browser.open(&portal_path(&navigate(&app, &browser, address).await)).await;
+    let codes = codes_sent_to(&app, ADA).len();
+    let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
+    let code = wait_for_code(&app, ADA, codes).await;
+    assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
+    assert_allowed(&navigate(&app, &browser, address).await, ADA, "3");
 }
 
 on_each_store! {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use postern_core::model::Role;
 use postern_core::testing::Authenticator;
 use scraper::Selector;
 use serde_json::json;
@@ -9,7 +10,8 @@ use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{GRACE, Owner, factor_id, forms, pending_sign_in, request_sign_in_code, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, factor_id, forms, pending_sign_in, request_sign_in_code, signed_in};
+use crate::http::admin_console::operator;
 use crate::http::clients_page::{activate_new_key, verified_visitor};
 use crate::http::helpers::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
 
@@ -43,8 +45,25 @@ const UNLINKED_FORMS: [(&str, &[&str]); 15] = [
     ("/forms/clients/disable/check", &["code", "client"]),
 ];
 
+/// The forms that an administrator posts directly, because most of them need other fields to be valid.
+const ADMIN_FORMS: [(&str, &[&str]); 12] = [
+    ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
+    ("/forms/admin/api-tokens/create", &["name", "scope", "days"]),
+    ("/forms/admin/api-tokens/revoke", &["token"]),
+    ("/forms/admin/hardware-tokens/add", &["serial", "seed", "kind"]),
+    ("/forms/admin/hardware-tokens/assign", &["serial", "account"]),
+    ("/forms/admin/hardware-tokens/import", &["file", "password"]),
+    ("/forms/admin/hardware-tokens/unassign", &["serial"]),
+    ("/forms/admin/invitations/import", &["file"]),
+    ("/forms/admin/invitations/invite", &["address", "name", "username", "groups"]),
+    ("/forms/admin/invitations/resend", &["address"]),
+    ("/forms/admin/invitations/revoke", &["address"]),
+    ("/forms/admin/release-address", &["address"]),
+];
+
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 15] = [
+const BUTTON_ONLY_FORMS: [&str; 16] = [
+    "/forms/admin/audit/verify",
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
@@ -98,14 +117,38 @@ impl Crawler {
         }
     }
 
-    /// Submits every payload to each form in [`UNLINKED_FORMS`].
-    async fn post_unlinked_forms(&mut self, browser: &mut Browser) {
-        for (action, fields) in UNLINKED_FORMS {
+    /// Submits every payload to each form, in all of its fields at once.
+    async fn post_forms(&mut self, browser: &mut Browser, forms: &[(&str, &[&str])]) {
+        for &(action, fields) in forms {
             self.actions.insert(action.to_owned());
             for payload in PAYLOADS {
                 let inputs: Vec<(&str, &str)> = fields.iter().map(|field| (*field, payload)).collect();
                 let response = browser.post_form(action, &inputs).await;
                 self.assert_escaped(browser, response, (action, ""), payload).await;
+            }
+        }
+    }
+
+    /// Submits every payload to the admin console: in forms, in filters, and as a name that its pages show.
+    async fn admin_console(&mut self, app: &TestApp) {
+        let mut browser = operator(app, Some(Role::Administrator)).await;
+        self.post_forms(&mut browser, &ADMIN_FORMS).await;
+        let (action, id) = ("/forms/admin/account", app.services().admin.account(&ADA).await.expect("an account").id);
+        self.actions.insert(action.to_owned());
+        for payload in PAYLOADS {
+            for operation in ["set-name", "add-group"] {
+                let fields = [("account", &*id), ("operation", operation), ("value", payload)];
+                let response = browser.post_form(action, &fields).await;
+                self.assert_escaped(&mut browser, response, (action, ""), payload).await;
+            }
+            let text: String = url::form_urlencoded::byte_serialize(payload.as_bytes()).collect();
+            for path in [
+                "accounts".to_owned(),
+                format!("accounts?search={text}&group={text}"),
+                format!("account?id={id}&url={text}"),
+                format!("audit?account={text}&application={text}&since={text}"),
+            ] {
+                assert_no_live_markup(&browser.open(&format!("/admin/{path}")).await, &path);
             }
         }
     }
@@ -206,7 +249,7 @@ on_each_store! {
         app.advance(721);
         owner.browser.open("/account").await;
         crawler.page(&mut owner.browser, "/step-up").await;
-        crawler.post_unlinked_forms(&mut owner.browser).await;
+        crawler.post_forms(&mut owner.browser, &UNLINKED_FORMS).await;
 
         let mut service = verified_visitor(&app, "service@example.org").await;
         crawler.page(&mut service, "/clients").await;
@@ -217,6 +260,8 @@ on_each_store! {
         crawler.page(&mut service, &disable).await;
         crawler.page(&mut service, "/clients/rotate").await;
         crawler.page(&mut signed_in(&app, "third@example.org").await, "/account").await;
+
+        crawler.admin_console(&app).await;
 
         let all_forms = crate::http::test_portal::session_forms().await;
         let uncovered: Vec<&String> = all_forms
