@@ -4,16 +4,15 @@
 //! an index of its own, named by a keyed hash. All changes to a partition are side effects of a compare-and-set on its
 //! counts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures::future::try_join_all;
-use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::has_second_factor;
 use postern_core::model::{EmailAddress, Grade, GroupName, Holder, HolderId};
-use postern_core::port::{Key, Order, Scope, SideEffects};
+use postern_core::port::{Key, Order, SideEffects};
 use serde::{Deserialize, Serialize};
 
 use super::index::FoundAccount;
@@ -33,9 +32,6 @@ const MAX_WORDS: usize = 12;
 
 /// How many accounts one call examines at most. A filter that few accounts match gives short pages with a cursor.
 const MAX_EXAMINED: usize = 1_000;
-
-/// How many accounts are refreshed at once. They contend for few partitions.
-const MAX_CONCURRENT_REFRESHES: usize = 16;
 
 /// A state that accounts can be listed by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -228,8 +224,20 @@ impl Directory {
 
     /// Brings the entries of these accounts up to date.
     pub(crate) async fn refresh_all(&self, ids: impl IntoIterator<Item = HolderId>) -> Result<(), InternalError> {
-        let refreshes: Vec<_> = ids.into_iter().map(|id| self.refresh(id)).collect();
-        stream::iter(refreshes).buffer_unordered(MAX_CONCURRENT_REFRESHES).try_collect().await
+        let mut by_slot = BTreeMap::<String, Vec<HolderId>>::new();
+        for id in ids {
+            by_slot.entry(PARTITIONS.slot(id.as_bytes()[0])).or_default().push(id);
+        }
+        let refreshes: Vec<_> = by_slot.into_values().map(|ids| self.refresh_in_turn(ids)).collect();
+        try_join_all(refreshes).await.map(drop)
+    }
+
+    /// Accounts of one partition share its counts, so concurrent refreshes would only conflict.
+    async fn refresh_in_turn(&self, ids: Vec<HolderId>) -> Result<(), InternalError> {
+        for id in ids {
+            self.refresh(id).await?;
+        }
+        Ok(())
     }
 
     async fn refresh(&self, id: HolderId) -> Result<(), InternalError> {
@@ -285,11 +293,8 @@ impl Directory {
     /// Fails if the store is unavailable.
     pub async fn rebuild(&self) -> Result<(), InternalError> {
         let (store, now) = (&self.backend.store, self.backend.now());
-        let mut scan = store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
-        while let Some(values) = scan.next().await? {
-            self.refresh_all(values.iter().filter_map(|value| value.key.slot().parse().ok())).await?;
-        }
-        Ok(())
+        // All at once, because one batch of a sorted scan belongs to a single partition.
+        self.refresh_all(store.slots(HOLDER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await
     }
 
     /// Returns whether a value belongs to the directory, and so is left out of backups and restores.
