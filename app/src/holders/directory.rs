@@ -226,7 +226,7 @@ impl Directory {
     pub(crate) async fn refresh_all(&self, ids: impl IntoIterator<Item = HolderId>) -> Result<(), InternalError> {
         let mut by_slot = BTreeMap::<String, Vec<HolderId>>::new();
         for id in ids {
-            by_slot.entry(PARTITIONS.slot(id.as_bytes()[0])).or_default().push(id);
+            by_slot.entry(slot_of(id)).or_default().push(id);
         }
         let refreshes: Vec<_> = by_slot.into_values().map(|ids| self.refresh_in_turn(ids)).collect();
         try_join_all(refreshes).await.map(drop)
@@ -241,7 +241,7 @@ impl Directory {
     }
 
     async fn refresh(&self, id: HolderId) -> Result<(), InternalError> {
-        let (records, slot) = (&self.backend.records, PARTITIONS.slot(id.as_bytes()[0]));
+        let (records, slot) = (&self.backend.records, slot_of(id));
         let (counts_key, key) = (counts_key(&slot), Key::new(&slot, format_args!("directory/{id}")));
         let mut update = records.update(&counts_key, self.backend.now());
         // Repeats after a write too, because the account may have changed since it was read.
@@ -330,6 +330,11 @@ impl Directory {
         };
         format!("directory-index/{}", self.backend.search_term("directory", &text))
     }
+}
+
+/// Uses the id's last byte. Its first byte orders accounts of the same age, so a page of those would lie in one slot.
+fn slot_of(id: HolderId) -> String {
+    PARTITIONS.slot(id.as_bytes()[15])
 }
 
 fn counts_key(slot: &str) -> Key {
