@@ -3,6 +3,8 @@
 use std::io::{BufReader, Read, Write as _};
 use std::process::{Command, Stdio};
 
+use testkit::wait::block_until;
+
 use super::load;
 
 /// Reads until `end` has been printed.
@@ -21,14 +23,20 @@ fn read_until(output: &mut impl Read, end: &str) -> String {
 /// Uses `script` from util-linux to get a pseudo-terminal.
 #[test]
 fn interrupted_prompt_restores_terminal_echo() {
-    let line = "trap : INT; \"$POSTERN\" hash-password; stty -a; echo end";
+    let line = "trap : INT; tty; \"$POSTERN\" hash-password; stty -a; echo end";
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", line, "/dev/null"]).env("POSTERN", env!("CARGO_BIN_EXE_postern"));
     let mut child =
         script.env("SHELL", "/bin/sh").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("script");
     let (mut keyboard, screen) = (child.stdin.take().expect("a pipe"), child.stdout.take().expect("a pipe"));
     let mut screen = BufReader::new(screen);
+    let device = read_until(&mut screen, "\n");
     read_until(&mut screen, "Password: ");
+    // The prompt is printed before echo is turned off.
+    block_until(|| {
+        let settings = Command::new("stty").args(["-a", "-F", device.trim()]).output().expect("stty runs").stdout;
+        String::from_utf8_lossy(&settings).split_whitespace().any(|setting| setting == "-echo")
+    });
     keyboard.write_all(b"\x03").expect("the write succeeds");
     let settings = read_until(&mut screen, "end");
     assert!(settings.split_whitespace().any(|setting| setting == "echo"), "{settings}");
