@@ -12,14 +12,14 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::has_second_factor;
 use postern_core::model::{EmailAddress, Grade, GroupName, Holder, HolderId};
-use postern_core::port::{Key, Order, SideEffects};
+use postern_core::port::{Expect, Key, Order, SideEffects};
 use serde::{Deserialize, Serialize};
 
 use super::index::FoundAccount;
 use super::keys::HOLDER;
 use super::repository::HolderRepository;
 use super::state::address_of;
-use crate::backend::Backend;
+use crate::backend::{Backend, identity_key};
 use crate::partitions::{Paged, Partitions, position};
 
 const PARTITIONS: Partitions = Partitions("directory");
@@ -294,7 +294,22 @@ impl Directory {
     pub async fn rebuild(&self) -> Result<(), InternalError> {
         let (store, now) = (&self.backend.store, self.backend.now());
         // All at once, because one batch of a sorted scan belongs to a single partition.
-        self.refresh_all(store.slots(HOLDER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await
+        self.refresh_all(store.slots(HOLDER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await?;
+        Ok(store.delete(&Self::incomplete_key(), Expect::Anything, now).await.map(drop)?)
+    }
+
+    /// Rebuilds the directory if a restore was interrupted before it had done so.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn complete(&self) -> Result<(), InternalError> {
+        let marker = self.backend.store.load(&Self::incomplete_key(), self.backend.now()).await?;
+        if marker.is_some() { self.rebuild().await } else { Ok(()) }
+    }
+
+    /// Returns the key of the marker that exists from a restore until the directory is rebuilt.
+    pub(crate) fn incomplete_key() -> Key {
+        identity_key("directory-incomplete")
     }
 
     /// Returns whether a value belongs to the directory, and so is left out of backups and restores.

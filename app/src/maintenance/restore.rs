@@ -450,14 +450,15 @@ impl RestorePlan {
             let at = now.as_millis().to_string().into_bytes();
             store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODE_REPLAY_WINDOW)), now).await?;
         }
+        store.write(Write::new(Directory::incomplete_key(), Expect::Anything, Vec::new(), None), now).await?;
         write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)
     }
 }
 
 impl Maintenance {
-    /// Adds missing index entries to a restored store, rebuilds its directory and, except after a migration, queues an email to every account.
-    /// `as_of` is the time of the snapshot.
+    /// Adds missing index entries to a restored store, rebuilds its directory and, except after a migration, queues an
+    /// email to every account. `as_of` is the time of the snapshot.
     ///
     /// # Errors
     ///
