@@ -6,6 +6,7 @@ use crate::audit::Action;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
+use crate::hardware_tokens::HardwareTokens;
 use crate::holders::{
     AuthEvent, Holders, UniqueKey, VisitState, address_of, check_session, checked_display_name, deletion_notifications,
     has_address, keys, log, log_result, set_address,
@@ -203,6 +204,7 @@ impl Accounts {
             check_session(visit, Some(&holder), self.backend.settings.session_timeouts, now)?;
             let address = self.authorize_deletion(visit, &holder, confirmation, now)?;
             self.holders.index.renew_entries(id, &holder, now).await?;
+            HardwareTokens::new(self.holders.clone()).save_states(&holder).await?;
             let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
             let notifications = deletion_notifications(&holder, notification, now)?;
             // Compare-and-delete, because the session may have ended or the email address changed since the checks

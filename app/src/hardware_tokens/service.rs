@@ -9,7 +9,7 @@ use postern_core::factor::hotp;
 use postern_core::model::{
     AssignedToken, Code, FactorKind, FactorRecord, Holder, HolderId, NextAttempt, Proof, Refusal, Visit,
 };
-use postern_core::port::{Key, Order};
+use postern_core::port::{Key, Order, SideEffects};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, Policy};
 use serde::{Deserialize, Serialize};
@@ -74,6 +74,22 @@ impl HardwareTokens {
         limit: usize,
     ) -> Result<Paged<InventoryRecord>, InternalError> {
         PARTITIONS.page(&self.backend, INDEX, Order::Ascending, after, limit).await?.decrypt(&self.backend)
+    }
+
+    /// Copies the state of an account's tokens to the inventory, so that used codes stay used after its deletion.
+    pub(crate) async fn save_states(&self, holder: &Holder) -> Result<(), InternalError> {
+        let tokens = holder.account.iter().flat_map(|account| &account.hardware_tokens);
+        for token in tokens.filter(|token| !token.last_state.expose().is_empty()) {
+            let key = self.key(&token.serial);
+            let mut update = self.backend.records.update(&key, self.backend.now());
+            while let Some(mut record) = update.load::<InventoryRecord>().await? {
+                record.state = record.state.merge(&token.last_state)?;
+                if update.write(&record, None, SideEffects::default()).await?.is_some() {
+                    break;
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Returns the tokens that are assigned to an account and wait for its confirmation.
