@@ -82,7 +82,7 @@ impl ExportFormat {
     }
 }
 
-/// The figures of the console's start page.
+/// The statistics of the console's start page.
 pub(super) struct Statistics {
     /// The last 30 days, oldest first.
     pub days: Vec<(Timestamp, DailyCounts)>,

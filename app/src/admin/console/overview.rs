@@ -65,7 +65,8 @@ fn sign_ins(days: &[(Timestamp, DailyCounts)]) -> AnyView {
     let rows = active.map(|(at, counts)| {
         [time::day(*at), counts.sign_ins.to_string(), counts.failures.to_string()].map(IntoAny::into_any)
     });
-    let figures = table([t!("admin-day"), t!("admin-sign-ins"), t!("admin-failures")], rows, t!("admin-no-events"));
+    let statistics_table =
+        table([t!("admin-day"), t!("admin-sign-ins"), t!("admin-failures")], rows, t!("admin-no-events"));
     view! {
         {render_legend(legend.into())}
         <div class="chart" aria-hidden="true">
@@ -75,7 +76,7 @@ fn sign_ins(days: &[(Timestamp, DailyCounts)]) -> AnyView {
             </svg>
             <p class="axis quiet small">{ends}</p>
         </div>
-        {disclosure(t!("admin-chart-figures"), false, figures)}
+        {disclosure(t!("admin-chart-table"), false, statistics_table)}
     }
     .into_any()
 }

@@ -1,0 +1,156 @@
+//! The account page's sections on sessions, trusted browsers and app passwords, and their forms.
+
+use postern_core::model::{AppPassword, BrowserName, LastUse, SessionHandle, SessionOrigin, Timestamp, TrustedBrowser};
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+use super::{PAGE, Section, embed_date, embed_time, last_used, list_card};
+use crate::account::pages::flash::AccountOutcome;
+use crate::account::service::Accounts;
+use crate::i18n::{SLOT, browser_name, time};
+use crate::ui::prelude::*;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<EndSession>(PAGE, &[field!(EndSession.session)])
+        .form::<RevokeTrust>(PAGE, &[])
+        .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
+}
+
+/// Ends another session. A malformed handle is treated as an already ended session.
+#[server(prefix = "/forms", endpoint = "account/end-session", protocol = HtmlForm)]
+async fn end_session(session: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(handle) = session.text().parse() {
+        accounts.end_session(&context.visit, handle).await?;
+    }
+    Ok(AccountOutcome::SessionEnded.redirect())
+}
+
+/// Revokes one trusted browser, or all of them if `browser` is empty.
+#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
+async fn revoke_trust(browser: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(browser) = browser.optional().map(str::parse).transpose() {
+        accounts.revoke_browser_trust(&context.visit, browser).await?;
+    }
+    Ok(AccountOutcome::TrustRevoked.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
+async fn remove_app_password(app_password: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(id) = app_password.text().parse() {
+        accounts.remove_app_password(&context.visit, id).await?;
+    }
+    Ok(AccountOutcome::AppPasswordRemoved.redirect())
+}
+
+#[component]
+pub fn Sessions(
+    mut sessions: Vec<(SessionHandle, SessionOrigin)>,
+    current: SessionHandle,
+    timeouts: SessionTimeouts,
+    now: Timestamp,
+) -> impl IntoView {
+    sessions.sort_by_key(|(handle, _)| *handle != current);
+    let end_others = view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> };
+    let list = list_card(sessions.into_iter().map(|(handle, origin)| {
+        let browser = browser_heading(&origin.browser);
+        let end = if handle == current {
+            view! { <p class="badge">{t!("account-this-session")}</p> }.into_any()
+        } else {
+            let hidden = vec![(field!(EndSession.session), handle.to_string())];
+            let described = t!("account-end-label", browser = &browser, network = &origin.network);
+            view! { <ButtonForm action=EndSession::PATH label=t!("account-end") kind=Kind::Quiet hidden described /> }
+                .into_any()
+        };
+        view! {
+            <li class="row">
+                <div class="row-words">
+                    <h3>{browser}</h3>
+                    <p class="quiet small">
+                        {t!("account-from", network = &origin.network)}", "
+                        {embed_time(&t!("account-started", time = SLOT), origin.at, now)}", "
+                        {embed_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
+                    </p>
+                </div>
+                {end}
+            </li>
+        }
+    }));
+    let (idle, lifetime) = (time::timeout(timeouts.idle), time::timeout(timeouts.max_lifetime));
+    let text = t!("account-sessions-text", idle = idle, lifetime = lifetime);
+    view! { <Section id="sessions" title=t!("account-sessions") text>{list}{end_others}</Section> }
+}
+
+fn browser_heading(name: &BrowserName) -> String {
+    if *name == BrowserName::default() { t!("session-browser-unknown") } else { browser_name(name) }
+}
+
+#[component]
+pub fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoView {
+    let revoke_all = (browsers.len() > 1).then(|| {
+        view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
+    });
+    let list = list_card(browsers.into_iter().map(|trusted| {
+        let browser = browser_heading(&trusted.browser);
+        let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
+        let described = t!("account-revoke-trust-label", browser = &browser);
+        view! {
+            <li class="row">
+                <div class="row-words">
+                    <h3>{browser}</h3>
+                    <p class="quiet small">
+                        {embed_time(&t!("account-last-active", time = SLOT), trusted.last_used, now)}", "
+                        {embed_date(&t!("account-trusted-until", time = SLOT), trusted.expires_at)}
+                    </p>
+                </div>
+                <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Quiet hidden described />
+            </li>
+        }
+    }));
+    view! { <Section id="trusted" title=t!("account-trusted") text=t!("account-trusted-text")>{list}{revoke_all}</Section> }
+}
+
+#[component]
+pub fn AppPasswords(passwords: Vec<AppPassword>, now: Timestamp) -> impl IntoView {
+    let list = list_card(passwords.into_iter().map(|password| view! { <AppPasswordRow password now /> }));
+    view! {
+        <Section id="app-passwords" title=t!("app-password-section") text=t!("app-password-section-text")>
+            {list.unwrap_or_else(|| view! { <Card><p>{t!("app-password-none")}</p></Card> }.into_any())}
+            <p><ButtonLink label=t!("app-password-create") href=Page::NewAppPassword.path() kind=Kind::Outlined /></p>
+        </Section>
+    }
+}
+
+#[component]
+fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
+    let created = embed_date(&t!("app-password-created", time = SLOT), password.created_at);
+    let used = last_used(password.last_use.as_ref().map(|last| last.at), now);
+    let network = password.last_use.map(|LastUse { network, .. }| view! { " "{t!("account-from", network = network)} });
+    let expiry = password.expires_at.map(|at| {
+        let text = if now < at {
+            t!("app-password-valid-until", time = SLOT)
+        } else {
+            t!("app-password-expired", time = SLOT)
+        };
+        view! { ", "{embed_date(&text, at)} }
+    });
+    view! {
+        <li class="row">
+            <div class="row-words">
+                <h3>{password.name.clone()}</h3>
+                <p class="small">{password.levels.into_keys().collect::<Vec<_>>().join(", ")}</p>
+                <p class="quiet small">{created}", "{used}{network}{expiry}</p>
+            </div>
+            <ButtonForm
+                once=true
+                action=RemoveAppPassword::PATH
+                label=t!("app-password-remove")
+                kind=Kind::Quiet
+                hidden=vec![(field!(RemoveAppPassword.app_password), password.id.to_string())]
+                described=t!("app-password-remove-label", name = &password.name)
+            />
+        </li>
+    }
+}
