@@ -130,7 +130,7 @@ impl QueueOptions {
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
             Lane::Urgent => self.max_backoff,
-            Lane::Bulk => self.max_bulk_backoff,
+            Lane::Bulk | Lane::Logout => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
         self.initial_backoff.saturating_mul(factor).min(max)

@@ -280,18 +280,20 @@ pub enum Count {
 /// job is treated as due.
 pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 
-/// A job queue priority. Workers poll each priority separately.
+/// A part of the job queue. Workers poll each lane separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lane {
-    /// Latency-sensitive jobs, such as sending a verification code.
+    /// Emails that somebody waits for, such as a verification code.
     Urgent,
-    /// All other jobs.
+    /// All other emails.
     Bulk,
+    /// Back-channel logouts of OpenID Connect.
+    Logout,
 }
 
 impl Lane {
-    /// All queue priorities, highest first.
-    pub const ALL: [Self; 2] = [Self::Urgent, Self::Bulk];
+    /// All lanes.
+    pub const ALL: [Self; 3] = [Self::Urgent, Self::Bulk, Self::Logout];
 }
 
 /// A job to be queued.

@@ -75,6 +75,7 @@ impl KeyNames {
         match lane {
             Lane::Urgent => self.queue("due"),
             Lane::Bulk => self.queue("due-bulk"),
+            Lane::Logout => self.queue("due-logout"),
         }
     }
 }
