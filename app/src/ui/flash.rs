@@ -135,11 +135,17 @@ const MAX_ECHO_LEN: usize = 254;
 /// Maximum number of echoed field values.
 const MAX_ECHOED_VALUES: usize = 16;
 
+/// How many bytes of multi-line values are echoed in full, all together.
+const MAX_LIST_BYTES: usize = 4096;
+
 /// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
 pub(super) fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
     echoed.truncate(MAX_ECHOED_VALUES);
+    let mut list_bytes = 0;
     for (_, text) in &mut echoed {
-        if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
+        if text.contains('\n') && list_bytes + text.len() <= MAX_LIST_BYTES {
+            list_bytes += text.len();
+        } else if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
             text.truncate(end);
         }
         text.shrink_to_fit();

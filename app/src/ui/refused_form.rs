@@ -52,7 +52,9 @@ pub(crate) async fn handle_refusal(
     let page = form.page;
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
-            let form = RefusedForm { echoed: truncate_fields(form.echoed), ..form };
+            let echoed = truncate_fields(form.echoed.clone());
+            // A form that was cut short is shown again instead of being resubmitted.
+            let form = RefusedForm { has_all_fields: form.has_all_fields && echoed == form.echoed, echoed, ..form };
             context
                 .app
                 .notes
