@@ -1,5 +1,7 @@
 //! Who may create an account.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::{AddressError, EmailAddress};
 
 /// The sign-up policy (setting `sign_up`).
@@ -15,7 +17,7 @@ pub enum SignUp {
 }
 
 /// A normalised allow list entry.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AllowListEntry {
     /// A normalised email address.
     Address(String),

@@ -7,7 +7,7 @@ mod target;
 use std::fmt;
 
 pub use path::{InvalidPrefix, PathPrefix};
-pub use requirement::{MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
+pub use requirement::{InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};
 
 use path::CanonicalPath;

@@ -1,6 +1,10 @@
-//! Access requirements of gate rules.
+//! Access requirements of gate rules and OpenID Connect applications.
 
+use std::fmt;
+use std::str::FromStr;
 use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
 
 use crate::model::{EmailAddress, Grade, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
@@ -11,7 +15,7 @@ use crate::rules::step_up;
 pub const MAX_MAILBOX_PROOF_AGE: Duration = Duration::from_hours(90 * 24);
 
 /// The conditions that a session must meet for access.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Requirement {
     /// The minimum level: 1 to 3.
     pub level: u8,
@@ -24,12 +28,40 @@ pub struct Requirement {
 }
 
 /// An entry in a rule's list of allowed accounts.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Member {
     /// An email address or a whole email domain.
     Listed(AllowListEntry),
     /// All accounts of a group.
     Group(GroupName),
+}
+
+/// Error returned when parsing a [`Member`] fails.
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+#[error("expected an email address, @domain or group:name")]
+pub struct InvalidMember;
+
+impl FromStr for Member {
+    type Err = InvalidMember;
+
+    fn from_str(text: &str) -> Result<Self, InvalidMember> {
+        let member = match text.strip_prefix("group:") {
+            Some(name) => name.parse().ok().map(Self::Group),
+            None if text.contains('@') => AllowListEntry::parse(text).ok().map(Self::Listed),
+            None => None,
+        };
+        member.ok_or(InvalidMember)
+    }
+}
+
+impl fmt::Display for Member {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Listed(AllowListEntry::Address(address)) => f.write_str(address),
+            Self::Listed(AllowListEntry::Domain(domain)) => write!(f, "@{domain}"),
+            Self::Group(name) => write!(f, "group:{name}"),
+        }
+    }
 }
 
 impl Member {
