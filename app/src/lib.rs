@@ -25,6 +25,7 @@
 //! | [`factors`] | email codes, TOTP, HOTP, WebAuthn and recovery codes, one folder each |
 //! | [`sign_in`] | signing in and out, step-up, recovery links |
 //! | [`gate`] | forward auth for other applications, app passwords |
+//! | [`oidc`] | the OpenID provider |
 //! | [`clients`] | the MFA API for services that verify their own users |
 //! | [`vault`] | authenticator entries that people encrypt in their browser |
 //! | [`quorum`] | a TOTP secret that is shared among custodians |
@@ -57,6 +58,7 @@ pub mod hardware_tokens;
 pub mod holders;
 pub mod import;
 pub mod maintenance;
+pub mod oidc;
 #[cfg(test)]
 mod page_tests;
 pub mod partitions;

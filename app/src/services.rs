@@ -16,6 +16,7 @@ use crate::gate::{Gate, GateSettings};
 use crate::hardware_tokens::HardwareTokens;
 use crate::holders::{FactorMethod, Holders};
 use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
+use crate::oidc::Provider;
 use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
 use crate::walkthrough::Demo;
@@ -45,6 +46,7 @@ pub struct Services {
     pub clients: Clients,
     /// Has no rules until the server [replaces its settings](Gate::replace_settings).
     pub gate: Gate,
+    pub oidc: Provider,
     pub hardware_tokens: HardwareTokens,
 }
 
@@ -72,6 +74,7 @@ impl Services {
         let email_codes = EmailCodes::new(holders.clone());
         let clients = Clients::new(holders.clone(), emails.clone());
         let gate = Gate::new(holders.clone(), GateSettings::default());
+        let oidc = Provider::new(holders.clone());
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(holders.clone()),
@@ -82,12 +85,13 @@ impl Services {
             accounts: Accounts::new(holders.clone(), email_codes.clone()),
             reports: Reports::new(holders.clone()),
             demo: Demo::new(holders.clone()),
-            admin: AdminService::new(holders.clone(), email_codes.clone(), clients.clone(), gate.clone()),
+            admin: AdminService::new(holders.clone(), email_codes.clone(), clients.clone(), gate.clone(), oidc.clone()),
             hardware_tokens: HardwareTokens::new(holders.clone()),
             maintenance: Maintenance::new(holders.clone(), emails.clone(), Arc::new(identity)),
             certificates: Certificates::new(backend.clone()),
             clients,
             gate,
+            oidc,
             backend,
             emails,
             holders,

@@ -33,7 +33,6 @@ use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use crate::backup::BackupSchedule;
 use crate::config::{CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
-use crate::indexing;
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
 use crate::mail::{MailHealth, Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
@@ -43,6 +42,7 @@ use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
+use crate::{indexing, logout};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -233,6 +233,7 @@ impl App {
         tasks.add(backups.run());
         tasks.add(indexing::follow_changes(services.holders.clone()));
         tasks.add(indexing::run_upkeep(services.holders.clone()));
+        tasks.add(logout::deliver(services.oidc.logouts.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
     }
@@ -348,6 +349,7 @@ async fn open_services(
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {
             services.gate.replace_settings(config.gate.clone());
+            services.oidc.replace_configured(config.apps.applications.clone());
             Ok(Arc::new(services))
         }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {

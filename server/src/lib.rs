@@ -12,6 +12,7 @@
 //! | [`store`] | The redb and Redis adapters |
 //! | [`backup`] | Backup files, the journal and the schedule |
 //! | [`mail`] | SMTP and the queue worker |
+//! | `logout` | Delivers the back-channel logouts of OpenID Connect |
 //! | `listener` | Connections, their limits, TLS and ACME |
 //! | [`assets`] | The embedded stylesheet, icons and scripts |
 //! | [`health`] | `/healthz` and `/readyz` |
@@ -28,6 +29,7 @@ pub mod config;
 pub mod health;
 mod indexing;
 mod listener;
+mod logout;
 pub mod mail;
 pub mod middleware;
 pub mod platform;

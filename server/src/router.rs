@@ -14,7 +14,7 @@ use postern_app::ui::factor::FactorCatalog;
 use postern_app::ui::path::Page;
 use postern_app::ui::{Routes, Site, SiteData};
 use postern_app::vault::{self, Vaults};
-use postern_app::{Services, account, admin, clients, hardware_tokens, reference, sign_in, walkthrough};
+use postern_app::{Services, account, admin, clients, hardware_tokens, oidc, reference, sign_in, walkthrough};
 use postern_core::rules::features::Availability;
 use serde_json::json;
 use tower_http::CompressionLevel;
@@ -54,9 +54,10 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let routes = Routes::from_iter([
         factors.routes(&services.holders),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        account::routes(&services.accounts, services.gate.clone()),
+        account::routes(&services.accounts, services.gate.clone(), services.oidc.clone()),
         hardware_tokens::routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),
+        oidc::routes(services.oidc.clone()),
         admin::routes(&services.admin, Arc::clone(&dependencies.process)),
         unless_off(config.features.clients, clients::routes(clients, services.email_codes.clone())),
         unless_off(config.features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),

@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::Gate;
+use crate::oidc::Provider;
 use crate::session::Notes;
 use crate::ui::Routes;
 
@@ -21,11 +22,12 @@ pub(crate) use pages::samples::samples;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 
-/// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate`.
-pub fn routes(accounts: &Accounts, gate: Gate) -> Routes {
+/// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate` and `provider`.
+pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
     let holders = &accounts.holders;
     pages::overview::routes()
         .provide(gate)
+        .provide(provider)
         .provide(SecurityKeys::new(holders.clone()))
         .merge(pages::save_visit::routes())
         .merge(pages::remove_factor::routes())

@@ -29,7 +29,7 @@ pub struct AuditQuery {
     /// The actor or subject: an id, a user name, or a current or former address. Ids and user names also find the
     /// events of deleted accounts.
     pub account: Option<String>,
-    /// The host of an application.
+    /// The host or the name of an application.
     pub application: Option<String>,
     /// An action such as `session.signed_in`, or the part before its dot.
     pub action: Option<String>,

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{Problem, ToProblem, problem_kind};
 use crate::import::FileProblem;
+use crate::oidc::{InvalidField, MAX_APPLICATIONS};
 use crate::ui::FlashRefusal;
 
 /// How many problems of a file are reported.
@@ -30,6 +31,12 @@ pub enum AdminRefusal {
     Ambiguous,
     NoInvitation,
     NoHardwareToken,
+    NoApplication,
+    /// The application is defined in the configuration file or by the demo.
+    ApplicationReadOnly,
+    ApplicationNameTaken,
+    TooManyApplications,
+    InvalidApplication(InvalidField),
     LastAdministrator,
     /// The field of this name is missing or invalid.
     Invalid(String),
@@ -64,6 +71,13 @@ impl AdminRefusal {
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
+            Self::NoApplication => t!("admin-refusal-no-application"),
+            Self::ApplicationReadOnly => t!("admin-application-read-only"),
+            Self::ApplicationNameTaken => t!("admin-refusal-application-name"),
+            Self::TooManyApplications => t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS),
+            Self::InvalidApplication(field) => {
+                format!("{} {}", crate::import::invalid(field.name()), field.expectation())
+            }
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
             Self::TooMany => t!("admin-refusal-too-many"),
@@ -125,15 +139,23 @@ impl ToProblem for AdminRefusal {
             }
             Self::InvalidToken => problem_kind::INVALID_TOKEN,
             Self::Forbidden | Self::KeyNotConfirmed | Self::OwnAccount => problem_kind::FORBIDDEN,
-            Self::NoAccount | Self::NoInvitation | Self::NoHardwareToken | Self::Shared(Refusal::NotEnrolled) => {
-                problem_kind::NO_ADMIN_OBJECT
-            }
-            Self::Invalid(_) | Self::InvalidFile { .. } | Self::Shared(Refusal::BadSetting(_)) => {
-                problem_kind::BAD_SETTING
-            }
-            Self::Ambiguous | Self::LastAdministrator | Self::TooMany | Self::AuditLogModified(_) | Self::Shared(_) => {
-                problem_kind::ADMIN_CONFLICT
-            }
+            Self::NoAccount
+            | Self::NoInvitation
+            | Self::NoHardwareToken
+            | Self::NoApplication
+            | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
+            Self::Invalid(_)
+            | Self::InvalidApplication(_)
+            | Self::InvalidFile { .. }
+            | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,
+            Self::Ambiguous
+            | Self::ApplicationReadOnly
+            | Self::ApplicationNameTaken
+            | Self::TooManyApplications
+            | Self::LastAdministrator
+            | Self::TooMany
+            | Self::AuditLogModified(_)
+            | Self::Shared(_) => problem_kind::ADMIN_CONFLICT,
         };
         Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
     }

@@ -142,7 +142,11 @@ impl AdminService {
                     reasons.push(Reason::AddressReserved);
                 }
                 reasons.extend(self.reasons_with_account(id, &holder, now).await?);
-                (address, reasons, self.gate.applications(&holder))
+                (
+                    address,
+                    reasons,
+                    [self.gate.applications(&holder), self.provider.applications(&holder).await?].concat(),
+                )
             }
             Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
                 let address = account.to_string().parse().map_err(|_| AdminRefusal::NoAccount)?;
@@ -239,9 +243,9 @@ fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
 
 fn sessions(holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
     let origins = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
-    let mut live: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
-    live.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
-    live
+    let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_listed(origin, now)).collect();
+    listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
+    listed
 }
 
 fn factor(holder: &Holder, record: &FactorRecord) -> Result<FactorView, InternalError> {

@@ -6,12 +6,13 @@
 //! | `access` | who the operator is: the command line, a session with a role, or an admin token |
 //! | `service`, `roles`, `operation` | changing accounts and their roles |
 //! | `inspect`, `views` | listing and diagnosing accounts |
-//! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
+//! | `invitations`, `hardware_tokens`, `applications`, `audit` | the other use cases |
 //! | `console`, `api` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
 
 mod access;
 mod api;
+mod applications;
 mod audit;
 mod auth;
 mod console;
@@ -29,6 +30,7 @@ mod views;
 use std::sync::Arc;
 
 pub use access::{Authorizer, NewAdminToken};
+pub use applications::{ApplicationCredentials, ApplicationView};
 pub use audit::{AuditQuery, ExportFormat};
 pub use auth::{Admin, AdminAuthenticator, Login};
 #[cfg(test)]

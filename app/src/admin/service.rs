@@ -18,6 +18,7 @@ use crate::holders::{
     FoundAccount, Holders, UniqueKey, address_of, checked_display_name, credentials, deletion_notifications, keys,
     set_address,
 };
+use crate::oidc::Provider;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
@@ -43,6 +44,7 @@ pub struct AdminService {
     pub(super) email_codes: EmailCodes,
     pub(super) hardware_tokens: HardwareTokens,
     pub(super) gate: Gate,
+    pub(super) provider: Provider,
     clients: Clients,
     pub(super) operator: Operator,
 }
@@ -62,7 +64,13 @@ impl From<AuditEvent> for Change {
 
 impl AdminService {
     /// Returns the service for the command line, which needs no role because it has access to the store.
-    pub(crate) fn new(holders: Holders, email_codes: EmailCodes, clients: Clients, gate: Gate) -> Self {
+    pub(crate) fn new(
+        holders: Holders,
+        email_codes: EmailCodes,
+        clients: Clients,
+        gate: Gate,
+        provider: Provider,
+    ) -> Self {
         Self {
             backend: Arc::clone(&holders.backend),
             emails: holders.notifier.emails.clone(),
@@ -71,6 +79,7 @@ impl AdminService {
             holders,
             email_codes,
             gate,
+            provider,
             clients,
         }
     }

@@ -57,7 +57,11 @@ actions! {
     ApiKeyRotated "api_key.rotated",
     AppPasswordCreated "app_password.created",
     AppPasswordRemoved "app_password.removed",
+    ApplicationChanged "application.changed",
     ApplicationOpened "application.opened",
+    ApplicationRegistered "application.registered",
+    ApplicationRemoved "application.removed",
+    ApplicationSecretReplaced "application.secret_replaced",
     AuditExported "audit.exported",
     CommandRun "command.run",
     FactorAdded "factor.added",
@@ -91,6 +95,7 @@ actions! {
     SignedIn "session.signed_in",
     SignedOut "session.signed_out",
     TrustRevoked "session.trust_revoked",
+    SigningKeysRotated "signing_key.rotated",
 }
 
 impl Action {
@@ -207,7 +212,7 @@ pub struct AuditEvent {
     pub action: Action,
     pub actor: Actor,
     pub subject: Option<Subject>,
-    /// The host of an application behind the gate.
+    /// The host of an application behind the gate, or the lower-case name of an OpenID Connect application.
     pub application: Option<String>,
     pub factor: Option<FactorKind>,
     /// The level of the actor's session.

@@ -1,14 +1,14 @@
 //! Explains what the access rules mean for an account, without a session.
 
 use postern_core::assurance;
-use postern_core::factor::email_code;
 use postern_core::model::{Grade, Holder};
-use postern_core::rules::gate::{HostPattern, Member, Method, Requirement, SessionProofs, Shortfall, Target};
+use postern_core::rules::gate::{HostPattern, Member, Method, Requirement, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
-use super::service::Gate;
-use crate::holders::address_of;
+use super::error::{GateRefusal, UseCaseError};
+use super::service::{Gate, check_account};
+use crate::holders::{Holders, address_of};
 
 /// Whether an account can open a URL, if it signs in with its strongest factor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,7 +55,7 @@ impl AccessVerdict {
     }
 }
 
-/// An application behind the gate, and whether an account can open it.
+/// An application, and whether an account can open it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApplicationVerdict {
     /// The name to show, such as `wiki.example.org`.
@@ -75,40 +75,9 @@ impl Gate {
             Ok(None) => return AccessVerdict::Public,
             Err(_) => return AccessVerdict::NoRule,
         };
-        let verdicts = requirements.into_iter().map(|requirement| self.explain_requirement(holder, requirement));
+        let verdicts =
+            requirements.into_iter().map(|requirement| explain_requirement(&self.holders, holder, requirement));
         verdicts.min_by_key(|verdict| (verdict.is_entitled(), verdict.is_allowed())).unwrap_or(AccessVerdict::NoRule)
-    }
-
-    fn explain_requirement(&self, holder: &Holder, requirement: &Requirement) -> AccessVerdict {
-        let (Some(account), Ok(Some(address)), false) = (&holder.account, address_of(holder), holder.is_disabled())
-        else {
-            return AccessVerdict::Disabled;
-        };
-        let Some(rule) = requirement.for_account(&address, &account.groups) else {
-            let members = requirement.alternatives().flat_map(|rule| &rule.members);
-            return AccessVerdict::NotListed {
-                groups: members.filter_map(Member::group).map(ToString::to_string).collect(),
-            };
-        };
-        let lowest = if self.holders.lacks_second_factor(holder) { Grade::Code } else { Grade::Mail };
-        let lowest = lowest.max(assurance::required_grade(holder).min(Grade::Code));
-        let is_usable = |grade: &Grade| !assurance::kinds_with_grade(holder, *grade).is_empty();
-        let reachable = [Grade::Key, Grade::Code].into_iter().find(is_usable).unwrap_or_default().level();
-        // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
-        let rule = Requirement { level: rule.level.max(lowest.level()), max_age: None, ..rule.clone() };
-        let session = SessionProofs {
-            address: &address,
-            groups: &account.groups,
-            mailbox_verified_at: holder.find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
-            has_second_factor: reachable > 1,
-            level: Level::for_app_password(reachable),
-            proofs: &[],
-        };
-        match rule.check(&session, self.backend.now()) {
-            Ok(()) => AccessVerdict::Allowed { level: rule.level },
-            Err(Shortfall::Mailbox) => AccessVerdict::MailboxNotVerified,
-            Err(_) => AccessVerdict::LevelTooLow { level: rule.level, reachable },
-        }
     }
 
     /// Returns each host that a rule restricts by name, with the verdict for its shortest path that the account is
@@ -129,5 +98,29 @@ impl Gate {
         });
         applications.dedup_by(|a, b| a.name == b.name);
         applications
+    }
+}
+
+/// Evaluates a requirement for an account that signs in with its strongest factor.
+pub(crate) fn explain_requirement(holders: &Holders, holder: &Holder, requirement: &Requirement) -> AccessVerdict {
+    let (Some(account), Ok(Some(address)), false) = (&holder.account, address_of(holder), holder.is_disabled()) else {
+        return AccessVerdict::Disabled;
+    };
+    let Some(rule) = requirement.for_account(&address, &account.groups) else {
+        let members = requirement.alternatives().flat_map(|rule| &rule.members);
+        return AccessVerdict::NotListed {
+            groups: members.filter_map(Member::group).map(ToString::to_string).collect(),
+        };
+    };
+    let lowest = if holders.lacks_second_factor(holder) { Grade::Code } else { Grade::Mail };
+    let lowest = lowest.max(assurance::required_grade(holder).min(Grade::Code));
+    let is_usable = |grade: &Grade| !assurance::kinds_with_grade(holder, *grade).is_empty();
+    let reachable = [Grade::Key, Grade::Code].into_iter().find(is_usable).unwrap_or_default().level();
+    // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
+    let rule = Requirement { level: rule.level.max(lowest.level()), max_age: None, ..rule.clone() };
+    match check_account(&rule, holder, Level::for_app_password(reachable), &[], holders.backend.now()) {
+        Ok(_) => AccessVerdict::Allowed { level: rule.level },
+        Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox))) => AccessVerdict::MailboxNotVerified,
+        Err(_) => AccessVerdict::LevelTooLow { level: rule.level, reachable },
     }
 }

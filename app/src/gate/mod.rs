@@ -14,8 +14,11 @@ mod tokens;
 pub(crate) use app_password_page::samples;
 pub use app_passwords::{AppPasswordRequest, OfferedHost};
 pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
+pub(crate) use explain::explain_requirement;
 pub use explain::{AccessVerdict, ApplicationVerdict};
+pub(crate) use page::{RefusalPage, expired_link};
 pub use service::{Gate, GateRequest, GateSettings, Identity, RemoteUser};
+pub(crate) use service::{RefusedUser, check_account, check_session};
 pub use tokens::{COOKIE, PassCookie};
 
 use crate::ui::Routes;

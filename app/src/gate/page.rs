@@ -49,9 +49,7 @@ async fn load_page() -> UiResult {
     let Some((address, Interrupted { return_to, target, method, nonce })) =
         ReturnAddress::current().and_then(|address| Interrupted::parse(&address).map(|request| (address, request)))
     else {
-        let home = format!("{}{}", site.origin, Page::Overview);
-        let expired = Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home);
-        return Ok(expired.reply(&site).status(StatusCode::GONE));
+        return Ok(expired_link(&site));
     };
     if !context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::SignIn));
@@ -65,11 +63,7 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => {
             let user = gate.refused_user(&target, &method, &state);
             let page = RefusalPage { site: &site, host, user: user.as_ref(), address: &address };
-            return if refusal.is_resolvable() {
-                step_up(&context, &state, refusal, &page).await
-            } else {
-                Ok(page.not_allowed())
-            };
+            return page.resolve(&context, &state, refusal).await;
         }
     };
     if let Some(failed_pass) = failed_pass
@@ -87,6 +81,12 @@ async fn load_page() -> UiResult {
     // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
     let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host), href);
     Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
+}
+
+/// Renders the page for a return address that is missing or too old.
+pub fn expired_link(site: &Site) -> Reply {
+    let home = format!("{}{}", site.origin, Page::Overview);
+    Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home).reply(site).status(StatusCode::GONE)
 }
 
 /// A parsed [`ApplicationRequest`].
@@ -133,10 +133,10 @@ async fn step_up(
     if !with.is_empty() {
         let echoed = vec![("host".into(), host.to_owned())];
         let form = RefusedForm {
-            path: PAGE.to_string(),
+            path: page.address.page().to_string(),
             has_submission_token: false,
             has_all_fields: false,
-            page: PAGE,
+            page: page.address.page(),
             echoed,
         };
         return Ok(Reply::redirect(handle_refusal(context, form, Refusal::StepUp { with }.into()).await?));
@@ -165,12 +165,18 @@ const fn required_grade(refusal: GateRefusal) -> Grade {
 /// host.
 pub struct RefusalPage<'a> {
     pub site: &'a Site,
+    /// The host or the name of the application.
     pub host: &'a str,
     pub user: Option<&'a RefusedUser>,
     pub address: &'a ReturnAddress,
 }
 
 impl RefusalPage<'_> {
+    /// Leads a signed-in user to what the session lacks, or says that the account has no access.
+    pub async fn resolve(&self, context: &RequestContext, state: &VisitState, refusal: GateRefusal) -> UiResult {
+        if refusal.is_resolvable() { step_up(context, state, refusal, self).await } else { Ok(self.not_allowed()) }
+    }
+
     /// Renders the 403 page for an account that the rule excludes.
     pub fn not_allowed(&self) -> Reply {
         let (host, contact) = (self.host, support_contact(self.site.support.as_deref()));

@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
 
+use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{EmailAddress, GroupName, Holder, Network, Timestamp};
+use postern_core::model::{EmailAddress, GroupName, Holder, Network, Proof, Timestamp};
 use postern_core::rules::gate::{
     Member, Method, Requirement, Rules, SessionProofs, Shortfall, Target, Unmatched, is_within,
 };
@@ -15,7 +16,7 @@ use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::tokens::{Pass, PassCookie, Tokens};
 use crate::audit::ActorKind;
 use crate::backend::Backend;
-use crate::holders::{ApplicationAccess, Holders, VisitState};
+use crate::holders::{ApplicationAccess, Holders, VisitState, address_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
@@ -70,10 +71,19 @@ pub struct Identity {
 }
 
 /// The signed-in user whose request was refused.
-pub(super) struct RefusedUser {
+pub(crate) struct RefusedUser {
     pub address: String,
     /// The groups named by the first rule that excludes the user. The addresses in a rule are never disclosed.
     pub missing_groups: Vec<String>,
+}
+
+impl RefusedUser {
+    /// Returns `None` unless the session has an account. `excluding` is the requirement that does not list it.
+    pub fn new(state: &VisitState, excluding: Option<&Requirement>) -> Option<Self> {
+        let members = excluding.into_iter().flat_map(Requirement::alternatives).flat_map(|it| &it.members);
+        let groups = members.filter_map(Member::group).map(ToString::to_string);
+        Some(Self { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
+    }
 }
 
 /// Checks all access requirements. On failure, prefers an error that step-up cannot resolve.
@@ -157,10 +167,7 @@ impl Gate {
             let result = check_session(requirement, state, state.level, state.now);
             matches!(result, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Account))))
         });
-        let members =
-            requirements.first().into_iter().flat_map(|first| first.alternatives()).flat_map(|it| &it.members);
-        let groups = members.filter_map(Member::group).map(ToString::to_string);
-        Some(RefusedUser { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
+        RefusedUser::new(state, requirements.first().copied())
     }
 
     /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
@@ -227,25 +234,37 @@ impl GateSettings {
 
 /// Checks a session against an access requirement and returns the account's email address. Verifications after `until`
 /// are ignored.
-pub(super) fn check_session(
+pub(crate) fn check_session(
     requirement: &Requirement,
     state: &VisitState,
     level: Level,
     until: Timestamp,
 ) -> Result<EmailAddress> {
-    let account = state.account().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
-    let address = state.address()?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let mut proofs = state.holder().proofs(state.session.handle).to_vec();
     // Allow for clock skew between instances.
     proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
+    let address = check_account(requirement, state.holder(), level, &proofs, state.now)?;
+    if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(address) }
+}
+
+/// Checks an account that was authenticated with this level and these proofs, and returns its email address.
+pub(crate) fn check_account(
+    requirement: &Requirement,
+    holder: &Holder,
+    level: Level,
+    proofs: &[Proof],
+    now: Timestamp,
+) -> Result<EmailAddress> {
+    let account = holder.account.as_ref().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let address = address_of(holder)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let session = SessionProofs {
         address: &address,
         groups: &account.groups,
-        mailbox_verified_at: state.holder().find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
-        has_second_factor: state.has_second_factor(),
+        mailbox_verified_at: holder.find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
+        has_second_factor: assurance::requires_second_factor(holder),
         level,
-        proofs: &proofs,
+        proofs,
     };
-    requirement.check(&session, state.now).map_err(GateRefusal::Session)?;
-    if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(address) }
+    requirement.check(&session, now).map_err(GateRefusal::Session)?;
+    Ok(address)
 }

@@ -1,27 +1,45 @@
-//! Follows the audit outbox: updates the directory for each changed account, and then moves the events to the audit
-//! log. An event stays in the outbox until both are done, so a crash only delays them.
+//! Follows the audit outbox: updates the directory and the [`AccountFollower`] for each changed account, and then moves
+//! the events to the audit log. An event stays in the outbox until all that is done, so a crash only delays them.
 
 use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
 
+use async_trait::async_trait;
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::InternalError;
+use postern_core::model::HolderId;
 use tokio::sync::Mutex;
 
 use super::directory::Directory;
 use super::repository::HolderRepository;
-use crate::audit::{Action, AuditLog, StagedEvent};
+use crate::audit::{Action, AuditEvent, AuditLog, StagedEvent};
+use crate::backend::MAX_CONCURRENT_WRITES;
+
+/// Keeps a feature's own records in step with accounts.
+#[async_trait]
+pub(crate) trait AccountFollower: Send + Sync {
+    /// Called at least once after each change to an account, including a sign-out and its deletion.
+    async fn on_account_changed(&self, id: HolderId) -> Result<(), InternalError>;
+}
 
 /// Updates the directory and the audit log. The server runs it in the background, and readers run it first.
 pub struct Indexer {
     audit: AuditLog,
     directory: Directory,
     repository: HolderRepository,
+    follower: OnceLock<Arc<dyn AccountFollower>>,
     /// Held while indexing, so that a reader waits for the events that the background task has taken.
     running: Mutex<()>,
 }
 
 impl Indexer {
     pub(super) fn new(audit: AuditLog, directory: Directory, repository: HolderRepository) -> Self {
-        Self { audit, directory, repository, running: Mutex::default() }
+        Self { audit, directory, repository, follower: OnceLock::new(), running: Mutex::default() }
+    }
+
+    /// Sets the follower, unless there is one. It must not own the [`Holders`](super::Holders), which own it.
+    pub(crate) fn set_follower(&self, follower: Arc<dyn AccountFollower>) {
+        self.follower.get_or_init(|| follower);
     }
 
     /// Indexes the events that this process has written.
@@ -47,10 +65,17 @@ impl Indexer {
     }
 
     async fn index(&self, events: &[StagedEvent]) -> Result<(), InternalError> {
-        let is_change = |action| !matches!(action, Action::SignedIn | Action::SignedOut | Action::ApplicationOpened);
-        let changes = events.iter().map(|staged| &staged.event).filter(|event| is_change(event.action));
-        let accounts: BTreeSet<_> = changes.filter_map(|event| event.subject.as_ref()).map(|it| it.id).collect();
-        self.directory.refresh_all(accounts).await?;
+        let subjects_except = |ignored: &[Action]| -> BTreeSet<HolderId> {
+            let changes = events.iter().map(|staged| &staged.event).filter(|event| !ignored.contains(&event.action));
+            changes.filter_map(AuditEvent::subject_id).collect()
+        };
+        let (sign_in, sign_out, access) = (Action::SignedIn, Action::SignedOut, Action::ApplicationOpened);
+        if let Some(follower) = self.follower.get() {
+            let changed = subjects_except(&[sign_in, access]).into_iter();
+            let calls: Vec<_> = changed.map(|id| follower.on_account_changed(id)).collect();
+            stream::iter(calls).buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<()>().await?;
+        }
+        self.directory.refresh_all(subjects_except(&[sign_in, sign_out, access])).await?;
         self.audit.index(events).await
     }
 

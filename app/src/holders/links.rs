@@ -73,7 +73,7 @@ impl ReportTicket {
             older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
         let sessions = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
-            sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
+            sessions_ended: sessions.filter(|origin| timeouts.is_listed(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
             needs_recovery: assurance::requires_second_factor(holder) && !has_older_factor,

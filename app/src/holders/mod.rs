@@ -28,6 +28,7 @@ pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub use directory::{AccountFilter, AccountStatus, Coverage, Directory};
 pub use index::AccountIndex;
 pub(crate) use index::{FoundAccount, UniqueKey, credentials};
+pub(crate) use indexer::AccountFollower;
 pub use indexer::Indexer;
 pub(crate) use invitations::InvitationRecord;
 pub use invitations::Invitee;

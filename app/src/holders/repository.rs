@@ -7,7 +7,7 @@ use super::keys;
 use crate::backend::Backend;
 use postern_core::engine::InternalError;
 use postern_core::model::{Account, Holder, HolderId, Timestamp};
-use postern_core::port::{LoadedRecord, Revision};
+use postern_core::port::{Key, LoadedRecord, Revision};
 
 /// Loads [`Holder`] records, with a cache of decrypted accounts.
 #[derive(Clone)]
@@ -28,7 +28,7 @@ impl HolderRepository {
     }
 
     /// Loads a [`Holder`], defaulting to an empty record.
-    pub(super) async fn load_or_default(&self, id: HolderId, now: Timestamp) -> Result<Holder, InternalError> {
+    pub(crate) async fn load_or_default(&self, id: HolderId, now: Timestamp) -> Result<Holder, InternalError> {
         Ok(self.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default())
     }
 
@@ -37,14 +37,19 @@ impl HolderRepository {
         let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
             return Ok(None);
         };
-        if let Some(holder) = self.account_cache.get(&key, &value) {
-            return Ok(Some((holder, revision)));
+        Ok(Some((self.decrypt(&key, value)?, revision)))
+    }
+
+    /// Decrypts a record that the caller has loaded.
+    pub(crate) fn decrypt(&self, key: &Key, ciphertext: Vec<u8>) -> Result<Holder, InternalError> {
+        if let Some(holder) = self.account_cache.get(key, &ciphertext) {
+            return Ok(holder);
         }
-        let holder: Holder = self.backend.records.open(&key, &value)?;
+        let holder: Holder = self.backend.records.open(key, &ciphertext)?;
         // Visitors are not cached, because anonymous requests could otherwise evict accounts.
         if holder.account.is_some() {
-            self.account_cache.insert(&key, value, &holder);
+            self.account_cache.insert(key, ciphertext, &holder);
         }
-        Ok(Some((holder, revision)))
+        Ok(holder)
     }
 }

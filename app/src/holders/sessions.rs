@@ -302,10 +302,15 @@ impl Holders {
         }
         let now = tx.now;
         let timeouts = self.backend.settings.session_timeouts;
-        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_live(origin, now)));
+        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
         holder.add_session(new_session.entry.clone());
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
-        holder.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
+        // Sessions that have timed out go first, and of those the ones whose grants end soonest.
+        let rank = |origin: &SessionOrigin| {
+            let is_live = timeouts.is_live(origin, now);
+            (is_live, origin.grants_until.filter(|_| !is_live), origin.seen_at)
+        };
+        holder.sessions.sort_by_key(|session| session.origin.as_ref().map(rank));
         holder.sessions.drain(..surplus);
         let Some(account) = &mut holder.account else { return Ok(()) };
         account.last_sign_in = now;
@@ -395,5 +400,6 @@ pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
         is_remembered: false,
         is_recovery: false,
         opened: OpenedApplications::default(),
+        grants_until: None,
     }
 }

@@ -98,12 +98,12 @@ impl VisitState {
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
-    /// Returns the account's active sessions, most recently used first.
+    /// Returns the account's sessions that are live or still have grants, most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
         let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
-        let mut live: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
-        live.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
-        live
+        let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_listed(origin, self.now)).collect();
+        listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
+        listed
     }
 }
 

@@ -26,6 +26,7 @@ use crate::ui::factor::FactorCatalog;
 #[cfg(test)]
 pub(crate) use samples::samples;
 pub use service::{PendingSignInState, SignIn, SignInOutcome};
+pub(crate) use session::SignOutPage;
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
     let with_keys = page::routes(factors).merge(passkey_offer::routes()).provide(keys.clone());

@@ -12,7 +12,7 @@ use crate::session::address_cookie;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
-use crate::ui::{ReturnAddress, return_host};
+use crate::ui::{ReturnAddress, return_application};
 use http::header;
 use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
@@ -41,7 +41,7 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(next_page()));
     }
     let step = load_step(&context, &sign_in).await?;
-    let application = return_host();
+    let application = return_application().map(|(name, _)| name);
     Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
 }
 
@@ -172,7 +172,7 @@ fn already_signed_in() -> Reply {
     }
 }
 
-/// `application` is the host of the protected application that redirected here, if any.
+/// `application` is the host or name of the application that redirected here, if any.
 #[component]
 pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
     let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = host)}</p> });

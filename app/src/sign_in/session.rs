@@ -22,15 +22,19 @@ async fn load_sign_out_page() -> UiResult {
     Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address /> }))
 }
 
-/// `address` is that of the account, or `None` if nobody is signed in.
+/// `address` is that of the account, or `None` if nobody is signed in. `action` and `hidden` replace the form.
 #[component]
-pub fn SignOutPage(address: Option<String>) -> impl IntoView {
+pub fn SignOutPage(
+    address: Option<String>,
+    #[prop(default = SignOut::PATH)] action: &'static str,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+) -> impl IntoView {
     let content = if let Some(address) = address {
         view! {
             <Heading title=t!("layout-sign-out") lede=t!("gate-signed-in-as", address = address) />
             <Card>
                 <p>{t!("sign-out-effect")}</p>
-                <ButtonForm action=SignOut::PATH label=t!("layout-sign-out") />
+                <ButtonForm action label=t!("layout-sign-out") hidden />
             </Card>
         }
         .into_any()

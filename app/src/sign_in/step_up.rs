@@ -6,7 +6,7 @@ use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
-use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE, return_host};
+use crate::ui::{PendingStepUp, RefusedForm, STEP_UP_NOTE, return_application};
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
@@ -32,13 +32,13 @@ async fn load_page() -> UiResult {
     state.account().ok_or(Refusal::NoSession)?;
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
-    // Tabs share the note. If another tab has used or replaced it, the gate decides again what this tab needs.
-    if let Some(host) = return_host()
-        && form.as_ref().is_none_or(|form| form.page == Page::Gate && form.echoed("host") != Some(host.as_str()))
+    // Tabs share the note. If another tab has used or replaced it, the application's page decides again what this tab needs.
+    if let Some((name, page)) = return_application()
+        && form.as_ref().is_none_or(|form| form.page.opens_application() && form.echoed("host") != Some(name.as_str()))
     {
-        return Ok(Reply::redirect(Page::Gate));
+        return Ok(Reply::redirect(page));
     }
-    let back = form.as_ref().map(|form| form.page).filter(|page| *page != Page::Gate).unwrap_or(Page::Account);
+    let back = form.as_ref().map(|form| form.page).filter(|page| !page.opens_application()).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
             let id = form.echoed("factor").and_then(|id| id.parse().ok());
@@ -86,9 +86,11 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 /// Offers to resubmit the interrupted form, or returns to it if some fields were not saved.
 async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
     let pending = sign_in.notes.take::<PendingStepUp>(&context.visit, STEP_UP_NOTE).await;
-    match metrics::best_effort("intent", pending).flatten().filter(|pending| pending.form.page != Page::Gate) {
-        None if return_host().is_some() => Reply::redirect(Page::Gate),
-        None => Reply::done(Outcome::SteppedUp, Page::Account),
+    match metrics::best_effort("intent", pending).flatten().filter(|pending| !pending.form.page.opens_application()) {
+        None => match return_application() {
+            Some((_, page)) => Reply::redirect(page),
+            None => Reply::done(Outcome::SteppedUp, Page::Account),
+        },
         Some(pending) if pending.form.has_all_fields => {
             let pending = PendingStepUp { is_confirmed: true, ..pending };
             metrics::best_effort("intent", sign_in.notes.put(&context.visit, STEP_UP_NOTE, &pending).await);
@@ -147,7 +149,7 @@ fn describe_form(form: &RefusedForm, factor_name: Option<&str>) -> (String, Stri
             },
         ),
         (_, "end-others") => (t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions")),
-        (Page::Gate, _) => (
+        (page, _) if page.opens_application() => (
             t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default()),
             t!("step-up-submit-continue"),
         ),

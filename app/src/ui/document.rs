@@ -9,7 +9,7 @@ use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml as _, use_context, wit
 use super::components::{Link, ShowsRefusal};
 use super::context::{Assets, RequestContext, Script, Site, provide_request, site};
 use super::path::{self, Page};
-use super::return_address::{FRAGMENT_SCRIPT, return_host};
+use super::return_address::{FRAGMENT_SCRIPT, return_application};
 use crate::i18n;
 use postern_core::model::Language;
 use postern_core::rules::features::{Availability, Features};
@@ -109,7 +109,7 @@ pub(super) fn render_current(title: &str, scripts: &[&str], view: AnyView) -> St
 }
 
 fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
-    let fragment_script = return_host().map(|_| FRAGMENT_SCRIPT);
+    let fragment_script = return_application().filter(|(_, page)| *page == Page::Gate).map(|_| FRAGMENT_SCRIPT);
     let document = Document {
         portal: site.name(),
         origin: &site.origin,

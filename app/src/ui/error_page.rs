@@ -8,7 +8,7 @@ use super::context::Site;
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
-use super::return_address::{ReturnAddress, return_host};
+use super::return_address::{ReturnAddress, return_application};
 use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::i18n::{Message, SLOT, time};
 use postern_core::engine::UseCaseError;
@@ -134,8 +134,8 @@ impl ErrorPage {
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
                 link(t!("account-renew"), &format!("{}#codes", Page::Account))
             }
-            _ => match return_host() {
-                Some(host) => link(t!("gate-open", host = host), Page::Gate.path()),
+            _ => match return_application() {
+                Some((name, page)) => link(t!("gate-open", host = name), page.path()),
                 None => link(t!("error-home"), Page::Overview.path()),
             },
         }

@@ -45,7 +45,8 @@ pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, sessi
 pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
 pub use reply::{Reply, UiError, UiResult, extract};
 pub(crate) use return_address::{
-    ApplicationRequest, Destination, ReturnAddress, return_host, sign_in_first, with_return_address,
+    ApplicationRequest, Destination, PendingAuthorization, ReturnAddress, return_application, sign_in_first,
+    with_return_address,
 };
 pub use routes::{Routes, ServerForm, SessionPolicy};
 

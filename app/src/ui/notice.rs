@@ -23,12 +23,14 @@ pub struct Notice {
 }
 
 /// How the link of a [`Notice`] is followed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Follow {
     SameTab,
     NewTab,
     /// The page redirects to the link. Only for pages on the portal's host, because it loads a script.
     Automatically,
+    /// The page posts these fields to the link, or without scripts offers a button. Only for the portal's host too.
+    ByPost(Vec<(&'static str, String)>),
 }
 
 /// The account that a [`Notice`] is about.
@@ -56,8 +58,13 @@ impl Notice {
 
     /// Renders the page, with a content security policy that allows only its inline style (CSP Level 3 §2.3.1).
     pub fn reply(&self, site: &Site) -> Reply {
-        let script = site.assets.script(FRAGMENT_SCRIPT).filter(|_| self.follow == Follow::Automatically);
-        let script = script.map(|script| script.path.as_str());
+        // `form-action` would also apply to the redirects with which an application answers the form.
+        let (script, form_action) = match self.follow {
+            Follow::SameTab | Follow::NewTab => (None, " form-action 'none';"),
+            Follow::Automatically => (Some(FRAGMENT_SCRIPT), " form-action 'none';"),
+            Follow::ByPost(_) => (Some("form-post.js"), ""),
+        };
+        let script = script.and_then(|name| site.assets.script(name)).map(|script| script.path.as_str());
         let page = Document { language: i18n::current().tag(), portal: site.name(), notice: self, script };
         let html = page.render().unwrap_or_default();
         // The text between the tags of the template's only style element.
@@ -65,8 +72,7 @@ impl Notice {
         let hash = BASE64.encode(&Sha256::digest(style));
         let scripts = if script.is_some() { " script-src 'self';" } else { "" };
         let policy = format!(
-            "default-src 'none';{scripts} style-src 'sha256-{hash}'; form-action 'none'; frame-ancestors 'none'; \
-             base-uri 'none'"
+            "default-src 'none';{scripts} style-src 'sha256-{hash}';{form_action} frame-ancestors 'none'; base-uri 'none'"
         );
         Reply::html(html).header(header::CONTENT_SECURITY_POLICY, policy)
     }

@@ -46,6 +46,8 @@ pub enum Page {
     AdminAccount,
     AdminInvitations,
     AdminHardwareTokens,
+    AdminApplications,
+    AdminApplication,
     AdminAudit,
     AdminApiTokens,
     /// Target of the "This wasn't me" link in notifications.
@@ -54,6 +56,9 @@ pub enum Page {
     Recover,
     /// Redirects to an application protected by forward auth.
     Gate,
+    /// Continues an authorization request of OpenID Connect.
+    Authorization,
+    SampleApplication,
     EmailCode,
     Totp,
     Hotp,
@@ -94,11 +99,15 @@ impl Page {
             Self::AdminAccount => "/admin/account",
             Self::AdminInvitations => "/admin/invitations",
             Self::AdminHardwareTokens => "/admin/hardware-tokens",
+            Self::AdminApplications => "/admin/applications",
+            Self::AdminApplication => "/admin/application",
             Self::AdminAudit => "/admin/audit",
             Self::AdminApiTokens => "/admin/api-tokens",
             Self::ReportChange => "/not-me",
             Self::Recover => "/recover",
             Self::Gate => "/gate",
+            Self::Authorization => "/oidc/continue",
+            Self::SampleApplication => "/sample-application",
             Self::EmailCode => "/email-code",
             Self::Totp => "/totp",
             Self::Hotp => "/hotp",
@@ -115,6 +124,11 @@ impl Page {
             Self::Outbox => "/outbox",
             Self::Phone => "/phone",
         }
+    }
+
+    /// Returns whether the page leads on to an application.
+    pub const fn opens_application(self) -> bool {
+        matches!(self, Self::Gate | Self::Authorization)
     }
 
     /// Returns whether the page is part of the admin console.

@@ -6,6 +6,7 @@
 use data_encoding::BASE64URL_NOPAD;
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
 use postern_core::port::Key;
 use postern_core::rules::gate::Target;
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,18 @@ pub enum Destination {
     Page(Page),
     /// An application behind the gate, reached through [`Page::Gate`].
     Application(ApplicationRequest),
+    /// An application that uses OpenID Connect, reached through [`Page::Authorization`].
+    Authorization(PendingAuthorization),
+}
+
+/// An authorization request that waits for a sign-in, step-up or enrolment.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct PendingAuthorization {
+    /// The name of the application.
+    pub application: String,
+    /// The request's parameters, URL-encoded.
+    pub query: String,
+    pub requested_at: Timestamp,
 }
 
 /// A request that the gate has interrupted.
@@ -71,6 +84,7 @@ impl ReturnAddress {
         match self.destination {
             Destination::Page(page) => page,
             Destination::Application(_) => Page::Gate,
+            Destination::Authorization(_) => Page::Authorization,
         }
     }
 
@@ -96,10 +110,15 @@ pub fn sign_in_first(site: &Site, page: Page) -> Reply {
     Reply::redirect_to(&address.map_or_else(|_| Page::SignIn.to_string(), |it| it.append_to(Page::SignIn.path())))
 }
 
-/// Returns the host of the application that the current request returns to, if any.
-pub fn return_host() -> Option<String> {
-    let Destination::Application(request) = ReturnAddress::current()?.destination else { return None };
-    Some(request.url.parse::<Target>().ok()?.host().to_owned())
+/// Returns the host or name of the application that the current request returns to, and the page that opens it.
+pub fn return_application() -> Option<(String, Page)> {
+    let address = ReturnAddress::current()?;
+    let name = match &address.destination {
+        Destination::Page(_) => return None,
+        Destination::Application(request) => request.url.parse::<Target>().ok()?.host().to_owned(),
+        Destination::Authorization(pending) => pending.application.clone(),
+    };
+    Some((name, address.page()))
 }
 
 fn key() -> Key {

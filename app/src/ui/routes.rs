@@ -16,7 +16,7 @@ use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
 use http::uri::PathAndQuery;
-use http::{StatusCode, Uri, header};
+use http::{HeaderName, StatusCode, Uri, header};
 use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, Suspend, expect_context, provide_context};
 use leptos::server_fn::ServerFn;
 use leptos::tachys::html::InertElement;
@@ -34,7 +34,7 @@ use super::multipart;
 use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS, UPLOADS};
 use super::refused_form::{RefusedForm, handle_refusal};
 use super::reply::{Reply, UiError, UiResult};
-use super::return_address::sign_in_first;
+use super::return_address::{ReturnAddress, sign_in_first};
 use super::submission::submit_once;
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, NoSession, StartSession};
@@ -429,6 +429,10 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
     {
         // The action is complete, so a failure is only logged.
         metrics::best_effort("message", context.set_flash(page, flash).await);
+    }
+    // An application may have opened the sign-in in a pop-up, which has to keep its opener on every page.
+    if ReturnAddress::current().is_some_and(|address| address.page() == Page::Authorization) {
+        return reply.header(HeaderName::from_static("cross-origin-opener-policy"), "unsafe-none");
     }
     reply
 }

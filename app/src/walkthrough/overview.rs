@@ -34,7 +34,7 @@ async fn load_walkthrough(title: String) -> UiResult {
     let state = context.state().await?;
     let can_save = state.address()?.is_some() && state.account().is_none();
     let (cards, session) = (cards(&state, Page::Walkthrough, None), session_view(&state)?);
-    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save /> }))
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save is_demo=context.app.demo /> }))
 }
 
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
@@ -67,7 +67,12 @@ fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool, has_walkthrough: 
 
 /// `can_save` says whether the visitor can save the factors to a new account.
 #[component]
-fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -> impl IntoView {
+fn WalkthroughPage(
+    cards: Vec<CardView>,
+    session: SessionView,
+    can_save: bool,
+    #[prop(optional)] is_demo: bool,
+) -> impl IntoView {
     let all_passed = cards.iter().all(|card| card.state.is_passed());
     // The last step needs a security key, so it can be skipped.
     let is_finished = cards.iter().rev().skip(1).all(|card| card.state.is_passed());
@@ -89,6 +94,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
                 {cards}
             </ol>
             {is_finished.then(|| view! { <Comparison /> })}
+            {is_demo.then(|| view! { <p><a href=Page::SampleApplication.path()>{t!("oidc-sample-link")}</a></p> })}
             <SessionFooter session=session start_over=is_finished.then_some(StartOver::PATH) />
         </SingleColumn>
     }

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::gate::Gate;
+use postern_app::oidc::Provider;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use url::Url;
 
@@ -58,8 +59,14 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     });
     tokio::spawn(telemetry::watch_descriptors());
     tokio::spawn(logger.clone().report_dropped_lines());
-    let reloader =
-        Reloader { sources, initial: config.clone(), logger, mail: app.mail.clone(), gate: app.services.gate.clone() };
+    let reloader = Reloader {
+        sources,
+        initial: config.clone(),
+        logger,
+        mail: app.mail.clone(),
+        gate: app.services.gate.clone(),
+        oidc: app.services.oidc.clone(),
+    };
     tokio::spawn(reloader.run(hangup));
 
     if let Some(address) = app.metrics_address {
@@ -124,6 +131,7 @@ struct Reloader {
     logger: Logger,
     mail: Arc<ReloadableTransport>,
     gate: Gate,
+    oidc: Provider,
 }
 
 impl Reloader {
@@ -145,6 +153,7 @@ impl Reloader {
         };
         self.logger.set_filter(&config.log)?;
         self.gate.replace_settings(config.gate.clone());
+        self.oidc.replace_configured(config.apps.applications.clone());
         let mut pending = self.initial.differences(&config);
         pending.retain(|name| *name != "log" && !name.starts_with("gate."));
         if let Some(smtp) = smtp {

@@ -1,19 +1,17 @@
 //! Forward auth settings and the access rules file.
 
-use std::fmt::Display;
 use std::time::Duration;
 
 use postern_app::gate::{GateSettings, RemoteUser};
 use postern_core::rules::gate::{
     Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules, is_within,
 };
-use postern_core::rules::sign_up::AllowListEntry;
-use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::error::{ConfigErrors, ParseResult, expected};
+use super::error::{ParseResult, expected};
 use super::schema::{Field, Reader, list, optional, setting, settings};
-use super::sources::{TomlFile, decimal};
+use super::sources::TomlFile;
+use super::table::ValueReader;
 use super::{parse, session};
 
 settings! {
@@ -31,8 +29,9 @@ settings! {
 pub(super) fn section() -> Field<GateSettings> {
     GateSection::section().validate(|GateSection { file, cookie_domains, remote_user }, reader| {
         let session_lifetime = session::max_lifetime(reader);
-        let rules =
-            file.and_then(|file| RulesParser { file: &file, session_lifetime, errors: &mut reader.errors }.parse());
+        let rules = file.and_then(|file| {
+            RulesParser { values: ValueReader { file: &file, errors: &mut reader.errors }, session_lifetime }.parse()
+        });
         let settings = GateSettings { rules: rules.unwrap_or_default(), cookie_domains, remote_user };
         validate_cookie_scope(&settings, reader);
         Some(settings)
@@ -57,33 +56,26 @@ fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettin
     }
 }
 
-type Value<'a> = Spanned<DeValue<'a>>;
-
 /// Parses the rules file and reports every error with its line.
 struct RulesParser<'a> {
-    file: &'a TomlFile,
+    values: ValueReader<'a>,
     /// `None` if `session.max_lifetime` is invalid.
     session_lifetime: Option<Duration>,
-    errors: &'a mut ConfigErrors,
 }
 
 impl RulesParser<'_> {
-    fn error(&mut self, key: &str, offset: usize, message: impl Display) {
-        self.errors.add(key, &self.file.source(offset), message);
-    }
-
     fn parse(mut self) -> Option<Rules> {
-        let earlier_errors = self.errors.0.len();
+        let earlier_errors = self.values.errors.0.len();
         // `origins` holds the number and offset that each rule has in the file.
         let (mut rules, mut origins, mut number) = (Vec::<Option<Rule>>::new(), Vec::new(), 0);
-        for (key, value) in &self.file.parse(self.errors) {
+        for (key, value) in &self.values.file.parse(self.values.errors) {
             let (DeValue::Array(items), "rule") = (value.get_ref(), key.get_ref().as_ref()) else {
-                self.error(key.get_ref(), key.span().start, "expected [[rule]]");
+                self.values.error(key.get_ref(), key.span().start, "expected [[rule]]");
                 continue;
             };
             for item in items {
                 let DeValue::Table(table) = item.get_ref() else {
-                    self.error("rule", item.span().start, "expected a table");
+                    self.values.error("rule", item.span().start, "expected a table");
                     continue;
                 };
                 let (rule, previous) = (self.rule(table, item.span().start), rules.last_mut().and_then(Option::as_mut));
@@ -100,9 +92,9 @@ impl RulesParser<'_> {
                 "shadowed: rule {} before it covers all of it or makes part of it public; put specific rules first",
                 origins[earlier].0
             );
-            self.error(&format!("rule {}", origins[index].0), origins[index].1, message);
+            self.values.error(&format!("rule {}", origins[index].0), origins[index].1, message);
         }
-        (self.errors.0.len() == earlier_errors).then_some(rules)
+        (self.values.errors.0.len() == earlier_errors).then_some(rules)
     }
 
     fn rule(&mut self, table: &DeTable<'_>, offset: usize) -> Option<Rule> {
@@ -111,27 +103,27 @@ impl RulesParser<'_> {
         for (key, value) in table {
             let key = key.get_ref().as_ref();
             match key {
-                "hosts" => rule.hosts = self.list(key, value, host),
-                "paths" => rule.paths = self.list(key, value, path),
-                "methods" => rule.methods = self.list(key, value, method),
-                "allow" => is_public = self.scalar(key, value, parse::one_of([("public", ())])).is_some(),
-                "level" => level = self.scalar(key, value, parse::integer(1..=3)),
-                "fresh" => fresh = self.scalar(key, value, max_age(self.session_lifetime)),
-                "who" => allowed_members = self.list(key, value, member),
+                "hosts" => rule.hosts = self.values.list(key, value, host),
+                "paths" => rule.paths = self.values.list(key, value, path),
+                "methods" => rule.methods = self.values.list(key, value, method),
+                "allow" => is_public = self.values.scalar(key, value, parse::one_of([("public", ())])).is_some(),
+                "level" => level = self.values.scalar(key, value, parse::integer(1..=3)),
+                "fresh" => fresh = self.values.scalar(key, value, max_age(self.session_lifetime)),
+                "who" => allowed_members = self.values.list(key, value, member),
                 _ => {
                     let message = "unknown key; expected hosts, paths, methods, allow, level, fresh or who";
-                    self.error(key, value.span().start, message);
+                    self.values.error(key, value.span().start, message);
                 }
             }
         }
         let has_key = |name: &str| table.keys().any(|key| key.get_ref() == name);
         if !has_key("hosts") {
-            self.error("hosts", offset, "required");
+            self.values.error("hosts", offset, "required");
         }
         match (has_key("allow"), has_key("level") || has_key("fresh") || has_key("who")) {
-            (true, true) => self.error("allow", offset, "conflicts with level, fresh and who"),
-            (false, false) => self.error("allow", offset, "either allow = \"public\" or level is required"),
-            (false, true) if !has_key("level") => self.error("level", offset, "required with fresh and who"),
+            (true, true) => self.values.error("allow", offset, "conflicts with level, fresh and who"),
+            (false, false) => self.values.error("allow", offset, "either allow = \"public\" or level is required"),
+            (false, true) if !has_key("level") => self.values.error("level", offset, "required with fresh and who"),
             _ => {}
         }
         if !is_public {
@@ -142,24 +134,6 @@ impl RulesParser<'_> {
             });
         }
         Some(rule)
-    }
-
-    fn scalar<T>(&mut self, key: &str, value: &Value<'_>, parse: impl Fn(&str) -> ParseResult<T>) -> Option<T> {
-        let parsed = match value.get_ref() {
-            DeValue::String(text) => parse(text),
-            DeValue::Integer(number) => decimal(number).and_then(|text| parse(&text)),
-            other => Err(format!("expected a string or an integer, got type {}", other.type_str())),
-        };
-        parsed.map_err(|message| self.error(key, value.span().start, message)).ok()
-    }
-
-    fn list<T>(&mut self, key: &str, value: &Value<'_>, parse: fn(&str) -> ParseResult<T>) -> Vec<T> {
-        let DeValue::Array(items) = value.get_ref() else { return Vec::from_iter(self.scalar(key, value, parse)) };
-        // An empty list would match everything, which is rarely intended.
-        if items.is_empty() {
-            self.error(key, value.span().start, "list is empty; add an item or remove the key");
-        }
-        items.iter().filter_map(|item| self.scalar(key, item, parse)).collect()
     }
 }
 
@@ -179,12 +153,7 @@ fn method(text: &str) -> ParseResult<Method> {
 }
 
 fn member(text: &str) -> ParseResult<Member> {
-    let member = match text.strip_prefix("group:") {
-        Some(name) => name.parse().ok().map(Member::Group),
-        None if text.contains('@') => AllowListEntry::parse(text).ok().map(Member::Listed),
-        None => None,
-    };
-    member.ok_or_else(|| expected("an email address, @domain or group:name", text))
+    text.parse().map_err(|_| expected("an email address, @domain or group:name", text))
 }
 
 /// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.

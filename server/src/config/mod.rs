@@ -3,6 +3,7 @@
 //! To add a setting, add a field to [`Config`] or to one of its sections. The environment variable, the flag, `--help`
 //! and the table in `docs/configuration.md` are derived from that declaration.
 
+mod apps;
 mod backup;
 mod error;
 mod features;
@@ -15,6 +16,7 @@ mod redis;
 mod schema;
 mod session;
 mod sources;
+mod table;
 mod tls;
 
 use std::collections::BTreeSet;
@@ -37,6 +39,7 @@ use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::{MasterBytes, PasswordHash};
 
+pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
 pub use error::ConfigErrors;
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
@@ -142,6 +145,7 @@ settings! {
         /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
         pub unused_vault_ttl: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
         pub gate: GateSettings = gate::section(),
+        pub apps: ConfiguredApps = apps::section(),
         pub backup: Option<BackupSettings> = backup::section(),
         /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
         pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
@@ -328,6 +332,7 @@ impl Config {
             .chain(matches!(self.master_keys, MasterKeys::Generated).then(|| self.master_key_path()))
             .chain(self.certificate_files().map(|files| files.key.clone()))
             .chain(self.redis.key_file.clone())
+            .chain(self.apps.secret_files.iter().cloned())
             // systemd protects credentials with an ACL, which shows up in the group bits.
             .filter(|path| !path.starts_with("/run/credentials"))
             .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))

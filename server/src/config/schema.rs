@@ -8,6 +8,7 @@ use postern_core::model::Secret;
 
 use super::error::{ConfigErrors, ParseResult, Source};
 use super::origin::PublicOrigin;
+use super::sources::TomlFile;
 
 pub(super) const VARIABLE_PREFIX: &str = "POSTERN_";
 
@@ -177,6 +178,8 @@ pub(super) type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
 pub(super) struct Reader {
     pub values: RawValues,
     pub errors: ConfigErrors,
+    /// The configuration file, for its tables that are not settings.
+    pub file: Option<TomlFile>,
     /// Service discovery variables that happen to have our prefix.
     pub ignored_variables: Vec<String>,
 }

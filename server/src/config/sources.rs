@@ -10,6 +10,7 @@ use nix::fcntl::OFlag;
 use postern_core::model::Secret;
 use toml::de::{DeInteger, DeTable, DeValue};
 
+use super::apps;
 use super::error::{ConfigErrors, ParseResult, Source};
 use super::schema::{Reader, Secrecy, Setting, VARIABLE_PREFIX};
 
@@ -72,6 +73,8 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> Re
             Ok(file) => {
                 let table = file.parse(&mut merger.reader.errors);
                 merger.add_table(&file, "", &table);
+                drop(table);
+                merger.reader.file = Some(file);
             }
             Err(message) => merger.reader.errors.add("config", &source, message),
         }
@@ -139,6 +142,7 @@ impl Merger {
                     Ok(text) => self.set(setting, &text, source),
                     Err(message) => self.reader.errors.add(&name, &source, message),
                 },
+                (None, _) if name == apps::KEY => {}
                 // Also descends into a misspelt section, so that each of its settings gets a suggestion.
                 (None, DeValue::Table(inner)) if is_section || !inner.is_empty() => {
                     self.add_table(file, &section, inner);
@@ -183,7 +187,7 @@ impl Merger {
     }
 }
 
-fn read_secret(path: &str) -> io::Result<Secret<String>> {
+pub(super) fn read_secret(path: &str) -> io::Result<Secret<String>> {
     // Opening a pipe without a writer would block forever.
     let file = OpenOptions::new().read(true).custom_flags(OFlag::O_NONBLOCK.bits()).open(path)?;
     if !file.metadata()?.is_file() {
@@ -233,7 +237,7 @@ fn is_service_link(name: &str, value: &str) -> bool {
 
 /// A TOML file whose errors are reported with line numbers.
 pub(super) struct TomlFile {
-    path: PathBuf,
+    pub path: PathBuf,
     text: String,
 }
 

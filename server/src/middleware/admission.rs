@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use axum::response::{IntoResponse as _, Response};
 use http::{StatusCode, header};
 use postern_app::api::{InternalErrorKind, Problem, problem_kind};
+use postern_app::oidc::OAuthError;
 use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota};
 
@@ -110,6 +111,10 @@ impl Rejection {
         let secs = InternalErrorKind::RETRY_AFTER;
         match format {
             ErrorFormat::Problem => Problem::new(problem_kind::OVERLOADED, text).retry_after(secs).into_response(),
+            ErrorFormat::OAuth => {
+                ([(header::RETRY_AFTER, secs)], OAuthError::response_for_status(StatusCode::SERVICE_UNAVAILABLE))
+                    .into_response()
+            }
             ErrorFormat::Page => (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, secs)], text).into_response(),
         }
     }

@@ -1,26 +1,35 @@
-//! Renders bare error responses as pages or problem documents.
+//! Renders bare error responses as pages, problem documents or OAuth errors.
 
 use std::any::Any;
 
 use axum::response::{IntoResponse, Response};
 use http::uri::PathAndQuery;
 use http::{StatusCode, Uri, header};
-use postern_app::api::{InternalErrorKind, Problem, REFERENCE, ToProblem as _, next_reference};
+use postern_app::api::{InternalErrorKind, InternalErrorReport, Problem, REFERENCE, ToProblem as _, next_reference};
+use postern_app::oidc::{self, OAuthError};
 use postern_app::ui::{ErrorPage, Site, error_reply, other_host};
 use postern_core::engine::InternalError;
 
 use crate::health;
 
-/// Whether errors are rendered as pages or as problem documents.
+/// How errors are rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ErrorFormat {
     Page,
     Problem,
+    /// The JSON of RFC 6749 §5.2.
+    OAuth,
 }
 
 impl ErrorFormat {
     pub fn for_path(path: &str) -> Self {
-        if path.starts_with("/api/") || health::PATHS.contains(&path) { Self::Problem } else { Self::Page }
+        if path.starts_with("/api/") || health::PATHS.contains(&path) {
+            Self::Problem
+        } else if oidc::path::API.contains(&path) {
+            Self::OAuth
+        } else {
+            Self::Page
+        }
     }
 }
 
@@ -28,6 +37,7 @@ impl ErrorFormat {
 pub fn internal(error: InternalError, site: &Site, path: &str, format: ErrorFormat) -> Response {
     match format {
         ErrorFormat::Problem => error.to_problem().into_response(),
+        ErrorFormat::OAuth => OAuthError::response_for_status(InternalErrorReport::log(&error).kind.status()),
         ErrorFormat::Page => error_reply(&error.into(), site, path).into_response(),
     }
 }
@@ -45,6 +55,7 @@ pub fn render(response: Response, site: &Site, uri: &Uri, format: ErrorFormat) -
     let target = uri.path_and_query().map_or("/", PathAndQuery::as_str);
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),
+        ErrorFormat::OAuth => OAuthError::response_for_status(status),
         ErrorFormat::Page if status == StatusCode::MISDIRECTED_REQUEST => other_host(site).into_response(),
         ErrorFormat::Page => error_page(&response).reply(status, site, target).into_response(),
     };

@@ -3,6 +3,7 @@
 use axum::response::{IntoResponse, Redirect, Response};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
+use postern_app::oidc;
 
 use super::errors::ErrorFormat;
 use crate::config::PublicOrigin;
@@ -40,7 +41,10 @@ impl Guard {
         if !self.allows_host(host, uri.path()) {
             return Some(self.misdirected_response(host, method, target));
         }
-        let is_forged = !method.is_safe() && !is_same_origin(headers, &self.origin, format == ErrorFormat::Problem);
+        let is_cross_site_endpoint = format == ErrorFormat::OAuth || oidc::path::BROWSER.contains(&uri.path());
+        let is_forged = !method.is_safe()
+            && !is_cross_site_endpoint
+            && !is_same_origin(headers, &self.origin, format == ErrorFormat::Problem);
         is_forged.then(|| StatusCode::FORBIDDEN.into_response())
     }
 

@@ -1,6 +1,7 @@
 //! Sets the security headers of every response: no inline code, no foreign content, no frames, no caching.
 
 use http::{HeaderMap, HeaderName, HeaderValue, header};
+use postern_app::oidc;
 use postern_app::ui::path::API_REFERENCE;
 use postern_app::ui::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
 
@@ -62,8 +63,23 @@ const HSTS: HeaderValue = HeaderValue::from_static("max-age=63072000");
 const CLEAR_STORAGE: (HeaderName, HeaderValue) =
     (HeaderName::from_static("clear-site-data"), HeaderValue::from_static("\"storage\""));
 
+const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");
+
+/// Lets scripts of any origin call an endpoint, but without cookies.
+const CORS: [(HeaderName, HeaderValue); 3] = [
+    (header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*")),
+    (header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("authorization, content-type")),
+    (header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("www-authenticate")),
+];
+
 /// Adds the security headers to the response to a request for `path`.
 pub fn add(headers: &mut HeaderMap, path: &str, https: bool) {
+    if oidc::path::API.contains(&path) {
+        headers.extend(CORS);
+    } else if oidc::path::BROWSER.contains(&path) || path == Page::Authorization.path() {
+        // An application may open these in a pop-up, which has to keep its opener.
+        headers.insert(OPENER_POLICY, const { HeaderValue::from_static("unsafe-none") });
+    }
     // Omit HSTS from forward auth responses, which proxies relay under other host names.
     add_common(headers, https && !FORWARD_AUTH_PATHS.contains(&path), csp_for(path));
     // These forms redirect to the sign-in page only if they succeed.
@@ -97,7 +113,7 @@ fn add_common(headers: &mut HeaderMap, https: bool, policy: HeaderValue) {
     headers.reserve(10);
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, const { HeaderValue::from_static("nosniff") });
     headers.insert(header::REFERRER_POLICY, SAME_ORIGIN);
-    headers.insert(const { HeaderName::from_static("cross-origin-opener-policy") }, SAME_ORIGIN);
+    headers.entry(OPENER_POLICY).or_insert(SAME_ORIGIN);
     headers.entry(const { HeaderName::from_static("cross-origin-resource-policy") }).or_insert(SAME_ORIGIN);
     let permissions = if policy == VAULT_CSP { VAULT_PERMISSIONS } else { PERMISSIONS };
     headers.insert(const { HeaderName::from_static("permissions-policy") }, permissions);

@@ -60,6 +60,9 @@ pub enum InternalError {
     /// A secret could not be hashed.
     #[error(transparent)]
     Hashing(#[from] Argon2Error),
+    /// A key for signing ID tokens could not be generated or used.
+    #[error("a signing key could not be generated or used")]
+    SigningKey,
     /// The blocking pool rejected or cancelled a task.
     #[error(transparent)]
     Work(#[from] WorkError),

@@ -56,6 +56,10 @@ pub struct SessionOrigin {
     pub is_recovery: bool,
     /// The applications that the session has opened.
     pub opened: OpenedApplications,
+    /// When the last OpenID Connect grant of the session expires. Grants end when their session is removed, so a session
+    /// that has timed out stays listed until then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub grants_until: Option<Timestamp>,
 }
 
 /// The user record of an anonymous visitor, an account or an API client's user.
@@ -166,6 +170,11 @@ impl Holder {
         self.session(handle)?.origin.as_ref()
     }
 
+    /// The mutable form of [`session_origin`](Self::session_origin).
+    pub fn session_origin_mut(&mut self, handle: SessionHandle) -> Option<&mut SessionOrigin> {
+        self.sessions.iter_mut().find(|session| session.handle == handle)?.origin.as_mut()
+    }
+
     /// Returns the session's factor verifications, or an empty slice if the session is unknown.
     pub fn proofs(&self, handle: SessionHandle) -> &[Proof] {
         self.session(handle).map_or(&[], |session| &session.proofs)
@@ -195,8 +204,7 @@ impl Holder {
 
     /// Returns the applications that a signed-in session has opened.
     pub fn opened_applications(&mut self, handle: SessionHandle) -> Option<&mut OpenedApplications> {
-        let session = self.sessions.iter_mut().find(|session| session.handle == handle)?;
-        Some(&mut session.origin.as_mut()?.opened)
+        Some(&mut self.session_origin_mut(handle)?.opened)
     }
 
     /// Removes a factor and its verifications, and revokes every session that used it, except `actor`.

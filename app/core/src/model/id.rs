@@ -105,6 +105,11 @@ id! {
     DeviceId
 }
 
+id! {
+    /// Identifies an OpenID Connect grant within its account. Not a credential.
+    GrantId
+}
+
 impl DeviceId {
     /// Returns whether both device ids have the same four-byte account prefix.
     pub fn has_same_account(&self, other: &Self) -> bool {

@@ -44,7 +44,9 @@ pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
 pub use group::{GroupName, InvalidGroup};
 pub use holder::{Holder, Proof, SessionEntry, SessionOrigin, Subject, TransferState};
-pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, HolderId, IdError, QuorumId, SessionHandle};
+pub use id::{
+    AppPasswordId, ClientId, DeviceId, DrillId, FactorId, GrantId, HolderId, IdError, QuorumId, SessionHandle,
+};
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};

@@ -62,7 +62,7 @@ pub enum Permission {
     ReadAccounts,
     /// Inviting without groups, unlocking, recovering, disabling and enabling, and assigning hardware tokens.
     SupportAccounts,
-    /// Changing groups and addresses, deleting accounts and importing hardware tokens.
+    /// Changing groups and addresses, deleting accounts, importing hardware tokens and registering applications.
     ManageAccounts,
     /// Granting and revoking roles. Also needed for any change to an account that has a role.
     ManageRoles,

@@ -87,7 +87,16 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         let opened = postern_core::model::OpenedApplications::default();
         (
             [id; 16].into(),
-            SessionOrigin { at, seen_at, browser, network, is_remembered: false, is_recovery: false, opened },
+            SessionOrigin {
+                at,
+                seen_at,
+                browser,
+                network,
+                is_remembered: false,
+                is_recovery: false,
+                opened,
+                grants_until: None,
+            },
         )
     };
     let trusted = |id: u8, browser, used| {
@@ -154,7 +163,7 @@ fn overview(samples: &mut Samples) {
         flash,
         ..default_account()
     };
-    let application = Some("wiki.example.org".to_owned());
+    let application = Some(("wiki.example.org".to_owned(), Page::Gate));
     let factors = vec![factor(2, totp::KIND, "Authenticator app", Some(20))];
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Authenticator app");
     let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned()))

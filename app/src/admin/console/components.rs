@@ -18,6 +18,7 @@ pub fn page(frame: &Frame, title: String, content: impl IntoAny) -> AnyView {
         (Page::AdminAccounts, t!("admin-accounts")),
         (Page::AdminInvitations, t!("admin-invitations")),
         (Page::AdminHardwareTokens, t!("admin-hardware-tokens")),
+        (Page::AdminApplications, t!("admin-applications")),
         (Page::AdminAudit, t!("admin-audit")),
         (Page::AdminApiTokens, t!("admin-api-tokens")),
     ];
@@ -177,8 +178,8 @@ pub fn file_field(name: &'static str, label: String, hint: String) -> AnyView {
 }
 
 /// Renders a form that changes something, with a submission token.
-pub fn form(action: &'static str, fields: impl IntoAny, label: String, kind: Kind) -> AnyView {
-    let fields = fields.into_any();
+pub fn form(action: impl Into<String>, fields: impl IntoAny, label: String, kind: Kind) -> AnyView {
+    let (action, fields) = (action.into(), fields.into_any());
     view! { <PostForm once=true action class="stack">{fields}<Submit label kind /></PostForm> }.into_any()
 }
 

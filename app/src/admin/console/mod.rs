@@ -3,6 +3,7 @@
 mod account;
 mod accounts;
 mod api_tokens;
+mod applications;
 mod audit;
 mod components;
 mod hardware_tokens;
@@ -34,6 +35,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
         account::routes(),
         invitations::routes(),
         hardware_tokens::routes(),
+        applications::routes(),
         audit::routes(authorizer),
         api_tokens::routes(),
     ]);
@@ -109,7 +111,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
         Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
             Ok(sign_in_first(&site, page))
         }
-        Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
+        Err(UseCaseError::Refused(AdminRefusal::NoAccount | AdminRefusal::NoApplication)) => {
             Ok(ErrorPage::NotFound.reply(StatusCode::NOT_FOUND, &site, page.path()))
         }
         Err(UseCaseError::Refused(_)) => {

@@ -5,16 +5,19 @@ use std::time::Duration;
 use postern_core::model::{DisplayAddress, EmailAddress, Permission, Role};
 
 use super::account::Person;
-use super::{Frame, NoAccessPage, account, accounts, api_tokens, audit, hardware_tokens, invitations, overview};
+use super::{
+    Frame, NoAccessPage, account, accounts, api_tokens, applications, audit, hardware_tokens, invitations, overview,
+};
 use crate::admin::audit::Statistics;
 use crate::admin::{
-    AccountQuery, AccountSummary, AccountView, AdminRefusal, AuditQuery, Diagnosis, FactorView, HardwareTokenView,
-    Invitation, Reason, SessionView,
+    AccountQuery, AccountSummary, AccountView, AdminRefusal, ApplicationCredentials, ApplicationView, AuditQuery,
+    Diagnosis, FactorView, HardwareTokenView, Invitation, Reason, SessionView,
 };
 use crate::audit::{AuditRecord, DailyCounts};
 use crate::gate::{AccessVerdict, ApplicationVerdict};
 use crate::holders::Coverage;
 use crate::import::{FileProblem, invalid};
+use crate::oidc::{ApplicationFields, RefusedRequest, Source};
 use crate::partitions::Paged;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
@@ -54,12 +57,45 @@ pub fn samples(samples: &mut Samples) {
         };
         hardware_tokens::view(&frame, first_page(token))
     });
+    add("applications", Page::AdminApplications, &|frame| {
+        applications::list_view(&frame, vec![application().application])
+    });
+    add("application", Page::AdminApplication, &|frame| applications::details_view(&frame, application()));
+    add("application-read-only", Page::AdminApplication, &|frame| {
+        applications::details_view(&Frame { permissions: vec![Permission::ReadAccounts], ..frame }, application())
+    });
+    add("application-credentials", Page::AdminApplications, &|_| {
+        let (issuer, client_id) = (application().issuer, application().application.client_id);
+        applications::credentials_view(ApplicationCredentials {
+            issuer,
+            client_id,
+            client_secret: Some("9f".repeat(32).into()),
+        })
+    });
     add("audit", Page::AdminAudit, &|frame| audit::view(&frame, &AuditQuery::default(), first_page(event())));
     add("api-tokens", Page::AdminApiTokens, &|frame| api_tokens::view(&frame, Some(&[])));
     add("key-needed", Page::Admin, &|_| {
         view! { <NoAccessPage keys=Some(vec![("YubiKey".into(), "1A2B-3C4D".into())]) is_demo=false /> }.into_any()
     });
     add("demo", Page::Admin, &|_| view! { <NoAccessPage keys=None is_demo=true /> }.into_any());
+}
+
+fn application() -> applications::Details {
+    let redirect_uris = vec!["https://wiki.example.org/callback".to_owned()];
+    let fields = ApplicationFields { name: "Wiki".into(), redirect_uris, level: "2".into(), ..Default::default() };
+    let (error, description) = ("invalid_request".into(), "redirect_uri is not registered for this application".into());
+    applications::Details {
+        issuer: "https://mfa.example.org".into(),
+        application: ApplicationView { client_id: "3f".repeat(16), public: false, source: Source::Store, fields },
+        refusals: vec![RefusedRequest {
+            at: at(),
+            error,
+            description,
+            value: Some("https://wiki.example.org/".into()),
+        }],
+        account: "ada".into(),
+        preview: Some((AccessVerdict::Allowed { level: 2 }, [("name".into(), "Ada".into())].into_iter().collect())),
+    }
 }
 
 fn first_page<T>(item: T) -> Paged<T> {

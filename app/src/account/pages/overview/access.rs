@@ -73,6 +73,7 @@ pub fn Sessions(
                         {embed_time(&t!("account-started", time = SLOT), origin.at, now)}", "
                         {embed_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
                     </p>
+                    {(!timeouts.is_live(&origin, now)).then(|| view! { <p class="quiet small">{t!("account-session-timed-out")}</p> })}
                 </div>
                 {end}
             </li>

@@ -2,7 +2,7 @@
 
 use postern_core::model::{FactorRecord, Refusal, Timestamp};
 
-use super::{CodesLeft, FactorItem, PAGE, Section, embed_date, enrolled_at, last_used, list_card};
+use super::{CodesLeft, FactorItem, PAGE, Section, embed_date, embed_time, enrolled_at, last_used, list_card};
 use crate::account::pages::flash::AccountOutcome;
 use crate::account::service::Accounts;
 use crate::i18n::SLOT;

@@ -12,9 +12,10 @@ use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, Securi
 use crate::gate::{ApplicationVerdict, Gate};
 use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::{SLOT, event_source};
+use crate::oidc::Provider;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
-use crate::ui::{enrolment_cards, last_verified_at, return_host, session_view};
+use crate::ui::{enrolment_cards, last_verified_at, return_application, session_view};
 use postern_core::assurance::AccountAction;
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
@@ -56,8 +57,8 @@ pub struct Overview {
     pub level: u8,
     pub created_at: Timestamp,
     pub flash: FlashMessage,
-    /// The host of the protected application that redirected the user here.
-    pub application: Option<String>,
+    /// The application that redirected the user here, and the page that opens it.
+    pub application: Option<(String, Page)>,
     pub suspended: Vec<FactorItem>,
     /// The usable second factors, without recovery codes.
     pub factors: Vec<FactorItem>,
@@ -101,6 +102,8 @@ async fn load_page() -> UiResult {
     }
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
     let (catalog, gate) = (catalog(), expect_context::<Gate>());
+    let applications =
+        [gate.applications(state.holder()), expect_context::<Provider>().applications(state.holder()).await?];
     let may = |action| !accounts.holders.is_reserved_for_operators(action, state.holder());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
@@ -113,14 +116,14 @@ async fn load_page() -> UiResult {
         address: state.account_address()?.to_string(),
         user_name: account.user_name.to_string(),
         display_name: account.display_name.clone(),
-        applications: gate.applications(state.holder()).into_iter().filter(|it| it.access.is_entitled()).collect(),
+        applications: applications.into_iter().flatten().filter(|it| it.access.is_entitled()).collect(),
         tokens,
         may_change_address: may(AccountAction::ChangeAddress),
         may_delete: may(AccountAction::Delete),
         level: state.level.number(),
         created_at: account.created_at,
         flash: flash.unwrap_or_default(),
-        application: return_host(),
+        application: return_application(),
         suspended: state.suspended().map(item).collect(),
         factors: state.enrolled().filter(|record| is_second_factor(record)).map(item).collect(),
         codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
@@ -181,8 +184,8 @@ pub(super) fn EnrolmentRequiredPage(
 pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
     let Overview { flash, suspended, factors, codes, trusted, app_passwords, .. } = account;
     let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
-    let application = account.application.map(|host| {
-        view! { <p><ButtonLink label=t!("gate-open", host = host) href=Page::Gate.path() kind=Kind::Outlined /></p> }
+    let application = account.application.map(|(name, page)| {
+        view! { <p><ButtonLink label=t!("gate-open", host = name) href=page.path() kind=Kind::Outlined /></p> }
     });
     let has_factor = !factors.is_empty();
     let advice = (suspended.is_empty() && (!has_factor || codes.is_none())).then(|| advice(has_factor, &catalog));

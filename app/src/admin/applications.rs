@@ -1,0 +1,218 @@
+//! Registering and changing the applications that sign people in with OpenID Connect.
+
+use std::sync::Arc;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::{InternalError, Update};
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Secret, Timestamp};
+use postern_core::rules::limits::CLOCK_SKEW;
+use serde::{Deserialize, Serialize};
+
+use super::error::{AdminRefusal, Result};
+use super::service::{AccountRef, AdminService};
+use crate::audit::{Action, AuditEvent};
+use crate::gate::AccessVerdict;
+use crate::oidc::{
+    Application, ApplicationFields, ApplicationSettings, Claims, MAX_APPLICATIONS, Provider, RefusedRequest, Registry,
+    Source,
+};
+
+/// An application, without its secret.
+#[derive(Clone, Debug, Serialize)]
+pub struct ApplicationView {
+    pub client_id: String,
+    /// Whether it has no secret.
+    pub public: bool,
+    pub source: Source,
+    #[serde(flatten)]
+    pub fields: ApplicationFields,
+}
+
+impl From<&Application> for ApplicationView {
+    fn from(application: &Application) -> Self {
+        let (client_id, fields) = (application.client_id.clone(), application.settings.clone().into());
+        Self { client_id, public: application.is_public(), source: application.source, fields }
+    }
+}
+
+/// What an application is configured with. The secret is not stored.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ApplicationCredentials {
+    pub issuer: String,
+    pub client_id: String,
+    /// `None` for a public client.
+    pub client_secret: Option<Secret<String>>,
+}
+
+impl AdminService {
+    /// Returns all applications, ordered by name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn applications(&self) -> Result<Vec<ApplicationView>> {
+        self.require(ReadAccounts)?;
+        Ok(self.provider.registry.list().await?.iter().map(|application| application.as_ref().into()).collect())
+    }
+
+    /// Returns an application, and its last refused requests, newest first. Here and below, `application` is a client id
+    /// or a name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application.
+    pub async fn application(&self, application: &str) -> Result<(ApplicationView, Vec<RefusedRequest>)> {
+        self.require(ReadAccounts)?;
+        let application = self.find_application(application).await?;
+        Ok((application.as_ref().into(), self.provider.registry.refusals(&application.client_id).await?))
+    }
+
+    /// Returns whether an account can use an application, and the claims about it with all scopes.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application or account.
+    pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
+        self.require(ReadAccounts)?;
+        let (application, found) = (self.find_application(application).await?, self.find_account(account).await?);
+        Ok((self.provider.explain(&application, &found.holder), Provider::preview_claims(found.id, &found.holder)?))
+    }
+
+    /// Registers an application under a new client id.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, a field is invalid, or the name is taken.
+    pub async fn register_application(
+        &self,
+        fields: &ApplicationFields,
+        is_public: bool,
+    ) -> Result<ApplicationCredentials> {
+        self.require(ManageAccounts)?;
+        let client_id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let (settings, secret) =
+            (self.validate_application(&client_id, fields).await?, (!is_public).then(|| self.new_secret()));
+        let application =
+            Application::new(client_id, secret.as_ref().map(|it| it.expose().as_str()), Source::Store, settings);
+        let key = Registry::key(&application.client_id);
+        let update = self.backend.records.update(&key, self.backend.now());
+        if !self.save_application(&update, &application, Action::ApplicationRegistered).await? {
+            return Err(InternalError::Contended.into());
+        }
+        Ok(self.credentials(application, secret))
+    }
+
+    /// Replaces the settings of an application. They apply to its tokens with their next use.
+    ///
+    /// # Errors
+    /// Fails as [`Self::register_application`] does, or if the application is not in the store.
+    pub async fn change_application(&self, application: &str, fields: &ApplicationFields) -> Result<()> {
+        let client_id = self.find_stored_application(application).await?.client_id.clone();
+        let settings = self.validate_application(&client_id, fields).await?;
+        let change = |application: &mut Application| application.settings = settings.clone();
+        self.update_application(&client_id, Action::ApplicationChanged, change).await.map(drop)
+    }
+
+    /// Gives an application a new secret. The old one stops working at once.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is public or not in the store.
+    pub async fn replace_application_secret(&self, application: &str) -> Result<ApplicationCredentials> {
+        let (found, secret) = (self.find_stored_application(application).await?, self.new_secret());
+        if found.is_public() {
+            return Err(AdminRefusal::invalid("client_id").into());
+        }
+        let change = |application: &mut Application| application.set_secret(secret.expose());
+        let changed = self.update_application(&found.client_id, Action::ApplicationSecretReplaced, change).await?;
+        Ok(self.credentials(changed, Some(secret)))
+    }
+
+    /// Removes an application, which ends its tokens.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is not in the store.
+    pub async fn remove_application(&self, application: &str) -> Result<()> {
+        let client_id = self.find_stored_application(application).await?.client_id.clone();
+        self.update_application(&client_id, Action::ApplicationRemoved, |_| ()).await.map(drop)
+    }
+
+    /// Publishes new signing keys, and returns when they begin to sign: after a day, so that no sign-in fails. With
+    /// `drop_old`, they sign at once and all others are withdrawn.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts.
+    pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
+        self.require(ManageAccounts)?;
+        Ok(self.provider.rotate_keys(drop_old, self.event(Action::SigningKeysRotated)).await?)
+    }
+
+    async fn find_application(&self, text: &str) -> Result<Arc<Application>> {
+        if let Some(application) = self.provider.registry.find(text).await? {
+            return Ok(application);
+        }
+        let named = self.provider.registry.list().await?.into_iter().find(|it| it.audit_name() == text.to_lowercase());
+        Ok(named.ok_or(AdminRefusal::NoApplication)?)
+    }
+
+    /// Finds an application that the operator may change.
+    async fn find_stored_application(&self, text: &str) -> Result<Arc<Application>> {
+        self.require(ManageAccounts)?;
+        let application = self.find_application(text).await?;
+        if application.source == Source::Store {
+            Ok(application)
+        } else {
+            Err(AdminRefusal::ApplicationReadOnly.into())
+        }
+    }
+
+    async fn validate_application(&self, client_id: &str, fields: &ApplicationFields) -> Result<ApplicationSettings> {
+        let settings = fields.validate().map_err(AdminRefusal::InvalidApplication)?;
+        let mut others = self.provider.registry.list().await?;
+        others.retain(|other| other.client_id != client_id);
+        if others.iter().any(|other| other.audit_name() == settings.name.to_lowercase()) {
+            return Err(AdminRefusal::ApplicationNameTaken.into());
+        }
+        let stored = others.iter().filter(|other| other.source == Source::Store).count();
+        if stored < MAX_APPLICATIONS { Ok(settings) } else { Err(AdminRefusal::TooManyApplications.into()) }
+    }
+
+    async fn update_application(
+        &self,
+        client_id: &str,
+        action: Action,
+        change: impl Fn(&mut Application),
+    ) -> Result<Application> {
+        let key = Registry::key(client_id);
+        let mut update = self.backend.records.update(&key, self.backend.now());
+        loop {
+            let mut application: Application = update.load().await?.ok_or(AdminRefusal::NoApplication)?;
+            change(&mut application);
+            if self.save_application(&update, &application, action).await? {
+                return Ok(application);
+            }
+        }
+    }
+
+    /// Writes an application with its audit event. Returns `false` on a conflict.
+    async fn save_application(&self, update: &Update<'_>, application: &Application, action: Action) -> Result<bool> {
+        let event = AuditEvent { application: Some(application.audit_name()), ..self.event(action) };
+        // A deletion cannot have side effects, so a removal writes a record that has already expired.
+        let expires_at = (action == Action::ApplicationRemoved).then(|| event.at - CLOCK_SKEW);
+        Ok(self
+            .holders
+            .audit
+            .write(update, application, expires_at, Some(event.detail(&application.client_id)))
+            .await?)
+    }
+
+    /// Returns 256 random bits in letters and digits, which every client sends unchanged.
+    fn new_secret(&self) -> Secret<String> {
+        let bytes = Secret::new([(); 2].map(|()| self.backend.entropy.id::<[u8; 16]>()).concat());
+        Secret::new(HEXLOWER.encode(bytes.expose()))
+    }
+
+    fn credentials(&self, application: Application, client_secret: Option<Secret<String>>) -> ApplicationCredentials {
+        ApplicationCredentials {
+            issuer: self.provider.issuer().to_owned(),
+            client_id: application.client_id,
+            client_secret,
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! Decides authorization requests, by the same check as the gate's rules.
+
+use std::sync::Arc;
+
+use postern_core::model::{Network, Secret, Timestamp, Visit};
+use postern_core::rules::gate::Requirement;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+
+use super::application::Application;
+use super::claims::{Authentication, Scope};
+use super::error::ErrorCode::{InvalidClient, InvalidRequest};
+use super::error::Result;
+use super::grant::{CODE_LIFETIME, Code, Grant};
+use super::provider::Provider;
+use super::request::{AuthorizationRequest, Callback, Parameters};
+use super::token::{Token, TokenKind};
+use crate::audit::{Action, AuditEvent};
+use crate::gate::{self, GateRefusal, PassState, check_session};
+use crate::holders::VisitState;
+
+impl Provider {
+    /// Returns the application of an authorization request, and where its response goes.
+    ///
+    /// # Errors
+    /// Fails if the application is unknown or the redirect URI is not registered. Nothing may then be redirected.
+    pub async fn find_callback(
+        &self,
+        parameters: &Parameters,
+        network: Network,
+    ) -> Result<(Arc<Application>, Callback)> {
+        let application = self.registry.find(parameters.required("client_id")?).await?;
+        let application = application.ok_or_else(|| InvalidClient.because("client_id is not registered"))?;
+        let callback = Callback::parse(parameters, &application).map_err(Into::into);
+        Ok((application.clone(), self.observe(&application, network, callback).await?))
+    }
+
+    /// Validates the other parameters of an authorization request.
+    ///
+    /// # Errors
+    /// The error to send to the `callback`.
+    pub async fn read_request(
+        &self,
+        parameters: &Parameters,
+        application: &Application,
+        callback: &Callback,
+    ) -> Result<AuthorizationRequest> {
+        let mut request = AuthorizationRequest::parse(parameters, application, callback)?;
+        if let Some(token) = parameters.optional("id_token_hint")? {
+            let hint = self.read_hint(token).await?.filter(|hint| hint.aud == application.client_id);
+            request.subject = Some(hint.ok_or_else(|| InvalidRequest.because("id_token_hint is invalid"))?.sub);
+        }
+        Ok(request)
+    }
+
+    /// Issues an authorization code if the session meets what the application and its request demand. `requested_at` is
+    /// when the request first arrived.
+    ///
+    /// # Errors
+    /// The [`GateRefusal`] that says what the session lacks.
+    pub async fn authorize(
+        &self,
+        visit: &Visit,
+        application: &Application,
+        request: &AuthorizationRequest,
+        requested_at: Timestamp,
+    ) -> gate::Result<Secret<String>> {
+        let signed_out =
+            |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
+        let state = self.holders.load_visit_state(visit).await.map_err(signed_out)?;
+        let authentication = authenticate(&state, &application.settings.requirement, request, requested_at)?;
+        let mut scopes = request.scopes.clone();
+        // A refresh token would let the application go on without the fresh factor that it needs.
+        scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
+        let (entropy, session) = (&*self.backend.entropy, &visit.session);
+        let secret = Secret::new(entropy.id::<[u8; 16]>());
+        let code = Token { kind: TokenKind::Code, holder: session.holder, grant: entropy.id(), secret };
+        let (redirect_uri, challenge) = (request.redirect_uri, request.challenge);
+        let grant = Grant {
+            id: code.grant,
+            client_id: application.client_id.clone(),
+            session: session.handle,
+            session_started_at: state.holder().session_origin(session.handle).map_or(state.now, |origin| origin.at),
+            authentication,
+            nonce: request.nonce.clone(),
+            code: Code { hash: code.hash(), redirect_uri, challenge, expires_at: state.now + CODE_LIFETIME },
+            last_exchange: None,
+            access_tokens: Vec::new(),
+            refresh_token: None,
+            expires_at: state.now + Grant::lifetime(application, &scopes),
+            scopes,
+        };
+        self.record_grant(visit, application, grant.expires_at).await.map_err(signed_out)?;
+        self.grants.update(session.holder, |grants, _| grants.push(grant.clone())).await?;
+        Ok(code.to_text(&self.backend.lookup))
+    }
+
+    /// Keeps the session listed until the grant expires, and audits its first access to the application.
+    async fn record_grant(
+        &self,
+        visit: &Visit,
+        application: &Application,
+        expires_at: Timestamp,
+    ) -> postern_core::engine::Result<()> {
+        let recorded = self.holders.update(visit, |holder, tx| {
+            let Some(origin) = holder.session_origin_mut(visit.session.handle) else { return Ok(()) };
+            origin.grants_until = origin.grants_until.max(Some(expires_at));
+            if origin.opened.insert(&application.audit_name()) {
+                let event = self.holders.session_event(Action::ApplicationOpened, holder, visit);
+                tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
+            }
+            Ok(())
+        });
+        recorded.await
+    }
+}
+
+/// Checks the session against the application's requirement, which the request can only raise. Reports the first level
+/// in `acr_values` that the session meets, because clients compare `acr` with the value that they asked for. Without
+/// `acr_values`, reports the highest.
+fn authenticate(
+    state: &VisitState,
+    minimum: &Requirement,
+    request: &AuthorizationRequest,
+    requested_at: Timestamp,
+) -> gate::Result<Authentication> {
+    // `max_age` counts back from the request, or `max_age=0` could never be met. The time that the sign-in takes is
+    // added only up to the age at which any proof stops being fresh.
+    let waited = requested_at.until(state.now);
+    let max_age = request.max_age.map(|age| age.saturating_add(waited).min(age.max(MAX_PROOF_AGE)));
+    let max_age = [max_age, minimum.max_age].into_iter().flatten().min();
+    let check = |level: u8| -> gate::Result<Authentication> {
+        let requirement = Requirement { level: level.max(minimum.level), max_age, ..minimum.clone() };
+        check_session(&requirement, state, state.level, state.now)?;
+        Ok(Authentication::new(state, level, requirement.level)?)
+    };
+    let levels = if request.levels.is_empty() { &[3, 2, 1][..] } else { &request.levels };
+    // If none is met, the lowest says what the session lacks.
+    let lowest = levels.iter().copied().min().unwrap_or(minimum.level);
+    levels.iter().find_map(|level| check(*level).ok()).map_or_else(|| check(lowest), Ok)
+}

@@ -1,0 +1,122 @@
+//! Scopes, and the claims about a person and their authentication.
+
+use std::collections::BTreeSet;
+
+use postern_core::engine::InternalError;
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::{FactorId, Grade, Holder, HolderId, Proof, Timestamp};
+use postern_core::rules::level::Level;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+use crate::holders::{VisitState, address_of};
+
+const ACR_PREFIX: &str = "urn:postern:level:";
+
+/// The members of an ID token or a userinfo response.
+pub type Claims = Map<String, Value>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Scope {
+    OpenId,
+    Profile,
+    Email,
+    Groups,
+    OfflineAccess,
+}
+
+pub(super) type Scopes = BTreeSet<Scope>;
+
+impl Scope {
+    pub const ALL: [Self; 5] = [Self::OpenId, Self::Profile, Self::Email, Self::Groups, Self::OfflineAccess];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::OpenId => "openid",
+            Self::Profile => "profile",
+            Self::Email => "email",
+            Self::Groups => "groups",
+            Self::OfflineAccess => "offline_access",
+        }
+    }
+
+    /// Parses a list of scopes. Unknown ones are ignored, and `openid` is implied.
+    pub(super) fn parse_list(text: &str) -> Scopes {
+        let is_requested = |scope: &Self| *scope == Self::OpenId || text.split(' ').any(|name| name == scope.name());
+        Self::ALL.into_iter().filter(is_requested).collect()
+    }
+}
+
+/// Returns the `acr` value of a level.
+pub(super) fn acr(level: u8) -> String {
+    format!("{ACR_PREFIX}{level}")
+}
+
+/// Returns the claims about an account that the scopes cover (OpenID Connect Core §5.4).
+pub(super) fn about(id: HolderId, holder: &Holder, scopes: &Scopes) -> Result<Claims, InternalError> {
+    let mut claims = Claims::new();
+    let mut add = |name: &str, value: Value| claims.insert(name.to_owned(), value);
+    add("sub", json!(id));
+    let Some(account) = &holder.account else { return Ok(claims) };
+    if scopes.contains(&Scope::Profile) {
+        add("name", json!(account.display_name.as_deref().unwrap_or(account.user_name.as_str())));
+        add("preferred_username", json!(account.user_name));
+    }
+    if scopes.contains(&Scope::Email)
+        && let Some(address) = address_of(holder)?
+    {
+        add("email", json!(address.normalized()));
+        // An address that an operator has set is unverified until its first email code.
+        let is_verified = holder.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
+        add("email_verified", json!(is_verified));
+    }
+    if scopes.contains(&Scope::Groups) {
+        add("groups", json!(account.groups));
+    }
+    Ok(claims)
+}
+
+/// How a session was authenticated when an application was granted access. A refresh does not change it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Authentication {
+    /// The level of the session.
+    pub level: Level,
+    /// The level that `acr` names, which the session meets.
+    pub reported_level: u8,
+    /// `auth_time`: when a factor that supports the reported level was last verified.
+    pub at: Timestamp,
+    /// `amr` (RFC 8176 §2).
+    pub methods: BTreeSet<String>,
+    /// The factors that the session has verified.
+    pub factors: Vec<FactorId>,
+}
+
+impl Authentication {
+    /// `required_level` is the level that the session was checked for: at least `reported_level`.
+    pub fn new(state: &VisitState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
+        let (holder, mut methods) = (state.holder(), BTreeSet::new());
+        let proofs = holder.proofs(state.session.handle);
+        for proof in proofs {
+            let key = holder.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
+            methods.insert(match key.map(|key| security_key::State::read(&key.state)).transpose()? {
+                Some(key) if key.backup_eligible => "swk",
+                Some(_) => "hwk",
+                None => "otp",
+            });
+        }
+        // A trusted browser has level 2, but has verified only an email code.
+        let has_email = proofs.iter().any(|proof| proof.grade == Grade::Mail);
+        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.grade > Grade::Mail)) {
+            methods.insert("mfa");
+        }
+        let grade = Grade::for_level(required_level);
+        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.grade >= grade, proof.at));
+        Ok(Self {
+            level: state.level,
+            reported_level,
+            at: latest.map_or(state.session.started_at, |proof| proof.at),
+            methods: methods.into_iter().map(str::to_owned).collect(),
+            factors: proofs.iter().map(|proof| proof.factor).collect(),
+        })
+    }
+}

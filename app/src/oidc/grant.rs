@@ -1,0 +1,113 @@
+//! A grant: the access that one authorization request gave an application, with the hashes of its tokens.
+
+use std::time::Duration;
+
+use postern_core::model::{GrantId, Holder, SessionHandle, Timestamp};
+use postern_core::rules::gate::Requirement;
+use serde::{Deserialize, Serialize};
+
+use super::application::Application;
+use super::claims::{Authentication, Scope, Scopes};
+use super::token::Hash;
+use crate::backend::Settings;
+use crate::gate::check_account;
+
+pub(super) const CODE_LIFETIME: Duration = Duration::from_mins(1);
+/// The lifetime of access tokens and ID tokens.
+pub(super) const TOKEN_LIFETIME: Duration = Duration::from_hours(1);
+/// How long refresh tokens work, counted from the authorization. Refreshing does not extend it.
+pub(super) const OFFLINE_LIFETIME: Duration = Duration::from_hours(30 * 24);
+/// How long an application without refresh tokens can still get a back-channel logout.
+const LOGOUT_PERIOD: Duration = Duration::from_hours(7 * 24);
+/// How long a refresh request may be repeated. Clients send several at once, or miss a response.
+pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Grant {
+    pub id: GrantId,
+    pub client_id: String,
+    pub session: SessionHandle,
+    pub session_started_at: Timestamp,
+    pub authentication: Authentication,
+    pub scopes: Scopes,
+    pub nonce: Option<String>,
+    pub code: Code,
+    /// `None` until the code is redeemed.
+    pub last_exchange: Option<Exchange>,
+    /// The newest access token and its predecessor, which requests in flight may still carry.
+    pub access_tokens: Vec<AccessToken>,
+    pub refresh_token: Option<Hash>,
+    pub expires_at: Timestamp,
+}
+
+/// An authorization code and what it is bound to. It is kept after its redemption, to recognise a replay.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Code {
+    pub hash: Hash,
+    pub redirect_uri: Hash,
+    pub challenge: Option<Hash>,
+    pub expires_at: Timestamp,
+}
+
+/// The exchange of a code or a refresh token for new tokens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Exchange {
+    pub presented: Hash,
+    /// With the presented token, this gives the new ones.
+    #[serde(with = "serde_bytes")]
+    pub salt: [u8; 16],
+    pub at: Timestamp,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct AccessToken {
+    pub hash: Hash,
+    pub scopes: Scopes,
+    pub expires_at: Timestamp,
+}
+
+impl Grant {
+    /// Returns how long a grant lasts after its authorization.
+    pub fn lifetime(application: &Application, scopes: &Scopes) -> Duration {
+        if scopes.contains(&Scope::OfflineAccess) {
+            OFFLINE_LIFETIME
+        } else if application.settings.backchannel_logout_uri.is_some() {
+            LOGOUT_PERIOD
+        } else {
+            CODE_LIFETIME + TOKEN_LIFETIME
+        }
+    }
+
+    pub const fn is_redeemed(&self) -> bool {
+        self.last_exchange.is_some()
+    }
+
+    /// Ends all tokens. The grant stays, so that the application still gets its back-channel logout.
+    pub fn revoke_tokens(&mut self) {
+        self.access_tokens.clear();
+        self.refresh_token = None;
+    }
+
+    /// Returns when the grant is forgotten.
+    pub const fn ends_at(&self) -> Timestamp {
+        if self.is_redeemed() { self.expires_at } else { self.code.expires_at }
+    }
+
+    /// Returns whether the account still lists the grant's session, with all factors that proved the grant. A timeout
+    /// leaves the session listed; everything that ends it on purpose removes it.
+    pub fn has_session(&self, holder: &Holder) -> bool {
+        let has_proof = |factor| holder.proofs(self.session).iter().any(|proof| proof.factor == factor);
+        holder.session_origin(self.session).is_some_and(|origin| origin.at == self.session_started_at)
+            && self.authentication.factors.iter().copied().all(has_proof)
+    }
+
+    /// Returns whether the grant still gives access: it has its session, and the application still admits the account.
+    pub fn is_valid(&self, holder: &Holder, application: &Application, settings: &Settings, now: Timestamp) -> bool {
+        let requirement = &application.settings.requirement;
+        let level = requirement.level.max(if settings.require_second_factor { 2 } else { 1 });
+        let requirement = Requirement { level, max_age: None, ..requirement.clone() };
+        now < self.ends_at()
+            && self.has_session(holder)
+            && check_account(&requirement, holder, self.authentication.level, &[], now).is_ok()
+    }
+}

@@ -1,0 +1,149 @@
+//! Stores the grants of an account in one record, and ends those that a change to the account has invalidated.
+//!
+//! Revocation does not depend on that record: every use of a grant checks it against the account.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use postern_core::engine::{InternalError, Update};
+use postern_core::model::{Holder, HolderId};
+use postern_core::port::{Key, SideEffects};
+
+use super::grant::Grant;
+use super::logout::LogoutQueue;
+use super::registry::Registry;
+use crate::backend::Backend;
+use crate::holders::{AccountFollower, HolderRepository, RecordCache, keys};
+
+const MAX_PER_ACCOUNT: usize = 100;
+const MAX_PER_APPLICATION: usize = 20;
+/// Any site can make a browser ask for codes, so these are limited separately and never displace a redeemed grant.
+const MAX_UNREDEEMED: usize = 20;
+
+pub(super) struct Grants {
+    backend: Arc<Backend>,
+    repository: HolderRepository,
+    registry: Arc<Registry>,
+    logouts: LogoutQueue,
+    cache: RecordCache<Arc<[Grant]>>,
+}
+
+impl Grants {
+    pub fn new(
+        backend: Arc<Backend>,
+        repository: HolderRepository,
+        registry: Arc<Registry>,
+        logouts: LogoutQueue,
+    ) -> Self {
+        Self { backend, repository, registry, logouts, cache: RecordCache::default() }
+    }
+
+    /// Loads an account and its grants in one round trip. Returns `None` if either is missing.
+    pub async fn load(&self, id: HolderId) -> Result<Option<(Holder, Arc<[Grant]>)>, InternalError> {
+        let keys = [keys::holder(id), key(id)];
+        let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
+        let (Some(Some(holder)), Some(Some(record))) = (records.next(), records.next()) else { return Ok(None) };
+        let holder = self.repository.decrypt(&keys[0], holder.value)?;
+        if let Some(grants) = self.cache.get(&keys[1], &record.value) {
+            return Ok(Some((holder, grants)));
+        }
+        let grants = self.backend.records.open::<Vec<Grant>>(&keys[1], &record.value)?.into();
+        self.cache.insert(&keys[1], record.value, &grants);
+        Ok(Some((holder, grants)))
+    }
+
+    /// Applies `change` to the grants of an account by compare-and-set. Writes nothing if it leaves them unchanged.
+    pub async fn update<T>(
+        &self,
+        id: HolderId,
+        mut change: impl FnMut(&mut Vec<Grant>, &Holder) -> T,
+    ) -> Result<T, InternalError> {
+        let (key, now) = (key(id), self.backend.now());
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let stored = self.load_for(&mut update).await?;
+            let mut grants = stored.clone();
+            let outcome = change(&mut grants, &self.repository.load_or_default(id, now).await?);
+            if grants == stored || save(&update, grants).await? {
+                return Ok(outcome);
+            }
+        }
+    }
+
+    async fn load_for(&self, update: &mut Update<'_>) -> Result<Vec<Grant>, InternalError> {
+        let mut grants: Vec<Grant> = update.load().await?.unwrap_or_default();
+        grants.retain(|grant| self.backend.now() < grant.ends_at());
+        Ok(grants)
+    }
+
+    /// Removes the grants that are no longer valid. Their back-channel logouts are queued first, so that a crash can
+    /// repeat a logout but not lose it.
+    async fn end_invalid(&self, id: HolderId) -> Result<(), InternalError> {
+        let (key, now) = (key(id), self.backend.now());
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let grants = self.load_for(&mut update).await?;
+            if grants.is_empty() {
+                return Ok(());
+            }
+            // The account is read second, so that it has the session of every grant that was read.
+            let (holder, mut applications) = (self.repository.load_or_default(id, now).await?, BTreeMap::new());
+            for client_id in grants.iter().map(|grant| grant.client_id.clone()).collect::<BTreeSet<_>>() {
+                let application = InternalError::skip_unreadable(self.registry.find(&client_id).await)?;
+                applications.extend(application.map(|application| (client_id, application)));
+            }
+            // An application that this process does not know may be in the configuration file of another.
+            let (valid, ended): (Vec<_>, Vec<_>) = grants.into_iter().partition(|grant| {
+                applications.get(&grant.client_id).map_or(grant.has_session(&holder), |application| {
+                    grant.is_valid(&holder, application, &self.backend.settings, now)
+                })
+            });
+            if ended.is_empty() {
+                return Ok(());
+            }
+            let sessions =
+                ended.iter().filter(|grant| grant.is_redeemed()).map(|grant| (&grant.client_id, grant.session));
+            for (client_id, session) in sessions.collect::<BTreeSet<_>>() {
+                if applications.get(client_id).is_none_or(|it| it.settings.backchannel_logout_uri.is_some()) {
+                    self.logouts.enqueue(client_id, id, session).await?;
+                }
+            }
+            if save(&update, valid).await? {
+                return Ok(());
+            }
+        }
+    }
+}
+
+#[async_trait]
+impl AccountFollower for Grants {
+    async fn on_account_changed(&self, id: HolderId) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.end_invalid(id).await.map(Some)).map(drop)
+    }
+}
+
+/// Writes the grants, without the least recently used beyond the limits. Returns `false` on a conflict.
+async fn save(update: &Update<'_>, mut grants: Vec<Grant>) -> Result<bool, InternalError> {
+    grants.sort_by_key(|grant| grant.last_exchange.map_or(grant.code.expires_at, |exchange| exchange.at));
+    let mut kept = Vec::<Grant>::new();
+    for grant in grants.into_iter().rev() {
+        let peers = || kept.iter().filter(|other| other.is_redeemed() == grant.is_redeemed());
+        let has_room = if grant.is_redeemed() {
+            let of_application = peers().filter(|other| other.client_id == grant.client_id);
+            peers().count() < MAX_PER_ACCOUNT && of_application.count() < MAX_PER_APPLICATION
+        } else {
+            peers().count() < MAX_UNREDEEMED
+        };
+        kept.extend(has_room.then_some(grant));
+    }
+    kept.reverse();
+    match kept.iter().map(Grant::ends_at).max() {
+        Some(expires_at) => Ok(update.write(&kept, Some(expires_at), SideEffects::default()).await?.is_some()),
+        None => update.delete().await,
+    }
+}
+
+fn key(id: HolderId) -> Key {
+    Key::new(id, "oidc-grants")
+}

@@ -1,0 +1,131 @@
+//! The durable queue of back-channel logouts (OpenID Connect Back-Channel Logout 1.0). The server delivers them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::InternalError;
+use postern_core::model::{HolderId, Network, SessionHandle};
+use postern_core::port::{JobId, Key, Lane, NewJob};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use tokio::sync::Notify;
+
+use super::application::Application;
+use super::error::ErrorCode;
+use super::keys::{JwtType, SigningKeys};
+use super::registry::{Registry, SLOT};
+use crate::backend::Backend;
+
+const EVENT: &str = "http://schemas.openid.net/event/backchannel-logout";
+/// The lifetime that §2.4 recommends. Each attempt gets a new token.
+const TOKEN_LIFETIME: Duration = Duration::from_mins(2);
+/// How long delivery is attempted.
+const JOB_LIFETIME: Duration = Duration::from_hours(24);
+/// How long a job is hidden from other instances. Longer than an attempt.
+const LEASE: Duration = Duration::from_secs(30);
+const MAX_BACKOFF: Duration = Duration::from_mins(10);
+
+#[derive(Serialize, Deserialize)]
+struct Job {
+    client_id: String,
+    account: HolderId,
+    session: SessionHandle,
+}
+
+/// A logout that is due.
+#[derive(Debug)]
+pub struct Logout {
+    /// The application's back-channel logout URI.
+    pub uri: String,
+    /// The value of `logout_token`.
+    pub token: String,
+    application: Arc<Application>,
+    job: JobId,
+    attempt: u32,
+}
+
+#[derive(Clone)]
+pub struct LogoutQueue {
+    backend: Arc<Backend>,
+    registry: Arc<Registry>,
+    keys: Arc<SigningKeys>,
+    queued: Arc<Notify>,
+}
+
+impl LogoutQueue {
+    pub(super) fn new(backend: Arc<Backend>, registry: Arc<Registry>, keys: Arc<SigningKeys>) -> Self {
+        Self { backend, registry, keys, queued: Arc::default() }
+    }
+
+    pub(super) async fn enqueue(
+        &self,
+        client_id: &str,
+        account: HolderId,
+        session: SessionHandle,
+    ) -> Result<(), InternalError> {
+        let value = self.backend.records.seal(&key(), &Job { client_id: client_id.to_owned(), account, session })?;
+        let now = self.backend.now();
+        self.backend
+            .store
+            .enqueue(NewJob { lane: Lane::Logout, value, due: now, expires_at: now + JOB_LIFETIME }, now)
+            .await?;
+        self.queued.notify_one();
+        Ok(())
+    }
+
+    /// Waits until this process has queued a logout.
+    pub async fn wait(&self) {
+        self.queued.notified().await;
+    }
+
+    /// Leases the next logout that is due. Pass the result of its delivery to [`Self::complete`].
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
+        let (store, now) = (&self.backend.store, self.backend.now());
+        while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
+            let job =
+                InternalError::skip_unreadable(self.backend.records.open::<Job>(&key(), &leased.value).map(Some))?;
+            if let Some(job) = job
+                && let Some(application) = self.registry.find(&job.client_id).await?
+                && let Some(uri) = application.settings.backchannel_logout_uri.clone()
+            {
+                let claims = json!({
+                    "iss": self.backend.settings.origin,
+                    "aud": job.client_id,
+                    "sub": job.account,
+                    "sid": job.session,
+                    "iat": now.unix_secs(),
+                    "exp": (now + TOKEN_LIFETIME).unix_secs(),
+                    "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
+                    "events": { EVENT: {} },
+                });
+                let token =
+                    self.keys.load().await?.sign(JwtType::LogoutToken, application.settings.algorithm, &claims, now)?;
+                return Ok(Some(Logout { uri, token, application, job: leased.id, attempt: leased.lease_count }));
+            }
+            store.finish(leased.id).await?;
+        }
+        Ok(None)
+    }
+
+    /// Removes a logout that was delivered. After a failure, with its reason, schedules another attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The logout is then sent again.
+    pub async fn complete(&self, logout: Logout, delivery: Result<(), String>) -> Result<(), InternalError> {
+        let Err(reason) = delivery else { return Ok(self.backend.store.finish(logout.job).await?) };
+        if logout.attempt == 1 {
+            let error = ErrorCode::TemporarilyUnavailable.because("a back-channel logout failed and will be retried");
+            self.registry.record_refusal(&logout.application, &error.with_value(reason), Network::LOCAL).await;
+        }
+        let backoff = Duration::from_secs(2_u64.saturating_pow(logout.attempt)).min(MAX_BACKOFF);
+        Ok(self.backend.store.postpone(logout.job, self.backend.now() + backoff).await?)
+    }
+}
+
+fn key() -> Key {
+    Key::new(SLOT, "oidc-logout")
+}

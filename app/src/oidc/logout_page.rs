@@ -1,0 +1,143 @@
+//! The logout endpoint (OpenID Connect RP-Initiated Logout 1.0).
+
+use std::sync::Arc;
+
+use http::HeaderName;
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{HolderId, Network, SessionHandle};
+
+use super::application::Application;
+use super::error::ErrorCode::InvalidRequest;
+use super::page::{query_parameters, redirect_post, return_notice};
+use super::path::LOGOUT;
+use super::provider::Provider;
+use super::request::{Parameters, with_query};
+use crate::audit::{Action, Actor, AuditEvent};
+use crate::sign_in::SignOutPage;
+use crate::ui::prelude::*;
+
+const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page_with(SessionPolicy::Start, LOGOUT, load_page)
+        .route(LOGOUT, redirect_post(LOGOUT))
+        .form::<Confirm>(Page::SignIn, &[])
+}
+
+/// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
+struct LogoutRequest {
+    application: Arc<Application>,
+    /// The account and session of the `id_token_hint`.
+    session: Option<(HolderId, SessionHandle)>,
+    /// The registered `post_logout_redirect_uri`, with `state`.
+    location: Option<String>,
+}
+
+/// Signs out without asking only if the request has an ID token of this very session, because any site can link here.
+async fn load_page() -> UiResult {
+    let ((context, provider), parameters) = (context::<Provider>()?, query_parameters());
+    let request = provider.read_logout(&parameters, context.visit.network).await?;
+    let current = (context.visit.session.holder, context.visit.session.handle);
+    if !context.visit.is_signed_in() || request.as_ref().is_some_and(|request| request.session == Some(current)) {
+        return sign_out(&context, &provider, request, |_, location| Reply::redirect_to(&location)).await;
+    }
+    let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
+    let hidden = PARAMETERS.into_iter().filter(|_| request.is_some()).filter_map(field).collect();
+    let address = context.state().await?.address()?.map(|address| address.to_string());
+    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address action=Confirm::PATH hidden /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
+async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_uri: Input, state: Input) -> UiResult {
+    let (context, provider) = context::<Provider>()?;
+    let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
+    let request = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), context.visit.network).await?;
+    sign_out(&context, &provider, request, |name, location| return_notice(name, location).reply(&site())).await
+}
+
+/// Ends the browser's session and that of the request. `leave` leads to the application of that name.
+async fn sign_out(
+    context: &RequestContext,
+    provider: &Provider,
+    request: Option<LogoutRequest>,
+    leave: fn(&str, String) -> Reply,
+) -> UiResult {
+    let was_signed_in = context.visit.is_signed_in();
+    if was_signed_in {
+        context.start_over().await?;
+    }
+    if let Some(LogoutRequest { application, session: Some(session), .. }) = &request {
+        provider.end_session(application, *session, context.visit.network).await?;
+    }
+    let reply = match request {
+        Some(LogoutRequest { application, location: Some(location), .. }) => {
+            leave(&application.settings.name, location)
+        }
+        _ => Reply::done(Outcome::SignedOut, Page::SignIn),
+    };
+    // Like the portal's own sign-out, this removes the offline copies of vaults.
+    Ok(if was_signed_in { reply.header(HeaderName::from_static("clear-site-data"), "\"storage\"") } else { reply })
+}
+
+impl Provider {
+    /// Validates a logout request. If any part of it is invalid, all of it is ignored (§4).
+    async fn read_logout(
+        &self,
+        parameters: &Parameters,
+        network: Network,
+    ) -> Result<Option<LogoutRequest>, InternalError> {
+        let [Ok(token), Ok(client_id), Ok(uri), Ok(state)] = PARAMETERS.map(|name| parameters.optional(name)) else {
+            return Ok(None);
+        };
+        let hint = match token {
+            Some(token) => self.read_hint(token).await?,
+            None => None,
+        };
+        let audience = hint.as_ref().map(|hint| hint.aud.as_str());
+        let Some(application) = self.registry.find(client_id.or(audience).unwrap_or_default()).await? else {
+            return Ok(None);
+        };
+        let error = match uri {
+            _ if token.is_some() && audience != Some(&application.client_id) => {
+                InvalidRequest.because("id_token_hint is invalid")
+            }
+            Some(uri) if !application.allows(&application.settings.post_logout_redirect_uris, uri) => InvalidRequest
+                .because("post_logout_redirect_uri is not registered for this application")
+                .with_value(uri),
+            _ => {
+                let location = uri.map(|uri| with_query(uri, state.map(|state| ("state", state))));
+                return Ok(Some(LogoutRequest {
+                    application,
+                    session: hint.map(|hint| (hint.sub, hint.sid)),
+                    location,
+                }));
+            }
+        };
+        self.registry.record_refusal(&application, &error, network).await;
+        Ok(None)
+    }
+
+    /// Ends the session of an ID token. The browser may have lost it to a timeout, while its grants live on.
+    async fn end_session(
+        &self,
+        application: &Application,
+        (id, handle): (HolderId, SessionHandle),
+        network: Network,
+    ) -> Result<(), InternalError> {
+        if self.holders.repository.load_or_default(id, self.backend.now()).await?.session(handle).is_none() {
+            return Ok(());
+        }
+        let ended = self.holders.update_account(id, |holder, tx| {
+            holder.sessions.retain(|session| session.handle != handle);
+            let event = self.holders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, holder);
+            tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
+            Ok(())
+        });
+        match ended.await {
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            // The account was deleted meanwhile.
+            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
+        }
+    }
+}

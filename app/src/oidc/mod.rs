@@ -1,0 +1,56 @@
+//! The OpenID provider (OpenID Connect Core 1.0, following RFC 9700). It is off until an application is registered.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `application`, `registry` | the applications, and their last refusals |
+//! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
+//! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
+//! | `exchange`, `claims`, `keys` | the token, userinfo and revocation use cases; ID tokens and their signatures |
+//! | `logout`, `logout_page` | back-channel and RP-initiated logout |
+//! | `page`, `api` | the endpoints for browsers and for programs |
+//! | `sample` | the demo's sample application |
+
+mod api;
+mod application;
+mod authorization;
+mod claims;
+mod error;
+mod exchange;
+mod grant;
+mod grants;
+mod keys;
+mod logout;
+mod logout_page;
+mod page;
+pub mod path;
+mod provider;
+mod registry;
+mod request;
+mod sample;
+mod token;
+
+pub use application::{Application, ApplicationFields, ApplicationSettings, InvalidField, Source};
+pub use claims::{Claims, Scope};
+pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
+pub use exchange::{ClientCredentials, TokenResponse};
+pub use keys::Algorithm;
+pub use logout::{Logout, LogoutQueue};
+pub use provider::Provider;
+pub use registry::RefusedRequest;
+pub(crate) use registry::{MAX_APPLICATIONS, Registry};
+pub use request::{AuthorizationRequest, Callback, Parameters};
+
+use crate::ui::Routes;
+
+/// Returns all endpoints, and in the demo its sample application.
+pub fn routes(provider: Provider) -> Routes {
+    let sample = if provider.backend.settings.is_demo { sample::routes() } else { Routes::new() };
+    Routes::from_iter([page::routes(), logout_page::routes(), sample])
+        .provide(provider.clone())
+        .api(api::routes().with_state(provider))
+}
+
+#[cfg(test)]
+pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
+    sample::samples(samples);
+}

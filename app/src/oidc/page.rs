@@ -1,0 +1,173 @@
+//! The authorization endpoint, and `/oidc/continue`, where a request goes on after a sign-in, step-up or enrolment.
+
+use std::time::Duration;
+
+use axum::body::Bytes;
+use axum::response::{IntoResponse as _, Redirect};
+use axum::routing::{MethodRouter, post};
+use http::request::Parts;
+use http::{HeaderMap, StatusCode};
+use postern_core::model::{Secret, Timestamp};
+use postern_core::rules::gate::Shortfall;
+use url::form_urlencoded;
+
+use super::application::Application;
+use super::error::ErrorCode::{AccessDenied, InteractionRequired, LoginRequired};
+use super::error::{OAuthError, UseCaseError};
+use super::path::AUTHORIZE;
+use super::provider::Provider;
+use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
+use crate::api::media_type;
+use crate::gate::{self, GateRefusal, RefusalPage, RefusedUser};
+use crate::i18n::support_contact;
+use crate::ui::prelude::*;
+use crate::ui::{Destination, Follow, Notice, PendingAuthorization, ReturnAddress, Site};
+
+/// How long somebody may take to sign in.
+const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page_with(SessionPolicy::Start, AUTHORIZE, begin)
+        .route(AUTHORIZE, redirect_post(AUTHORIZE))
+        .page(Page::Authorization, resume)
+}
+
+/// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
+pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Site> {
+    post(async move |headers: HeaderMap, body: Bytes| {
+        if !media_type::is(&headers, media_type::FORM) {
+            return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
+        }
+        let query =
+            form_urlencoded::Serializer::new(String::new()).extend_pairs(form_urlencoded::parse(&body)).finish();
+        Redirect::to(&format!("{path}?{query}")).into_response()
+    })
+}
+
+/// Returns the parameters in the URL of the current request.
+pub(super) fn query_parameters() -> Parameters {
+    Parameters::parse(expect_context::<Parts>().uri.query().unwrap_or_default().as_bytes())
+}
+
+async fn begin() -> UiResult {
+    handle(&query_parameters(), site().now(), false).await
+}
+
+/// The parameters come from the encrypted return address, so the browser cannot have changed them.
+async fn resume() -> UiResult {
+    let site = site();
+    match ReturnAddress::current().map(|address| address.destination) {
+        Some(Destination::Authorization(pending)) if site.now() < pending.requested_at + REQUEST_LIFETIME => {
+            handle(&Parameters::parse(pending.query.as_bytes()), pending.requested_at, true).await
+        }
+        _ => Ok(gate::expired_link(&site)),
+    }
+}
+
+async fn handle(parameters: &Parameters, requested_at: Timestamp, is_resumed: bool) -> UiResult {
+    let (context, provider) = context::<Provider>()?;
+    let (application, callback) = match provider.find_callback(parameters, context.visit.network).await {
+        Ok(found) => found,
+        Err(UseCaseError::Refused(error)) => return Ok(error_page(&context.app, &error)),
+        Err(UseCaseError::InternalError(error)) => return Err(error.into()),
+    };
+    let flow =
+        Flow { context: &context, provider: &provider, application: &application, callback, requested_at, is_resumed };
+    let request = provider.read_request(parameters, &application, &flow.callback).await;
+    match provider.observe(&application, context.visit.network, request).await {
+        Ok(request) => flow.decide(parameters, &request).await,
+        Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
+        Err(UseCaseError::InternalError(error)) => Err(error.into()),
+    }
+}
+
+/// An authorization request with a registered redirect URI.
+struct Flow<'a> {
+    context: &'a RequestContext,
+    provider: &'a Provider,
+    application: &'a Application,
+    callback: Callback,
+    requested_at: Timestamp,
+    /// Whether one of the portal's pages led here.
+    is_resumed: bool,
+}
+
+impl Flow<'_> {
+    async fn decide(&self, parameters: &Parameters, request: &AuthorizationRequest) -> UiResult {
+        let visit = &self.context.visit;
+        if visit.is_signed_in() && request.subject.is_some_and(|subject| subject != visit.session.holder) {
+            return Ok(
+                self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
+            );
+        }
+        let refusal = match self.provider.authorize(visit, self.application, request, self.requested_at).await {
+            Ok(code) => return Ok(self.respond(Ok(code))),
+            Err(gate::UseCaseError::Refused(refusal)) => refusal,
+            Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
+        };
+        let error = match refusal {
+            GateRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
+            GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
+            _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
+            _ => {
+                let name = self.context.state().await?.account().map(|account| account.user_name.to_string());
+                let error = AccessDenied
+                    .because("the account may not use this application")
+                    .with_value(name.unwrap_or_default());
+                self.provider.registry.record_refusal(self.application, &error, visit.network).await;
+                error
+            }
+        };
+        if request.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
+    }
+
+    /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
+    async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
+        let (site, settings) = (&self.context.app, &self.application.settings);
+        let (application, query) = (settings.name.clone(), parameters.authorization_query());
+        let pending = PendingAuthorization { application, query, requested_at: self.requested_at };
+        let address = ReturnAddress::new(site, Destination::Authorization(pending))?;
+        address.clone().set_current();
+        if let GateRefusal::SignIn(_) = refusal {
+            return Ok(Reply::redirect(Page::SignIn));
+        }
+        let state = self.context.state().await?;
+        let user = RefusedUser::new(&state, Some(&settings.requirement));
+        let page = RefusalPage { site, host: &settings.name, user: user.as_ref(), address: &address };
+        page.resolve(self.context, &state, refusal).await
+    }
+
+    /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207).
+    fn respond(&self, result: Result<Secret<String>, OAuthError>) -> Reply {
+        let Callback { redirect_uri, state, is_form_post } = &self.callback;
+        let mut fields = match &result {
+            Ok(code) => vec![("code", code.expose().as_str())],
+            Err(error) => vec![("error", error.code.name()), ("error_description", &error.description)],
+        };
+        fields.extend(state.as_deref().map(|state| ("state", state)));
+        fields.push(("iss", self.provider.issuer()));
+        let (site, name) = (&self.context.app, &self.application.settings.name);
+        if *is_form_post {
+            let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
+            return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);
+        }
+        let location = with_query(redirect_uri, fields);
+        if self.is_resumed { return_notice(name, location).reply(site) } else { Reply::redirect_to(&location) }
+    }
+}
+
+/// Returns a page that goes on to an application. After one of the portal's forms, CSP `form-action` blocks a redirect.
+pub(super) fn return_notice(name: &str, href: String) -> Notice {
+    let (heading, text) = (t!("oidc-returning", name = name), t!("oidc-returning", "text"));
+    Notice { follow: Follow::Automatically, ..Notice::new(heading, text, t!("gate-open", host = name), href) }
+}
+
+/// Renders the page for a request that names no registered redirect URI.
+fn error_page(site: &Site, OAuthError { code, description, .. }: &OAuthError) -> Reply {
+    let (contact, error) = (support_contact(site.support.as_deref()), format!("{}: {description}", code.name()));
+    let text = t!("oidc-bad-request", "text", contact = contact, error = error);
+    let notice =
+        Notice::new(t!("oidc-bad-request"), text, t!("gate-home"), format!("{}{}", site.origin, Page::Overview));
+    notice.reply(site).status(StatusCode::BAD_REQUEST)
+}

@@ -1,0 +1,140 @@
+//! The provider's service, and what it tells others about itself.
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::{Holder, HolderId, Network, SessionHandle, Timestamp};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::application::Application;
+use super::claims::{self, Claims, Scope, acr};
+use super::error::{Result, UseCaseError};
+use super::grants::Grants;
+use super::keys::{Algorithm, SigningKeys};
+use super::logout::LogoutQueue;
+use super::path;
+use super::registry::Registry;
+use crate::audit::AuditEvent;
+use crate::backend::Backend;
+use crate::gate::{AccessVerdict, ApplicationVerdict, explain_requirement};
+use crate::holders::Holders;
+
+/// The OpenID provider.
+#[derive(Clone)]
+pub struct Provider {
+    pub(super) backend: Arc<Backend>,
+    pub(super) holders: Holders,
+    pub(crate) registry: Arc<Registry>,
+    pub(super) keys: Arc<SigningKeys>,
+    pub(super) grants: Arc<Grants>,
+    pub logouts: LogoutQueue,
+}
+
+/// What an `id_token_hint` says.
+#[derive(Deserialize)]
+pub(super) struct IdTokenHint {
+    pub sub: HolderId,
+    pub aud: String,
+    pub sid: SessionHandle,
+}
+
+impl Provider {
+    pub(crate) fn new(holders: Holders) -> Self {
+        let backend = Arc::clone(&holders.backend);
+        let (registry, keys) = (Arc::new(Registry::new(backend.clone())), Arc::new(SigningKeys::new(backend.clone())));
+        let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
+        let grants =
+            Arc::new(Grants::new(backend.clone(), holders.repository.clone(), registry.clone(), logouts.clone()));
+        holders.indexer.set_follower(grants.clone());
+        Self { backend, holders, registry, keys, grants, logouts }
+    }
+
+    /// Replaces the applications of the configuration file, in this provider and its clones.
+    pub fn replace_configured(&self, applications: Vec<Application>) {
+        self.registry.replace_configured(applications);
+    }
+
+    /// Returns the issuer identifier, which is the public origin.
+    pub fn issuer(&self) -> &str {
+        &self.backend.settings.origin
+    }
+
+    pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
+        Ok(!self.registry.list().await?.is_empty())
+    }
+
+    /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).
+    pub(super) fn metadata(&self) -> Value {
+        let url = |path: &str| format!("{}{path}", self.issuer());
+        let authentication_methods = ["client_secret_basic", "client_secret_post", "none"];
+        let claims =
+            "sub iss aud exp iat auth_time nonce acr amr sid name preferred_username email email_verified groups";
+        json!({
+            "issuer": self.issuer(),
+            "authorization_endpoint": url(path::AUTHORIZE),
+            "token_endpoint": url(path::TOKEN),
+            "userinfo_endpoint": url(path::USERINFO),
+            "jwks_uri": url(path::JWKS),
+            "revocation_endpoint": url(path::REVOKE),
+            "end_session_endpoint": url(path::LOGOUT),
+            "scopes_supported": Scope::ALL.map(Scope::name),
+            "claims_supported": claims.split(' ').collect::<Vec<_>>(),
+            "acr_values_supported": ([1, 2, 3].map(acr)),
+            "response_types_supported": ["code"],
+            "response_modes_supported": ["query", "form_post"],
+            "grant_types_supported": ["authorization_code", "refresh_token"],
+            "subject_types_supported": ["public"],
+            "id_token_signing_alg_values_supported": Algorithm::ALL.map(Algorithm::name),
+            "token_endpoint_auth_methods_supported": authentication_methods,
+            "revocation_endpoint_auth_methods_supported": authentication_methods,
+            "code_challenge_methods_supported": ["S256"],
+            "authorization_response_iss_parameter_supported": true,
+            "backchannel_logout_supported": true,
+            "backchannel_logout_session_supported": true,
+            "claims_parameter_supported": false,
+            "request_parameter_supported": false,
+            "request_uri_parameter_supported": false,
+        })
+    }
+
+    /// Returns the contents of an ID token that this provider has issued, even if it has expired.
+    pub(super) async fn read_hint(&self, token: &str) -> Result<Option<IdTokenHint>, InternalError> {
+        if !self.is_enabled().await? {
+            return Ok(None);
+        }
+        Ok(self.keys.load().await?.verify_id_token(token, self.backend.now()))
+    }
+
+    /// Passes on a result. A refusal is recorded for the application's page.
+    pub(super) async fn observe<T>(&self, application: &Application, network: Network, result: Result<T>) -> Result<T> {
+        if let Err(UseCaseError::Refused(error)) = &result {
+            self.registry.record_refusal(application, error, network).await;
+        }
+        result
+    }
+
+    /// Returns the applications that have a start page, and whether the account can open them.
+    pub(crate) async fn applications(&self, holder: &Holder) -> Result<Vec<ApplicationVerdict>, InternalError> {
+        let verdict = |application: &Arc<Application>| {
+            let (name, url) = (application.settings.name.clone(), application.start_url()?);
+            Some(ApplicationVerdict { name, url, access: self.explain(application, holder) })
+        };
+        Ok(self.registry.list().await?.iter().filter_map(verdict).collect())
+    }
+
+    /// Returns whether the account can open the application, if it signs in with its strongest factor.
+    pub(crate) fn explain(&self, application: &Application, holder: &Holder) -> AccessVerdict {
+        explain_requirement(&self.holders, holder, &application.settings.requirement)
+    }
+
+    /// Returns the claims about an account that an application gets with all scopes.
+    pub(crate) fn preview_claims(id: HolderId, holder: &Holder) -> Result<Claims, InternalError> {
+        claims::about(id, holder, &Scope::ALL.into())
+    }
+
+    /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
+    pub(crate) async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
+        self.keys.rotate(drop_old, &self.holders.audit, event).await
+    }
+}

@@ -1,0 +1,97 @@
+//! Authorization codes, access tokens and refresh tokens. They are opaque to applications, and only their hashes are
+//! stored.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::model::{GrantId, HolderId, Secret};
+use postern_core::seal::LookupKey;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use subtle::ConstantTimeEq as _;
+
+/// The length of the account id, the grant id, the secret and the tag, in bytes.
+const PART: usize = 16;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TokenKind {
+    Code,
+    Access,
+    Refresh,
+}
+
+impl TokenKind {
+    /// Lets secret scanners recognise a token.
+    const fn prefix(self) -> &'static str {
+        match self {
+            Self::Code => "postern_code_",
+            Self::Access => "postern_at_",
+            Self::Refresh => "postern_rt_",
+        }
+    }
+}
+
+/// A SHA-256 hash, compared in constant time.
+#[derive(Clone, Copy, Debug, Eq, Serialize, Deserialize)]
+pub(super) struct Hash(#[serde(with = "serde_bytes")] [u8; 32]);
+
+impl Hash {
+    pub fn of(bytes: impl AsRef<[u8]>) -> Self {
+        Self(Sha256::digest(bytes).into())
+    }
+
+    pub fn from_base64(text: &str) -> Option<Self> {
+        Some(Self(BASE64URL_NOPAD.decode(text.as_bytes()).ok()?.try_into().ok()?))
+    }
+
+    pub const fn as_bytes(&self) -> &[u8; 32] {
+        &self.0
+    }
+}
+
+impl PartialEq for Hash {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.ct_eq(&other.0).into()
+    }
+}
+
+/// Names a grant and holds a secret of 128 bits. Its text ends in a keyed hash, which tells a token that was once issued
+/// from a forgery: only the former counts as a replay, and the latter costs no store call.
+#[derive(Clone, Debug)]
+pub(super) struct Token {
+    pub kind: TokenKind,
+    pub holder: HolderId,
+    pub grant: GrantId,
+    pub secret: Secret<[u8; PART]>,
+}
+
+impl Token {
+    pub fn parse(kind: TokenKind, text: &str, key: &LookupKey) -> Option<Self> {
+        let bytes = Secret::new(BASE64URL_NOPAD.decode(text.strip_prefix(kind.prefix())?.as_bytes()).ok()?);
+        let ([holder, grant, secret, tag], []) = bytes.expose().as_chunks::<PART>() else { return None };
+        let token = Self { kind, holder: (*holder).into(), grant: (*grant).into(), secret: (*secret).into() };
+        bool::from(token.keyed_hash(key, "oidc tag", &[]).ct_eq(tag)).then_some(token)
+    }
+
+    pub fn to_text(&self, key: &LookupKey) -> Secret<String> {
+        let tag = self.keyed_hash(key, "oidc tag", &[]);
+        let bytes = Secret::new([*self.holder.as_bytes(), *self.grant.as_bytes(), *self.secret.expose(), tag].concat());
+        Secret::new([self.kind.prefix(), &BASE64URL_NOPAD.encode(bytes.expose())].concat())
+    }
+
+    pub fn hash(&self) -> Hash {
+        Hash::of(self.secret.expose())
+    }
+
+    /// Returns a token that this one is exchanged for. The same `salt` gives the same token, so that a repeated request
+    /// can get the same response although no token is stored.
+    pub fn successor(&self, kind: TokenKind, salt: &[u8], key: &LookupKey) -> Self {
+        let unsalted = Self { kind, ..self.clone() };
+        Self { secret: unsalted.keyed_hash(key, "oidc successor", salt).into(), ..unsalted }
+    }
+
+    fn keyed_hash(&self, key: &LookupKey, purpose: &str, salt: &[u8]) -> [u8; PART] {
+        let Self { kind, holder, grant, secret } = self;
+        let hash =
+            key.hash(purpose, &[kind.prefix().as_bytes(), holder.as_bytes(), grant.as_bytes(), secret.expose(), salt]);
+        std::array::from_fn(|index| hash[index])
+    }
+}

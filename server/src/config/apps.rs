@@ -1,0 +1,132 @@
+//! The `[[apps]]` tables of the configuration file: applications that sign people in with OpenID Connect.
+
+use std::path::PathBuf;
+
+use postern_app::oidc::{Application, ApplicationFields, Source};
+use postern_core::model::Secret;
+use toml::de::{DeTable, DeValue};
+
+use super::error::{ConfigErrors, ParseResult, expected};
+use super::schema::Field;
+use super::sources::read_secret;
+use super::table::ValueReader;
+
+pub(super) const KEY: &str = "apps";
+
+/// A secret is stored as a fast hash and guesses are not throttled, so it must be long.
+const MIN_SECRET_CHARS: usize = 32;
+
+#[derive(Clone, Debug, Default)]
+pub struct ConfiguredApps {
+    pub applications: Vec<Application>,
+    /// The files that contain their secrets.
+    pub(super) secret_files: Vec<PathBuf>,
+}
+
+pub(super) fn section() -> Field<ConfiguredApps> {
+    Field::new(Vec::new(), |reader| {
+        let mut apps = ConfiguredApps::default();
+        let Some(file) = &reader.file else { return Some(apps) };
+        // Syntax errors were reported when the settings were read.
+        let root = file.parse(&mut ConfigErrors::default());
+        let mut values = ValueReader { file, errors: &mut reader.errors };
+        for (key, value) in root.iter().filter(|(key, _)| key.get_ref() == KEY) {
+            let DeValue::Array(items) = value.get_ref() else {
+                values.error(KEY, key.span().start, "expected [[apps]]");
+                continue;
+            };
+            for item in items {
+                match item.get_ref() {
+                    DeValue::Table(table) => apps.add(&mut values, table, item.span().start),
+                    _ => values.error(KEY, item.span().start, "expected a table"),
+                }
+            }
+        }
+        Some(apps)
+    })
+}
+
+impl ConfiguredApps {
+    fn add(&mut self, values: &mut ValueReader<'_>, table: &DeTable<'_>, offset: usize) {
+        let (mut fields, earlier_errors) = (ApplicationFields::default(), values.errors.0.len());
+        let (mut client_id, mut secret, mut is_public) = (None, None, false);
+        for (name, value) in table {
+            let key = &format!("{KEY}.{}", name.get_ref());
+            match (name.get_ref().as_ref(), value.get_ref()) {
+                ("name", _) => fields.name.extend(values.scalar(key, value, text)),
+                ("redirect_uris", _) => fields.redirect_uris = values.list(key, value, text),
+                ("post_logout_redirect_uris", _) => fields.post_logout_redirect_uris = values.list(key, value, text),
+                ("backchannel_logout_uri", _) => fields.backchannel_logout_uri.extend(values.scalar(key, value, text)),
+                ("url", _) => fields.url.extend(values.scalar(key, value, text)),
+                ("level", _) => fields.level.extend(values.scalar(key, value, text)),
+                ("fresh", _) => fields.fresh.extend(values.scalar(key, value, text)),
+                ("who", _) => fields.who = values.list(key, value, text),
+                ("algorithm", _) => fields.algorithm.extend(values.scalar(key, value, text)),
+                ("client_id", _) => client_id = values.scalar(key, value, parse_client_id),
+                ("client_secret", _) => {
+                    secret = values.scalar(key, value, parse_secret);
+                    self.secret_files.push(values.file.path.clone());
+                }
+                ("client_secret_file", _) => {
+                    let found = values.scalar(key, value, read_secret_file);
+                    self.secret_files.extend(found.as_ref().map(|(path, _)| path.clone()));
+                    secret = found.map(|(_, secret)| secret);
+                }
+                ("public", DeValue::Boolean(value)) => is_public = *value,
+                ("public", _) => values.error(key, value.span().start, "expected true or false"),
+                _ => values.error(key, value.span().start, "unknown key; settings belong above the first [[apps]]"),
+            }
+        }
+        let find = |name: &str| table.keys().find(|key| key.get_ref() == name).map(|key| key.span().start);
+        let secrets = ["client_secret", "client_secret_file"].into_iter().filter_map(find).count();
+        if secrets + usize::from(is_public) != 1 {
+            values.error(KEY, offset, "exactly one of client_secret, client_secret_file and public = true is required");
+        }
+        if find("client_id").is_none() {
+            values.error("apps.client_id", offset, "required");
+        }
+        let Some(client_id) = client_id.filter(|_| values.errors.0.len() == earlier_errors) else { return };
+        let is_taken = |other: &Application| {
+            other.client_id == client_id || other.settings.name.to_lowercase() == fields.name.to_lowercase()
+        };
+        match fields.validate() {
+            Ok(_) if self.applications.iter().any(is_taken) => {
+                values.error(KEY, offset, "an earlier application has the same client_id or name");
+            }
+            Ok(settings) => {
+                let secret = secret.as_ref().map(|secret| secret.expose().as_str());
+                self.applications.push(Application::new(client_id, secret, Source::ConfigFile, settings));
+            }
+            Err(field) => {
+                let (key, message) =
+                    (format!("{KEY}.{}", field.name()), format!("missing or invalid. {}", field.expectation()));
+                values.error(&key, find(field.name()).unwrap_or(offset), message);
+            }
+        }
+    }
+}
+
+/// An empty value is probably an unfilled placeholder, and must not select a default.
+fn text(text: &str) -> ParseResult<String> {
+    if text.trim().is_empty() {
+        Err("value is empty; set one or remove the key".to_owned())
+    } else {
+        Ok(text.to_owned())
+    }
+}
+
+fn parse_client_id(text: &str) -> ParseResult<String> {
+    let id = Application::is_client_id(text).then(|| text.to_owned());
+    id.ok_or_else(|| expected("up to 64 letters, digits, dots, dashes and underscores", text))
+}
+
+fn parse_secret(text: &str) -> ParseResult<Secret<String>> {
+    let secret = (text.trim().chars().count() >= MIN_SECRET_CHARS).then(|| Secret::new(text.trim().to_owned()));
+    secret
+        .ok_or_else(|| format!("expected at least {MIN_SECRET_CHARS} characters, such as from `openssl rand -hex 32`"))
+}
+
+fn read_secret_file(path: &str) -> ParseResult<(PathBuf, Secret<String>)> {
+    let text = read_secret(path).map_err(|error| format!("cannot read {path}: {error}"))?;
+    Ok((path.into(), parse_secret(text.expose())?))
+}
