@@ -29,7 +29,7 @@ use crate::{mail, process};
 
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
-use operator::{AccountsArgs, AuditArgs, ClientsArgs, GateArgs, InvitationsArgs, Request, TokensArgs};
+use operator::{AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, GateArgs, InvitationsArgs, Request, TokensArgs};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 
@@ -86,6 +86,9 @@ enum Command {
     /// Imports and assigns hardware tokens
     #[command(after_help = examples(&["tokens import delivery.pskc"]))]
     Tokens(TokensArgs),
+    /// Registers applications that sign people in with OpenID Connect
+    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
+    Apps(AppsArgs),
     /// Exports and verifies the audit log
     #[command(after_help = examples(&["audit export --account ada"]))]
     Audit(AuditArgs),
@@ -216,6 +219,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
         Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
         Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
+        Command::Apps(args) => operator::run(config, Request::Apps(args.command), args.json).await,
         Command::Audit(args) => operator::run(config, Request::Audit(args.command), args.json).await,
         Command::Gate(args) => operator::run(config, Request::Gate(args.command), args.json).await,
         Command::Clients(args) => operator::clients(config, args).await,

@@ -19,8 +19,8 @@ use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
 use super::protocol::{
-    AccountsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand, InviteArgs,
-    Output, Reply, Request, RoleCommand, TokensCommand,
+    AccountsCommand, AppsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand,
+    InviteArgs, Output, Reply, Request, RoleCommand, TokensCommand,
 };
 use super::text;
 use crate::backup::Export;
@@ -65,6 +65,7 @@ async fn dispatch(
         Request::Accounts(command) => accounts(admin, command, replies).await?,
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
+        Request::Apps(command) => apps(admin, command).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
         Request::Clients(ClientsCommand::Create { owner }) => {
@@ -186,6 +187,21 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
     let csv = file.map_or(rows, |file| file.expose().clone());
     let report = admin.import_invitations(&csv, &groups, language).await?;
     Ok(Output::new(&report, |report| text::lines([report.describe()])))
+}
+
+async fn apps(admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+    Ok(match command {
+        AppsCommand::Add(app) => {
+            let is_public = app.public;
+            Output::new(&admin.register_application(&(*app).into(), is_public).await?, text::application_credentials)
+        }
+        AppsCommand::List => Output::new(admin.applications().await?.as_slice(), text::applications),
+        AppsCommand::Remove { application } => admin.remove_application(&application).await.map(|()| Output::done())?,
+        AppsCommand::RotateKeys { drop_old } => {
+            let from = admin.rotate_signing_keys(drop_old).await?.rfc3339();
+            Output::new(&json!({ "signs_from": from }), |_| format!("New keys are published, and sign from {from}.\n"))
+        }
+    })
 }
 
 async fn invitations(admin: &AdminService, command: InvitationsCommand) -> admin::Result<Output> {

@@ -1,4 +1,5 @@
-//! Commands for operators: `accounts`, `invitations`, `tokens`, `audit`, `gate`, `clients`, `backup` and `rotate-keys`.
+//! Commands for operators: `accounts`, `invitations`, `tokens`, `apps`, `audit`, `gate`, `clients`, `backup` and
+//! `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
@@ -26,8 +27,8 @@ pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
 use self::protocol::{
-    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand, Output, Reply,
-    TokensCommand,
+    AccountsCommand, AppsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand,
+    Output, Reply, TokensCommand,
 };
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
@@ -37,6 +38,7 @@ use crate::config::Config;
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
 pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
 pub type TokensArgs = OperatorArgs<TokensCommand>;
+pub type AppsArgs = OperatorArgs<AppsCommand>;
 pub type AuditArgs = OperatorArgs<AuditCommand>;
 pub type GateArgs = OperatorArgs<GateCommand>;
 pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;

@@ -5,8 +5,10 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
+use postern_app::oidc::ApplicationFields;
 use postern_app::ui::decode_text;
 use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, Role, Secret};
+use postern_core::rules::gate::Member;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -18,6 +20,7 @@ pub enum Request {
     Accounts(AccountsCommand),
     Invitations(InvitationsCommand),
     Tokens(TokensCommand),
+    Apps(AppsCommand),
     Audit(AuditCommand),
     Gate(GateCommand),
     Clients(ClientsCommand),
@@ -247,8 +250,8 @@ pub enum AuditCommand {
         /// Only events by or about this account
         #[arg(long)]
         account: Option<String>,
-        /// Only events of the application on this host
-        #[arg(long, value_name = "HOST")]
+        /// Only events of the application with this host or name
+        #[arg(long, value_name = "NAME")]
         application: Option<String>,
         /// Only this action, such as session or session.signed_in
         #[arg(long)]
@@ -279,6 +282,84 @@ pub enum GateCommand {
         /// The URL of a page behind the gate
         url: String,
     },
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum AppsCommand {
+    /// Registers an application and prints its client id and secret
+    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback --group staff"]))]
+    Add(Box<AddApp>),
+    /// Lists all applications
+    #[command(after_help = examples(&["apps list"]))]
+    List,
+    /// Removes an application, which ends its tokens
+    #[command(after_help = examples(&["apps remove Wiki"]))]
+    Remove {
+        /// The application's name or client id
+        #[arg(value_name = "APPLICATION")]
+        application: String,
+    },
+    /// Publishes new keys for ID tokens, which begin to sign after a day
+    #[command(after_help = examples(&["apps rotate-keys"]))]
+    RotateKeys {
+        /// Signs with the new keys at once and withdraws the others, for example after a leak. Some sign-ins may fail
+        #[arg(long)]
+        drop_old: bool,
+    },
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct AddApp {
+    /// The name that people see
+    pub name: String,
+    /// Where people return after signing in. Can be repeated
+    #[arg(long = "redirect-uri", value_name = "URI", required = true)]
+    pub redirect_uris: Vec<String>,
+    /// The minimum level: 1, 2 or 3
+    #[arg(long, value_name = "N", default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=3))]
+    pub level: u8,
+    /// Admits the members of this group. Can be repeated. Without --group and --who, every account is admitted
+    #[arg(long = "group", value_name = "GROUP")]
+    pub groups: Vec<GroupName>,
+    /// Admits this email address or @domain. Can be repeated
+    #[arg(long, value_name = "ADDRESS")]
+    pub who: Vec<String>,
+    /// How recently a factor must have been verified, such as 10m
+    #[arg(long, value_name = "DURATION")]
+    pub fresh: Option<String>,
+    /// For a browser or native application: it gets no secret, and must use PKCE
+    #[arg(long)]
+    pub public: bool,
+    /// Where people may return after signing out. Can be repeated
+    #[arg(long = "post-logout-redirect-uri", value_name = "URI")]
+    pub post_logout_redirect_uris: Vec<String>,
+    /// Where the application is told that a session has ended
+    #[arg(long, value_name = "URI")]
+    pub backchannel_logout_uri: Option<String>,
+    /// The link in "My applications". Default: the origin of the first redirect URI
+    #[arg(long)]
+    pub url: Option<String>,
+    /// The signature of ID tokens: RS256 or ES256
+    #[arg(long, default_value = "RS256")]
+    pub algorithm: String,
+}
+
+impl From<AddApp> for ApplicationFields {
+    fn from(app: AddApp) -> Self {
+        let groups = app.groups.into_iter().map(|group| Member::Group(group).to_string());
+        Self {
+            name: app.name,
+            redirect_uris: app.redirect_uris,
+            post_logout_redirect_uris: app.post_logout_redirect_uris,
+            backchannel_logout_uri: app.backchannel_logout_uri.unwrap_or_default(),
+            url: app.url.unwrap_or_default(),
+            level: app.level.to_string(),
+            fresh: app.fresh.unwrap_or_default(),
+            who: groups.chain(app.who).collect(),
+            algorithm: app.algorithm,
+        }
+    }
 }
 
 /// Reads an input file in the command's process, because the portal may not have access to it.

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountSummary, AccountView, Diagnosis, FactorView, HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
+    AccountSummary, AccountView, ApplicationCredentials, ApplicationView, Diagnosis, FactorView, HardwareTokenView,
+    Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
@@ -39,6 +40,24 @@ pub fn tokens(tokens: &[HardwareTokenView]) -> String {
         [&token.serial, &token.kind, token.holder.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
     };
     table(["SERIAL", "KIND", "HOLDER", "CONFIRMED"], tokens.iter().map(row))
+}
+
+pub fn applications(applications: &[ApplicationView]) -> String {
+    let row = |ApplicationView { client_id, fields, .. }: &ApplicationView| {
+        let who = if fields.who.is_empty() { "everybody".to_owned() } else { list(&fields.who) };
+        [sanitize(&fields.name), client_id.clone(), fields.level.clone(), sanitize(&who), list(&fields.redirect_uris)]
+    };
+    table(["NAME", "CLIENT ID", "LEVEL", "WHO", "REDIRECT URIS"], applications.iter().map(row))
+}
+
+pub fn application_credentials(
+    ApplicationCredentials { issuer, client_id, client_secret }: &ApplicationCredentials,
+) -> String {
+    let secret = match client_secret {
+        Some(secret) => format!("client_secret:  {}\nStore the secret now. It cannot be shown again.", secret.expose()),
+        None => "The application has no secret, and must use PKCE.".to_owned(),
+    };
+    format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n")
 }
 
 pub fn verification(Verification { events, problems, heads }: &Verification) -> String {
