@@ -10,6 +10,9 @@ use super::EmailAddress;
 /// The maximum length. It is below that of an account id, so that no text is both.
 const MAX_CHARS: usize = 20;
 
+/// Names to which applications give rights. Only an operator can assign them.
+const PRIVILEGED: [&str; 3] = ["admin", "administrator", "root"];
+
 /// A user name: 1 to 20 lower-case ASCII letters and digits, with single dots, dashes or underscores between them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
@@ -29,7 +32,7 @@ impl UserName {
         let mut name = local.parse::<Self>().map_or_else(|_| words.join("."), String::from);
         name.truncate(MAX_CHARS - suffix.len());
         let name = name.trim_end_matches(is_separator);
-        Self(format!("{}{suffix}", if name.is_empty() { "user" } else { name }))
+        Self(format!("{}{suffix}", if name.is_empty() || PRIVILEGED.contains(&name) { "user" } else { name }))
     }
 
     /// Returns the name.
