@@ -27,7 +27,7 @@ pub async fn follow_changes(holders: Holders) {
 pub async fn run_upkeep(holders: Holders) {
     for round in 0_u64.. {
         if round.is_multiple_of(FLUSHES_PER_HOUR) {
-            best_effort("indexing", holders.directory.complete().await);
+            best_effort("indexing", holders.reindex_after_restore().await);
             best_effort("indexing", holders.indexer.recover().await);
             best_effort("audit retention", holders.audit.prune().await);
         }

@@ -298,15 +298,6 @@ impl Directory {
         Ok(store.delete(&Self::incomplete_key(), Expect::Anything, now).await.map(drop)?)
     }
 
-    /// Rebuilds the directory if a restore was interrupted before it had done so.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
-    pub async fn complete(&self) -> Result<(), InternalError> {
-        let marker = self.backend.store.load(&Self::incomplete_key(), self.backend.now()).await?;
-        if marker.is_some() { self.rebuild().await } else { Ok(()) }
-    }
-
     /// Returns the key of the marker that exists from a restore until the directory is rebuilt.
     pub(crate) fn incomplete_key() -> Key {
         identity_key("directory-incomplete")

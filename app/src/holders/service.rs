@@ -97,6 +97,18 @@ impl Holders {
         }))
     }
 
+    /// Adds the index entries that a restored store lacks, and rebuilds its directory. Does nothing once that is done.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn reindex_after_restore(&self) -> Result<()> {
+        if self.backend.store.load(&Directory::incomplete_key(), self.backend.now()).await?.is_some() {
+            self.index.repair().await?;
+            self.directory.rebuild().await?;
+        }
+        Ok(())
+    }
+
     /// Reserves an address and a user name for the new account `id`, and applies the invitation, if there is one. Fails
     /// with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows the account.
     pub(crate) async fn prepare_account(

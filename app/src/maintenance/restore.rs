@@ -464,8 +464,7 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
-        self.holders.index.repair().await?;
-        self.holders.directory.rebuild().await?;
+        self.holders.reindex_after_restore().await?;
         if report.is_move {
             return Ok(());
         }
