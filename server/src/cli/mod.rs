@@ -46,7 +46,7 @@ struct CommandLine {
         long,
         value_name = "FILE",
         global = true,
-        help = format!("Configuration file [env: {FILE_VARIABLE}] [default: {DEFAULT_FILE}, if it exists]")
+        help = format!("Config file [env: {FILE_VARIABLE}] [default: {DEFAULT_FILE}]")
     )]
     config: Option<PathBuf>,
     #[command(subcommand)]
@@ -86,7 +86,7 @@ enum Command {
     /// Imports and assigns hardware tokens
     #[command(after_help = examples(&["tokens import delivery.pskc"]))]
     Tokens(TokensArgs),
-    /// Registers applications that sign people in with OpenID Connect
+    /// Registers applications for OpenID Connect
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Apps(AppsArgs),
     /// Exports and verifies the audit log

@@ -288,7 +288,7 @@ pub enum GateCommand {
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AppsCommand {
     /// Registers an application and prints its client id and secret
-    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback --group staff"]))]
+    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Add(Box<AddApp>),
     /// Lists all applications
     #[command(after_help = examples(&["apps list"]))]
@@ -322,7 +322,7 @@ pub struct AddApp {
     /// Admits the members of this group. Can be repeated. Without --group and --who, every account is admitted
     #[arg(long = "group", value_name = "GROUP")]
     pub groups: Vec<GroupName>,
-    /// Admits this email address or @domain. Can be repeated
+    /// Admits this address or @domain. Can be repeated
     #[arg(long, value_name = "ADDRESS")]
     pub who: Vec<String>,
     /// How recently a factor must have been verified, such as 10m
@@ -332,16 +332,16 @@ pub struct AddApp {
     #[arg(long)]
     pub public: bool,
     /// Where people may return after signing out. Can be repeated
-    #[arg(long = "post-logout-redirect-uri", value_name = "URI")]
+    #[arg(long = "post-logout-redirect-uri", value_name = "URI", help_heading = "Logout")]
     pub post_logout_redirect_uris: Vec<String>,
     /// Where the application is told that a session has ended
-    #[arg(long, value_name = "URI")]
+    #[arg(long, value_name = "URI", help_heading = "Logout")]
     pub backchannel_logout_uri: Option<String>,
     /// The link in "My applications". Default: the origin of the first redirect URI
     #[arg(long)]
     pub url: Option<String>,
     /// The signature of ID tokens: RS256 or ES256
-    #[arg(long, default_value = "RS256")]
+    #[arg(long, value_name = "NAME", default_value = "RS256")]
     pub algorithm: String,
 }
 
