@@ -234,6 +234,7 @@ impl App {
         tasks.add(indexing::follow_changes(services.holders.clone()));
         tasks.add(indexing::run_upkeep(services.holders.clone()));
         tasks.add(logout::deliver(services.oidc.logouts.clone()));
+        tasks.add(logout::sweep(services.oidc.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
     }

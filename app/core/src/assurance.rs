@@ -258,7 +258,7 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
 }
 
 /// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
-/// passwords and admin tokens.
+/// passwords, OpenID Connect grants and admin tokens.
 pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
     holder.sessions.retain(|session| Some(session.handle) == actor);
     holder

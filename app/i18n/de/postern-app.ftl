@@ -1125,7 +1125,7 @@ end-sessions-intro =
 end-sessions-consequence = Wer diese Browser benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
 end-sessions-end = Andere Sitzungen beenden
 end-sessions-back = Abbrechen
-end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an.
+end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an. Anwendungen können eine neue Anmeldung verlangen, auch in diesem Browser.
 
 ## Remove factor
 

@@ -1133,7 +1133,7 @@ end-sessions-intro =
 end-sessions-consequence = Anyone using those browsers has to sign in again. We will email you about this change.
 end-sessions-end = End other sessions
 end-sessions-back = Cancel
-end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page.
+end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page. Applications may ask you to sign in again, also in this browser.
 
 ## Remove factor
 

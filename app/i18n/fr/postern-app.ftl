@@ -1129,7 +1129,7 @@ end-sessions-intro =
 end-sessions-consequence = Il faudra se reconnecter dans ces navigateurs. Nous vous signalerons ce changement par e-mail.
 end-sessions-end = Fermer les autres sessions
 end-sessions-back = Annuler
-end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion.
+end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion. Les applications peuvent vous demander de vous reconnecter, y compris dans ce navigateur.
 
 ## Remove factor
 

@@ -53,12 +53,15 @@ impl Accounts {
     }
 
     /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
-    /// sign-in triggers a new-browser notification.
+    /// sign-in triggers a new-browser notification, and ends all OpenID Connect grants.
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
     pub async fn end_other_sessions(&self, visit: &Visit) -> Result<()> {
-        self.end_sessions(visit, |_| true, true).await
+        self.end_sessions(visit, |_| true, true).await?;
+        // A new session id also locks out whoever has a copy of this session's cookie.
+        visit.elevation.record(true);
+        Ok(())
     }
 
     async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Result<()> {
@@ -73,7 +76,8 @@ impl Accounts {
                 let before = holder.sessions.len();
                 holder.sessions.retain(|session| session.handle == current || !should_end(session.handle));
                 if holder.sessions.len() == before {
-                    // The session has already ended.
+                    // No other session was left, but the grants of this one have ended.
+                    tx.audit.extend(all.then(|| self.holders.session_event(Action::SessionsEnded, holder, visit)));
                     return Ok(());
                 }
                 tx.record(holder, visit, &EMAIL, &AccountChange::SessionsEnded)
@@ -137,6 +141,7 @@ impl Accounts {
                 let replaced = previous.filter(|previous| previous.id != factor).zip(holder.account.as_mut());
                 let dropped = replaced.map(|(previous, account)| {
                     account.trusted_browsers.clear();
+                    account.end_sign_ins();
                     account.remember_address(previous, grade, tx.now)
                 });
                 Ok(dropped.unwrap_or_default())

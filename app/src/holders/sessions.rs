@@ -304,6 +304,13 @@ impl Holders {
         let timeouts = self.backend.settings.session_timeouts;
         holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
         holder.add_session(new_session.entry.clone());
+        for SessionEntry { handle, origin, .. } in &mut holder.sessions {
+            let Some(origin) = origin else { continue };
+            let is_same_browser = origin.device.is_some_and(|device| signed_in_visit.browser.devices.contains(&device));
+            if is_same_browser || *handle == new_session.entry.handle {
+                origin.device = Some(new_session.device);
+            }
+        }
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         // Sessions that have timed out go first, and of those the ones whose grants end soonest.
         let rank = |origin: &SessionOrigin| {
@@ -359,14 +366,21 @@ impl Holders {
         }
     }
 
-    /// Removes this session from the account. The caller deletes the session's own record.
+    /// Removes this session from the account, with earlier ones of its browser that only grants have kept. The caller
+    /// deletes the session's own record.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, visit: &Visit) -> Result<()> {
         let now = self.backend.now();
         self.update(visit, |holder, tx| {
-            holder.sessions.retain(|session| session.handle != visit.session.handle);
+            let device = holder.session_origin(visit.session.handle).and_then(|origin| origin.device);
+            let is_left_behind = |origin: &SessionOrigin| {
+                origin.device == device && !self.backend.settings.session_timeouts.is_live(origin, now)
+            };
+            holder.sessions.retain(|session| {
+                session.handle != visit.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
+            });
             tx.log(holder, visit, &EMAIL, EventKind::SignedOut)
         })
         .await?;
@@ -401,5 +415,6 @@ pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
         is_recovery: false,
         opened: OpenedApplications::default(),
         grants_until: None,
+        device: None,
     }
 }

@@ -200,7 +200,7 @@ impl Application {
     }
 
     /// Returns the page at which people open the application. A native application has none.
-    pub fn start_url(&self) -> Option<String> {
+    pub(super) fn start_url(&self) -> Option<String> {
         let first = self.settings.redirect_uris.iter().filter_map(|uri| parse_uri(uri)).find(is_web);
         self.settings.url.clone().or_else(|| Some(format!("{}/", first?.origin().ascii_serialization())))
     }

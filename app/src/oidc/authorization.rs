@@ -31,7 +31,7 @@ impl Provider {
         let application = self.registry.find(parameters.required("client_id")?).await?;
         let application = application.ok_or_else(|| InvalidClient.because("client_id is not registered"))?;
         let callback = Callback::parse(parameters, &application).map_err(Into::into);
-        Ok((application.clone(), self.observe(&application, network, callback).await?))
+        Ok((application.clone(), self.record_if_refused(&application, network, callback).await?))
     }
 
     /// Validates the other parameters of an authorization request.
@@ -80,6 +80,7 @@ impl Provider {
             client_id: application.client_id.clone(),
             session: session.handle,
             session_started_at: state.holder().session_origin(session.handle).map_or(state.now, |origin| origin.at),
+            epoch: state.holder().sign_in_epoch().unwrap_or_default(),
             authentication,
             nonce: request.nonce.clone(),
             code: Code { hash: code.hash(), redirect_uri, challenge, expires_at: state.now + CODE_LIFETIME },

@@ -122,7 +122,7 @@ impl Provider {
     /// Fails if the client is not authenticated, or the code or token is invalid, used, revoked or another client's.
     pub async fn issue_tokens(&self, client: ClientCredentials<'_>) -> Result<TokenResponse> {
         let application = self.authenticate_client(client).await?;
-        self.observe(&application, client.network, self.exchange(&application, client.form).await).await
+        self.record_if_refused(&application, client.network, self.exchange(&application, client.form).await).await
     }
 
     async fn exchange(&self, application: &Application, form: &Parameters) -> Result<TokenResponse> {
@@ -186,7 +186,7 @@ impl Provider {
             "auth_time": authentication.at.unix_secs(),
             "acr": acr(authentication.reported_level),
             "amr": authentication.methods,
-            "sid": grant.session,
+            "sid": grant.sid(),
             "at_hash": BASE64URL_NOPAD.encode(&Hash::of(access_token.expose()).as_bytes()[..16]),
         });
         let nonce = grant.nonce.clone().map(|nonce| ("nonce".to_owned(), Value::from(nonce)));
@@ -264,7 +264,7 @@ impl Provider {
             _ => Ok(()),
         };
         let result = result.map_err(|description| InvalidClient.because(description).into());
-        self.observe(&application, client.network, result).await.map(|()| application)
+        self.record_if_refused(&application, client.network, result).await.map(|()| application)
     }
 }
 

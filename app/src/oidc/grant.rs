@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_core::assurance;
 use postern_core::model::{GrantId, Holder, SessionHandle, Timestamp};
 use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
@@ -28,6 +29,9 @@ pub(super) struct Grant {
     pub client_id: String,
     pub session: SessionHandle,
     pub session_started_at: Timestamp,
+    /// The account's `sign_in_epoch`. A change that ends all other sessions advances it, and so also ends the grants of
+    /// its own session: somebody may have obtained them with a stolen cookie.
+    pub epoch: u64,
     pub authentication: Authentication,
     pub scopes: Scopes,
     pub nonce: Option<String>,
@@ -78,6 +82,18 @@ impl Grant {
         }
     }
 
+    /// Returns the `sid` claim. It includes the epoch, so that neither an ID token nor a logout token from before a
+    /// revocation can end a newer sign-in.
+    pub fn sid(&self) -> String {
+        format!("{}.{}", self.session, self.epoch)
+    }
+
+    /// Returns the session that a `sid` claim names, unless the account's epoch has advanced since.
+    pub fn session_of(sid: &str, holder: &Holder) -> Option<SessionHandle> {
+        let (handle, epoch) = sid.split_once('.')?;
+        handle.parse().ok().filter(|_| epoch.parse().ok() == holder.sign_in_epoch())
+    }
+
     pub const fn is_redeemed(&self) -> bool {
         self.last_exchange.is_some()
     }
@@ -93,11 +109,13 @@ impl Grant {
         if self.is_redeemed() { self.expires_at } else { self.code.expires_at }
     }
 
-    /// Returns whether the account still lists the grant's session, with all factors that proved the grant. A timeout
-    /// leaves the session listed; everything that ends it on purpose removes it.
+    /// Returns whether the account still lists the grant's session, in the same epoch, and with the level and factors
+    /// that proved the grant. A timeout leaves the session listed.
     pub fn has_session(&self, holder: &Holder) -> bool {
         let has_proof = |factor| holder.proofs(self.session).iter().any(|proof| proof.factor == factor);
         holder.session_origin(self.session).is_some_and(|origin| origin.at == self.session_started_at)
+            && holder.sign_in_epoch() == Some(self.epoch)
+            && assurance::level(holder, self.session) >= self.authentication.level
             && self.authentication.factors.iter().copied().all(has_proof)
     }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Update};
+use postern_core::metrics;
 use postern_core::model::{Holder, HolderId};
 use postern_core::port::{Key, SideEffects};
 
@@ -16,8 +17,11 @@ use super::registry::Registry;
 use crate::backend::Backend;
 use crate::holders::{AccountFollower, HolderRepository, RecordCache, keys};
 
+const KEY_NAME: &str = "oidc-grants";
+
 const MAX_PER_ACCOUNT: usize = 100;
-const MAX_PER_APPLICATION: usize = 20;
+/// The limit for one application in one session, which may have several tabs.
+const MAX_PER_SIGN_IN: usize = 5;
 /// Any site can make a browser ask for codes, so these are limited separately and never displace a redeemed grant.
 const MAX_UNREDEEMED: usize = 20;
 
@@ -65,7 +69,14 @@ impl Grants {
             let stored = self.load_for(&mut update).await?;
             let mut grants = stored.clone();
             let outcome = change(&mut grants, &self.repository.load_or_default(id, now).await?);
-            if grants == stored || save(&update, grants).await? {
+            if grants == stored {
+                return Ok(outcome);
+            }
+            let (kept, mut evicted) = apply_limits(grants);
+            // Without its last grant, an application's session could not be ended later.
+            evicted.retain(|grant| !kept.iter().any(|other| other.is_redeemed() && is_same_sign_in(grant, other)));
+            self.queue_logouts(id, &evicted).await?;
+            if save(&update, kept).await? {
                 return Ok(outcome);
             }
         }
@@ -102,17 +113,32 @@ impl Grants {
             if ended.is_empty() {
                 return Ok(());
             }
-            let sessions =
-                ended.iter().filter(|grant| grant.is_redeemed()).map(|grant| (&grant.client_id, grant.session));
-            for (client_id, session) in sessions.collect::<BTreeSet<_>>() {
-                if applications.get(client_id).is_none_or(|it| it.settings.backchannel_logout_uri.is_some()) {
-                    self.logouts.enqueue(client_id, id, session).await?;
-                }
-            }
+            self.queue_logouts(id, &ended).await?;
             if save(&update, valid).await? {
                 return Ok(());
             }
         }
+    }
+
+    /// Removes the invalid grants of all accounts. A failure for one account is only logged.
+    pub async fn sweep(&self) -> Result<(), InternalError> {
+        for slot in self.backend.store.slots(KEY_NAME, self.backend.now()).await? {
+            if let Ok(id) = slot.parse() {
+                metrics::best_effort("grant sweep", self.end_invalid(id).await);
+            }
+        }
+        Ok(())
+    }
+
+    async fn queue_logouts(&self, id: HolderId, ended: &[Grant]) -> Result<(), InternalError> {
+        let sessions = ended.iter().filter(|grant| grant.is_redeemed()).map(|grant| (&grant.client_id, grant.sid()));
+        for (client_id, sid) in sessions.collect::<BTreeSet<_>>() {
+            let application = InternalError::skip_unreadable(self.registry.find(client_id).await)?;
+            if application.is_none_or(|it| it.settings.backchannel_logout_uri.is_some()) {
+                self.logouts.enqueue(client_id, id, sid).await?;
+            }
+        }
+        Ok(())
     }
 }
 
@@ -123,27 +149,36 @@ impl AccountFollower for Grants {
     }
 }
 
-/// Writes the grants, without the least recently used beyond the limits. Returns `false` on a conflict.
-async fn save(update: &Update<'_>, mut grants: Vec<Grant>) -> Result<bool, InternalError> {
+fn is_same_sign_in(a: &Grant, b: &Grant) -> bool {
+    (&a.client_id, a.session, a.epoch) == (&b.client_id, b.session, b.epoch)
+}
+
+/// Splits grants into those that are kept, in the order of their last use, and the least recently used beyond the limits.
+fn apply_limits(mut grants: Vec<Grant>) -> (Vec<Grant>, Vec<Grant>) {
     grants.sort_by_key(|grant| grant.last_exchange.map_or(grant.code.expires_at, |exchange| exchange.at));
-    let mut kept = Vec::<Grant>::new();
+    let (mut kept, mut evicted) = (Vec::<Grant>::new(), Vec::new());
     for grant in grants.into_iter().rev() {
         let peers = || kept.iter().filter(|other| other.is_redeemed() == grant.is_redeemed());
         let has_room = if grant.is_redeemed() {
-            let of_application = peers().filter(|other| other.client_id == grant.client_id);
-            peers().count() < MAX_PER_ACCOUNT && of_application.count() < MAX_PER_APPLICATION
+            let of_session = peers().filter(|other| is_same_sign_in(&grant, other));
+            peers().count() < MAX_PER_ACCOUNT && of_session.count() < MAX_PER_SIGN_IN
         } else {
             peers().count() < MAX_UNREDEEMED
         };
-        kept.extend(has_room.then_some(grant));
+        if has_room { &mut kept } else { &mut evicted }.push(grant);
     }
     kept.reverse();
-    match kept.iter().map(Grant::ends_at).max() {
-        Some(expires_at) => Ok(update.write(&kept, Some(expires_at), SideEffects::default()).await?.is_some()),
+    (kept, evicted)
+}
+
+/// Writes the grants, or deletes the record if there are none. Returns `false` on a conflict.
+async fn save(update: &Update<'_>, grants: Vec<Grant>) -> Result<bool, InternalError> {
+    match grants.iter().map(Grant::ends_at).max() {
+        Some(expires_at) => Ok(update.write(&grants, Some(expires_at), SideEffects::default()).await?.is_some()),
         None => update.delete().await,
     }
 }
 
 fn key(id: HolderId) -> Key {
-    Key::new(id, "oidc-grants")
+    Key::new(id, KEY_NAME)
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::InternalError;
-use postern_core::model::{HolderId, Network, SessionHandle};
+use postern_core::model::{HolderId, Network};
 use postern_core::port::{JobId, Key, Lane, NewJob};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -30,7 +30,7 @@ const MAX_BACKOFF: Duration = Duration::from_mins(10);
 struct Job {
     client_id: String,
     account: HolderId,
-    session: SessionHandle,
+    sid: String,
 }
 
 /// A logout that is due.
@@ -43,6 +43,15 @@ pub struct Logout {
     application: Arc<Application>,
     job: JobId,
     attempt: u32,
+}
+
+/// Why a logout was not delivered.
+#[derive(Debug)]
+pub struct DeliveryFailure {
+    /// The status or the network error, for the application's page.
+    pub reason: String,
+    /// Whether the application has refused the token, so that another attempt would not help.
+    pub is_permanent: bool,
 }
 
 #[derive(Clone)]
@@ -58,13 +67,8 @@ impl LogoutQueue {
         Self { backend, registry, keys, queued: Arc::default() }
     }
 
-    pub(super) async fn enqueue(
-        &self,
-        client_id: &str,
-        account: HolderId,
-        session: SessionHandle,
-    ) -> Result<(), InternalError> {
-        let value = self.backend.records.seal(&key(), &Job { client_id: client_id.to_owned(), account, session })?;
+    pub(super) async fn enqueue(&self, client_id: &str, account: HolderId, sid: String) -> Result<(), InternalError> {
+        let value = self.backend.records.seal(&key(), &Job { client_id: client_id.to_owned(), account, sid })?;
         let now = self.backend.now();
         self.backend
             .store
@@ -96,7 +100,7 @@ impl LogoutQueue {
                     "iss": self.backend.settings.origin,
                     "aud": job.client_id,
                     "sub": job.account,
-                    "sid": job.session,
+                    "sid": job.sid,
                     "iat": now.unix_secs(),
                     "exp": (now + TOKEN_LIFETIME).unix_secs(),
                     "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
@@ -111,15 +115,23 @@ impl LogoutQueue {
         Ok(None)
     }
 
-    /// Removes a logout that was delivered. After a failure, with its reason, schedules another attempt.
+    /// Removes a logout that was delivered. After a failure that may pass, schedules another attempt.
     ///
     /// # Errors
     /// Fails if the store is unavailable. The logout is then sent again.
-    pub async fn complete(&self, logout: Logout, delivery: Result<(), String>) -> Result<(), InternalError> {
-        let Err(reason) = delivery else { return Ok(self.backend.store.finish(logout.job).await?) };
-        if logout.attempt == 1 {
-            let error = ErrorCode::TemporarilyUnavailable.because("a back-channel logout failed and will be retried");
-            self.registry.record_refusal(&logout.application, &error.with_value(reason), Network::LOCAL).await;
+    pub async fn complete(&self, logout: Logout, delivery: Result<(), DeliveryFailure>) -> Result<(), InternalError> {
+        if let Err(failure) = &delivery
+            && (logout.attempt == 1 || failure.is_permanent)
+        {
+            let error = if failure.is_permanent {
+                ErrorCode::ServerError.because("the application refused a back-channel logout")
+            } else {
+                ErrorCode::TemporarilyUnavailable.because("a back-channel logout failed and will be retried")
+            };
+            self.registry.record_refusal(&logout.application, &error.with_value(&failure.reason), Network::LOCAL).await;
+        }
+        if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
+            return Ok(self.backend.store.finish(logout.job).await?);
         }
         let backoff = Duration::from_secs(2_u64.saturating_pow(logout.attempt)).min(MAX_BACKOFF);
         Ok(self.backend.store.postpone(logout.job, self.backend.now() + backoff).await?)

@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use http::HeaderName;
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{HolderId, Network, SessionHandle};
+use postern_core::model::{Network, Visit};
 
 use super::application::Application;
 use super::error::ErrorCode::InvalidRequest;
+use super::grant::Grant;
 use super::page::{query_parameters, redirect_post, return_notice};
 use super::path::LOGOUT;
-use super::provider::Provider;
+use super::provider::{IdTokenHint, Provider};
 use super::request::{Parameters, with_query};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::sign_in::SignOutPage;
@@ -28,8 +29,7 @@ pub fn routes() -> Routes {
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
 struct LogoutRequest {
     application: Arc<Application>,
-    /// The account and session of the `id_token_hint`.
-    session: Option<(HolderId, SessionHandle)>,
+    hint: Option<IdTokenHint>,
     /// The registered `post_logout_redirect_uri`, with `state`.
     location: Option<String>,
 }
@@ -38,13 +38,18 @@ struct LogoutRequest {
 async fn load_page() -> UiResult {
     let ((context, provider), parameters) = (context::<Provider>()?, query_parameters());
     let request = provider.read_logout(&parameters, context.visit.network).await?;
-    let current = (context.visit.session.holder, context.visit.session.handle);
-    if !context.visit.is_signed_in() || request.as_ref().is_some_and(|request| request.session == Some(current)) {
+    let state = context.state().await?;
+    let is_current = |hint: &IdTokenHint| {
+        hint.sub == state.session.holder && Grant::session_of(&hint.sid, state.holder()) == Some(state.session.handle)
+    };
+    if !context.visit.is_signed_in()
+        || request.as_ref().and_then(|request| request.hint.as_ref()).is_some_and(is_current)
+    {
         return sign_out(&context, &provider, request, |_, location| Reply::redirect_to(&location)).await;
     }
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
     let hidden = PARAMETERS.into_iter().filter(|_| request.is_some()).filter_map(field).collect();
-    let address = context.state().await?.address()?.map(|address| address.to_string());
+    let address = state.address()?.map(|address| address.to_string());
     Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address action=Confirm::PATH hidden /> }))
 }
 
@@ -56,7 +61,7 @@ async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_ur
     sign_out(&context, &provider, request, |name, location| return_notice(name, location).reply(&site())).await
 }
 
-/// Ends the browser's session and that of the request. `leave` leads to the application of that name.
+/// Ends the browser's session, and what is left of that of the request. `leave` leads to the application of that name.
 async fn sign_out(
     context: &RequestContext,
     provider: &Provider,
@@ -67,8 +72,8 @@ async fn sign_out(
     if was_signed_in {
         context.start_over().await?;
     }
-    if let Some(LogoutRequest { application, session: Some(session), .. }) = &request {
-        provider.end_session(application, *session, context.visit.network).await?;
+    if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &request {
+        provider.end_hinted_sign_in(application, hint, &context.visit).await?;
     }
     let reply = match request {
         Some(LogoutRequest { application, location: Some(location), .. }) => {
@@ -107,30 +112,35 @@ impl Provider {
                 .with_value(uri),
             _ => {
                 let location = uri.map(|uri| with_query(uri, state.map(|state| ("state", state))));
-                return Ok(Some(LogoutRequest {
-                    application,
-                    session: hint.map(|hint| (hint.sub, hint.sid)),
-                    location,
-                }));
+                return Ok(Some(LogoutRequest { application, hint, location }));
             }
         };
         self.registry.record_refusal(&application, &error, network).await;
         Ok(None)
     }
 
-    /// Ends the session of an ID token. The browser may have lost it to a timeout, while its grants live on.
-    async fn end_session(
+    /// Ends the sign-in that an ID token names. If that is an earlier session of this browser, its grants have outlived
+    /// it, and all of them end. Anybody else who has the token can end only the tokens of its application.
+    async fn end_hinted_sign_in(
         &self,
         application: &Application,
-        (id, handle): (HolderId, SessionHandle),
-        network: Network,
+        hint: &IdTokenHint,
+        visit: &Visit,
     ) -> Result<(), InternalError> {
-        if self.holders.repository.load_or_default(id, self.backend.now()).await?.session(handle).is_none() {
-            return Ok(());
+        let (id, holder) = (hint.sub, self.holders.repository.load_or_default(hint.sub, self.backend.now()).await?);
+        let Some(handle) = Grant::session_of(&hint.sid, &holder) else { return Ok(()) };
+        let Some(origin) = holder.session_origin(handle) else { return Ok(()) };
+        if !origin.device.is_some_and(|device| visit.browser.devices.contains(&device)) {
+            let is_named = |grant: &&mut Grant| grant.session == handle && grant.client_id == application.client_id;
+            return self
+                .grants
+                .update(id, |grants, _| grants.iter_mut().filter(is_named).for_each(Grant::revoke_tokens))
+                .await;
         }
         let ended = self.holders.update_account(id, |holder, tx| {
             holder.sessions.retain(|session| session.handle != handle);
-            let event = self.holders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, holder);
+            let event =
+                self.holders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(visit.network)).about(id, holder);
             tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             Ok(())
         });

@@ -34,7 +34,7 @@ pub use claims::{Claims, Scope};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
 pub use keys::Algorithm;
-pub use logout::{Logout, LogoutQueue};
+pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use provider::Provider;
 pub use registry::RefusedRequest;
 pub(crate) use registry::{MAX_APPLICATIONS, Registry};

@@ -20,6 +20,7 @@ use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
 use crate::api::media_type;
 use crate::gate::{self, GateRefusal, RefusalPage, RefusedUser};
 use crate::i18n::support_contact;
+use crate::ui::path::MAX_URL_LEN;
 use crate::ui::prelude::*;
 use crate::ui::{Destination, Follow, Notice, PendingAuthorization, ReturnAddress, Site};
 
@@ -41,7 +42,11 @@ pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Site> {
         }
         let query =
             form_urlencoded::Serializer::new(String::new()).extend_pairs(form_urlencoded::parse(&body)).finish();
-        Redirect::to(&format!("{path}?{query}")).into_response()
+        let location = format!("{path}?{query}");
+        if location.len() > MAX_URL_LEN {
+            return StatusCode::PAYLOAD_TOO_LARGE.into_response();
+        }
+        Redirect::to(&location).into_response()
     })
 }
 
@@ -75,7 +80,7 @@ async fn handle(parameters: &Parameters, requested_at: Timestamp, is_resumed: bo
     let flow =
         Flow { context: &context, provider: &provider, application: &application, callback, requested_at, is_resumed };
     let request = provider.read_request(parameters, &application, &flow.callback).await;
-    match provider.observe(&application, context.visit.network, request).await {
+    match provider.record_if_refused(&application, context.visit.network, request).await {
         Ok(request) => flow.decide(parameters, &request).await,
         Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),

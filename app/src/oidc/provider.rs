@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{Holder, HolderId, Network, SessionHandle, Timestamp};
+use postern_core::model::{Holder, HolderId, Network, Timestamp};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -36,7 +36,7 @@ pub struct Provider {
 pub(super) struct IdTokenHint {
     pub sub: HolderId,
     pub aud: String,
-    pub sid: SessionHandle,
+    pub sid: String,
 }
 
 impl Provider {
@@ -61,7 +61,15 @@ impl Provider {
     }
 
     pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
-        Ok(!self.registry.list().await?.is_empty())
+        self.registry.has_applications().await
+    }
+
+    /// Ends all grants that are no longer valid, and queues their back-channel logouts. Scans the store.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn end_invalid_grants(&self) -> Result<(), InternalError> {
+        if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
     }
 
     /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).
@@ -107,7 +115,12 @@ impl Provider {
     }
 
     /// Passes on a result. A refusal is recorded for the application's page.
-    pub(super) async fn observe<T>(&self, application: &Application, network: Network, result: Result<T>) -> Result<T> {
+    pub(super) async fn record_if_refused<T>(
+        &self,
+        application: &Application,
+        network: Network,
+        result: Result<T>,
+    ) -> Result<T> {
         if let Err(UseCaseError::Refused(error)) = &result {
             self.registry.record_refusal(application, error, network).await;
         }

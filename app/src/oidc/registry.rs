@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, IndexRange, Key, LogEntry, Order, Window};
+use postern_core::port::{Count, IndexRange, Key, LoadedRecord, LogEntry, Order, Window};
 use serde::{Deserialize, Serialize};
 
 use super::application::Application;
@@ -83,14 +83,22 @@ impl Registry {
     pub async fn list(&self) -> Result<Vec<Arc<Application>>, InternalError> {
         let mut applications = self.configured(<[_]>::to_vec);
         // Concurrent registrations can exceed the maximum by a few.
-        let (order, limit) = (Order::Ascending, 2 * MAX_APPLICATIONS);
-        let range = IndexRange { slot: SLOT.to_owned(), index: INDEX.to_owned(), order, after: None, limit };
-        for (client_id, record) in self.backend.store.range(&range, self.backend.now()).await? {
+        for (client_id, record) in self.load_stored(2 * MAX_APPLICATIONS).await? {
             let application = self.decrypt(&Self::key(&client_id), record.value);
             applications.extend(InternalError::skip_unreadable(application.map(Some))?);
         }
         applications.sort_by_cached_key(|application| application.audit_name());
         Ok(applications)
+    }
+
+    pub(super) async fn has_applications(&self) -> Result<bool, InternalError> {
+        Ok(!self.configured(<[_]>::is_empty) || !self.load_stored(1).await?.is_empty())
+    }
+
+    async fn load_stored(&self, limit: usize) -> Result<Vec<(String, LoadedRecord)>, InternalError> {
+        let range =
+            IndexRange { slot: SLOT.to_owned(), index: INDEX.to_owned(), order: Order::Ascending, after: None, limit };
+        Ok(self.backend.store.range(&range, self.backend.now()).await?)
     }
 
     fn decrypt(&self, key: &Key, ciphertext: Vec<u8>) -> Result<Arc<Application>, InternalError> {

@@ -105,11 +105,15 @@ pub struct Callback {
 
 impl Callback {
     /// # Errors
-    /// Fails if the redirect URI is missing or not registered. That error must be shown, not sent there.
+    /// Fails if the redirect URI is missing or not registered, or the request is too long. These errors must
+    /// be shown, not sent there.
     pub fn parse(parameters: &Parameters, application: &Application) -> Result<Self, OAuthError> {
         let uri = parameters.required("redirect_uri")?;
         if !application.allows(&application.settings.redirect_uris, uri) {
             return Err(InvalidRequest.because("redirect_uri is not registered for this application").with_value(uri));
+        }
+        if parameters.authorization_query().len() > MAX_REQUEST_BYTES {
+            return Err(InvalidRequest.because("the request is too long"));
         }
         let is_web = uri.starts_with("http:") || uri.starts_with("https:");
         Ok(Self {
@@ -161,9 +165,6 @@ impl AuthorizationRequest {
         let nonce = parameters.optional("nonce")?;
         if nonce.is_some_and(|nonce| nonce.len() > MAX_NONCE_BYTES) {
             return Err(invalid("nonce is too long"));
-        }
-        if parameters.authorization_query().len() > MAX_REQUEST_BYTES {
-            return Err(invalid("the request is too long"));
         }
         let prompts: Vec<&str> = parameters.optional("prompt")?.unwrap_or_default().split_whitespace().collect();
         if prompts.contains(&"none") && prompts.len() > 1 {

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of a local URL, in bytes. It may contain a return address.
-const MAX_URL_LEN: usize = 8_000;
+pub(crate) const MAX_URL_LEN: usize = 8_000;
 
 /// The query parameter with the encrypted return address.
 pub const RETURN_PARAMETER: &str = "return";

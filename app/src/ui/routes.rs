@@ -59,6 +59,19 @@ pub enum SessionPolicy {
 /// Forms that are authorised by a link token, and so work even if the session has expired.
 const LINK_TOKEN_PATHS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 
+/// The pages of a sign-in, step-up or enrolment.
+const SIGN_IN_PAGES: [Page; 9] = [
+    Page::SignIn,
+    Page::SignOut,
+    Page::StepUp,
+    Page::PasskeyOffer,
+    Page::Account,
+    Page::Totp,
+    Page::Hotp,
+    Page::SecurityKeys,
+    Page::ConfirmToken,
+];
+
 /// The arguments of a `#[server]` function that returns a [`UiResult`].
 pub trait ServerForm:
     ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static
@@ -430,8 +443,10 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
         // The action is complete, so a failure is only logged.
         metrics::best_effort("message", context.set_flash(page, flash).await);
     }
-    // An application may have opened the sign-in in a pop-up, which has to keep its opener on every page.
-    if ReturnAddress::current().is_some_and(|address| address.page() == Page::Authorization) {
+    // An application may have opened the sign-in in a pop-up, which has to keep its opener on the way. Anybody can get
+    // such a return address, so it has no effect on other pages. Forms are posted only by the portal's own pages.
+    let is_on_the_way = uri.path().starts_with("/forms/") || SIGN_IN_PAGES.iter().any(|page| page.path() == uri.path());
+    if is_on_the_way && ReturnAddress::current().is_some_and(|address| address.page() == Page::Authorization) {
         return reply.header(HeaderName::from_static("cross-origin-opener-policy"), "unsafe-none");
     }
     reply

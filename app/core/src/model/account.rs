@@ -53,7 +53,7 @@ pub struct Account {
     pub suspended: Vec<FactorRecord>,
     /// The latest operator-issued recovery link. Cleared when redeemed.
     pub recovery_link: Option<RecoveryLink>,
-    /// Incremented to invalidate all pending sign-ins.
+    /// Incremented to invalidate all pending sign-ins and OpenID Connect grants.
     pub sign_in_epoch: u64,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
@@ -187,7 +187,7 @@ impl Account {
         self.forget_devices_except(&[]);
     }
 
-    /// Ends every pending sign-in.
+    /// Ends every pending sign-in and OpenID Connect grant.
     pub const fn end_sign_ins(&mut self) {
         self.sign_in_epoch += 1;
     }

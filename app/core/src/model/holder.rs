@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, BrowserName, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications, RoleGrant, Session,
+    Account, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications, RoleGrant, Session,
     SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
@@ -60,6 +60,9 @@ pub struct SessionOrigin {
     /// that has timed out stays listed until then.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grants_until: Option<Timestamp>,
+    /// The current id of the browser, which links its sessions: signing out also ends those that have timed out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub device: Option<DeviceId>,
 }
 
 /// The user record of an anonymous visitor, an account or an API client's user.

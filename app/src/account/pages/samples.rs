@@ -96,6 +96,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
                 is_recovery: false,
                 opened,
                 grants_until: None,
+                device: None,
             },
         )
     };

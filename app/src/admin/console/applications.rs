@@ -134,7 +134,7 @@ pub fn credentials_view(
     view! {
         <SingleColumn class="act">
             <Heading title=t!("admin-application-values") lede />
-            <Card class="secret-sheet stack">{values(&issuer, &client_id)}{secret}</Card>
+            <Card class="stack">{values(&issuer, &client_id)}{secret}</Card>
             <p class="next-step"><ButtonLink label=t!("admin-application-open") href /></p>
         </SingleColumn>
     }
