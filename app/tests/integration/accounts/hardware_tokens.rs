@@ -113,6 +113,20 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
 }
 
 #[tokio::test]
+async fn used_codes_stay_used_after_the_holder_deletes_their_account() {
+    let app = TestApp::open().await;
+    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    import(&app, PLAIN, "").await.done();
+    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
+    app.portal.sign_in.step_up(&ada.visit, &hotp(&hotp_code(5))).await.done();
+    app.portal.accounts.delete(&ada.visit, ADA, false).await.done();
+    app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
+    assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
+    confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
+}
+
+#[tokio::test]
 async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
