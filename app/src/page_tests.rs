@@ -16,6 +16,7 @@ fn all_pages() -> Vec<(String, String)> {
     crate::factors::webauthn::samples(&mut samples);
     crate::gate::samples(&mut samples);
     crate::hardware_tokens::samples(&mut samples);
+    crate::oidc::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
@@ -66,9 +67,14 @@ fn every_page_renders_in_german() {
     }
 }
 
-/// Strings exempt from translation: sample user input and a shell command.
-const UNTRANSLATED_TEXTS: [&str; 4] =
-    ["the front desk", "A browser that says nothing", "The domain has to be renewed", "age -d -i"];
+/// Strings exempt from translation: sample user input, a shell command and an OAuth error description.
+const UNTRANSLATED_TEXTS: [&str; 5] = [
+    "the front desk",
+    "A browser that says nothing",
+    "The domain has to be renewed",
+    "age -d -i",
+    "redirect_uri is not registered",
+];
 
 #[test]
 fn german_pages_contain_no_english() {
@@ -176,9 +182,10 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 23] = [
+const REPEATABLE_FORMS: [&str; 24] = [
     "/admin/account",
     "/admin/accounts",
+    "/admin/application",
     "/admin/audit",
     "/forms/account/address/another",
     "/forms/account/distrust",

@@ -206,4 +206,14 @@ mod tests {
         assert_eq!(note.echoed("address"), Some("\u{e9}".repeat(254).as_str()));
         assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 14));
     }
+
+    #[test]
+    fn multi_line_fields_are_echoed_in_full_within_a_shared_budget() {
+        let echoed_lengths = |lengths: [usize; 3]| {
+            let fields = lengths.map(|len| ("list".into(), "a\n".repeat(len / 2)));
+            truncate_fields(fields.into()).iter().map(|(_, text)| text.len()).collect::<Vec<_>>()
+        };
+        assert_eq!(echoed_lengths([3000, 1096, 300]), [3000, 1096, 254]);
+        assert_eq!(echoed_lengths([4098, 4096, 100]), [254, 4096, 100]);
+    }
 }

@@ -88,7 +88,7 @@ mod tests {
             assert!(*size > 0 && !description.is_empty());
             assert!(SIZES[..index].iter().all(|(other, ..)| other != name), "{name}");
         }
-        assert_eq!(max_bytes("note/totp"), Some(20 * KIB));
+        assert_eq!(max_bytes("note/totp"), Some(24 * KIB));
         assert_eq!(max_bytes("unheard-of"), None);
     }
 }

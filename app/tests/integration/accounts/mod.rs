@@ -1,5 +1,6 @@
 //! Account use cases: sign-in, account management and notifications.
 
+mod applications;
 mod setup;
 
 mod activity;
@@ -10,6 +11,7 @@ mod audit_log;
 mod deletion;
 mod deletion_races;
 mod digest;
+mod directory;
 mod from_visit;
 mod gate;
 mod hardware_tokens;

@@ -2,6 +2,7 @@
 //! run in random order. The model tracks only credential ownership and revocation, independently of the policy under
 //! test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use postern_app::admin::{AccountView, Authorizer, NewAdminToken};
@@ -9,20 +10,30 @@ use postern_app::factors::totp::TotpStatus;
 use postern_app::gate::AppPasswordRequest;
 use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::maintenance::Snapshot;
+use postern_app::oidc::TokenResponse;
 use postern_app::sign_in::SignInOutcome;
-use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{self, recovery_codes};
-use postern_core::model::{EmailAddress, FactorId, Network, Permission, Refusal, Role, SessionHandle, Timestamp};
+use postern_core::model::{
+    EmailAddress, FactorId, Network, Permission, Refusal, Role, SessionHandle, Timestamp, Visit,
+};
 use postern_core::testing::Authenticator;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use serde_json::json;
 
 use super::app_passwords::{CALENDAR, WIKI, send};
+use super::applications::{Client, accepted, deliver_logouts, has_access, register, reported_level};
 use super::setup::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, hotp, link_token_in, plain_codes, recovery, totp};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
+
+const GROUP: &str = "staff";
+const CLIENTS: [Client; 3] = [
+    Client { id: "wiki", level: 2, group: None },
+    Client { id: "payroll", level: 3, group: None },
+    Client { id: "intranet", level: 2, group: Some(GROUP) },
+];
 
 /// The attacker's capabilities, in addition to reading all email sent to the account.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,13 +51,15 @@ enum Actor {
     Attacker,
 }
 
-/// An operation attempted by the owner or attacker. An [`Index`] selects the factor, email address or link.
+/// An operation attempted by the owner or attacker. An [`Index`] selects the factor, address or link.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Action {
     SignIn,
     SignInAndTrust,
     SignInWithPasskey,
     SignUpWithFormerAddress,
+    SignOut,
+    OpenApplications,
     StepUp,
     BeginTotp,
     AddTotp,
@@ -78,6 +91,11 @@ enum Event {
     OperatorDisables,
     OperatorGrantsRole,
     OperatorRevokesRole,
+    /// Removes the account from its group, or adds it again.
+    OperatorChangesGroup,
+    /// Redeems a code or a refresh token.
+    ApplicationGetsTokens,
+    CodeIsReplayed,
     OwnerRecovers,
     BackUp,
     RestoreBackup,
@@ -114,6 +132,19 @@ struct Link {
     valid_until: Option<Timestamp>,
 }
 
+/// An authorization code, and the last tokens that were issued for it.
+struct Grant {
+    client: Client,
+    holder: Actor,
+    session: SessionHandle,
+    /// The second factors that the session had verified.
+    factors: Vec<FactorId>,
+    issued_at: Timestamp,
+    code: String,
+    tokens: Option<TokenResponse>,
+    is_revoked: bool,
+}
+
 struct Model {
     app: TestApp,
     threat: Threat,
@@ -134,6 +165,13 @@ struct Model {
     role_keys: Option<Vec<FactorId>>,
     /// The admin tokens, each with whether it must have stopped working.
     admin_tokens: Vec<(String, bool)>,
+    /// The second factors that each session has verified.
+    proofs: Vec<(SessionHandle, FactorId)>,
+    is_in_group: bool,
+    grants: Vec<Grant>,
+    /// The client ids and sessions of the back-channel logouts that must have arrived, and of those that have.
+    expected_logouts: BTreeSet<(String, String)>,
+    logouts: BTreeSet<(String, String)>,
     /// The session that began the last TOTP enrolment.
     enrolling: Option<SessionHandle>,
     /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
@@ -145,18 +183,11 @@ struct Model {
     is_finished: bool,
 }
 
-/// Returns the result of a use case, or `None` if it was rejected.
-fn accepted<T>(answer: Result<T>) -> Option<T> {
-    match answer {
-        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
-        other => other.ok(),
-    }
-}
-
 impl Model {
     async fn new(threat: Threat) -> Self {
         let app = TestApp::open().await;
         let browsers = [email_account(&app).await, app.visitor().await];
+        register(&app, &CLIENTS).await;
         Self {
             threat,
             step: 0,
@@ -172,6 +203,11 @@ impl Model {
             revoked: (0, 0),
             role_keys: None,
             admin_tokens: Vec::new(),
+            proofs: Vec::new(),
+            is_in_group: false,
+            grants: Vec::new(),
+            expected_logouts: BTreeSet::new(),
+            logouts: BTreeSet::new(),
             enrolling: None,
             recovery: None,
             backup: None,
@@ -190,6 +226,12 @@ impl Model {
 
     fn choose(&self, index: Index, filter: impl Fn(&Credential) -> bool) -> Option<usize> {
         let matching: Vec<_> = (0..self.credentials.len()).filter(|at| filter(&self.credentials[*at])).collect();
+        (!matching.is_empty()).then(|| *index.get(&matching))
+    }
+
+    fn choose_grant(&self, index: Index, filter: impl Fn(&Grant) -> bool) -> Option<usize> {
+        let matching = (0..self.grants.len()).filter(|at| !self.grants[*at].is_revoked && filter(&self.grants[*at]));
+        let matching: Vec<_> = matching.collect();
         (!matching.is_empty()).then(|| *index.get(&matching))
     }
 
@@ -220,8 +262,9 @@ impl Model {
         })
     }
 
-    fn assert_usable(&self, at: usize) {
+    fn record_proof(&mut self, session: SessionHandle, at: usize) {
         assert_eq!(self.credentials[at].status, Status::Usable, "G3, G4: a revoked factor was accepted");
+        self.proofs.push((session, self.credentials[at].id));
     }
 
     fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
@@ -241,6 +284,24 @@ impl Model {
     fn revoke_access(&mut self) {
         self.revoked = (self.sessions.len(), self.app_passwords.len());
         self.revoke_admin_tokens();
+        self.revoke_grants(|_| true);
+    }
+
+    /// Expects the matching grants to end, with a logout for those that were redeemed and are not about to expire.
+    fn revoke_grants(&mut self, filter: impl Fn(&Grant) -> bool) {
+        for grant in self.grants.iter_mut().filter(|it| !it.is_revoked && filter(it)) {
+            grant.is_revoked = true;
+            if grant.tokens.is_some() && self.app.now() < grant.issued_at + HOUR * 24 * 29 {
+                self.expected_logouts.insert((grant.client.id.to_owned(), grant.session.to_string()));
+            }
+        }
+    }
+
+    fn record_removal(&mut self, at: usize) {
+        let id = self.credentials[at].id;
+        self.credentials[at].status = Status::Removed;
+        self.proofs.retain(|(_, factor)| *factor != id);
+        self.revoke_grants(|it| it.factors.contains(&id));
     }
 
     fn revoke_admin_tokens(&mut self) {
@@ -295,7 +356,7 @@ impl Model {
         let at = self.choose_credential(actor, index)?;
         let answer = self.answer(at, browser).await?;
         let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.visit, &answer, trust).await)?;
-        self.assert_usable(at);
+        self.record_proof(signed_in.session.handle, at);
         Some(signed_in)
     }
 
@@ -303,7 +364,7 @@ impl Model {
         let browser = self.browsers[actor as usize].new_session().await;
         let Device::Key(key) = &mut self.credentials[at].device else { return None };
         let signed_in = accepted(browser.submit_passkey(&browser.passkey_assertion(key, |_| {}).await).await)?;
-        self.assert_usable(at);
+        self.record_proof(signed_in.session.handle, at);
         self.open_session(actor, &browser, signed_in);
         Some(())
     }
@@ -323,6 +384,53 @@ impl Model {
         Some(())
     }
 
+    /// Gets two codes from each application that admits the session, and redeems the first.
+    async fn open_applications(&mut self, actor: Actor) {
+        let browser = self.browsers[actor as usize].clone();
+        let session = browser.visit.session.handle;
+        for (client, is_redeemed) in CLIENTS.into_iter().flat_map(|client| [(client, true), (client, false)]) {
+            let Some(code) = client.authorize(&browser).await else { continue };
+            assert!(actor == Actor::Owner || self.threat != Threat::MailboxOnly, "G1: a mailbox reader got a code");
+            assert!(client.group.is_none() || self.is_in_group, "an account outside the group got a code");
+            let factors = self.proofs.iter().filter(|(prover, _)| *prover == session).map(|(_, id)| *id).collect();
+            let (holder, issued_at) = (actor, self.app.now());
+            self.grants.push(Grant {
+                client,
+                holder,
+                session,
+                factors,
+                issued_at,
+                code,
+                tokens: None,
+                is_revoked: false,
+            });
+            if is_redeemed {
+                self.get_tokens(self.grants.len() - 1).await.expect("a new code works");
+            }
+        }
+    }
+
+    /// Redeems the code of a grant, or its refresh token if it has one.
+    async fn get_tokens(&mut self, at: usize) -> Option<()> {
+        let grant = &mut self.grants[at];
+        let tokens = match &grant.tokens {
+            Some(tokens) => grant.client.refresh(&self.app, tokens).await?,
+            None => grant.client.redeem(&self.app, &grant.code).await?,
+        };
+        assert!(!grant.is_revoked, "G3, G4, G6: a revoked code or refresh token works");
+        assert!(has_access(&self.app, &tokens).await, "a new access token works");
+        let level = reported_level(&tokens);
+        assert!(level >= grant.client.level, "{} admitted level {level}", grant.client.id);
+        if grant.holder == Actor::Attacker
+            && self.threat == Threat::RelayedCodes
+            && self.first_key == Some(Actor::Owner)
+        {
+            assert!(level < 3, "G2: relayed codes got an ID token of level 3");
+        }
+        grant.tokens = Some(tokens);
+        Some(())
+    }
+
     async fn act(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
         let address = self.address.clone();
         match action {
@@ -336,6 +444,19 @@ impl Model {
             Action::SignUpWithFormerAddress => {
                 self.former_addresses.first()?;
                 self.sign_in(actor, &index.get(&self.former_addresses).0.clone(), false, None).await
+            }
+            Action::SignOut => {
+                let visit = Some(self.browsers[actor as usize].visit.clone()).filter(Visit::is_signed_in)?;
+                accepted(self.app.portal.holders.sign_out(&visit).await)?;
+                self.revoke_grants(|it| it.session == visit.session.handle);
+                Some(())
+            }
+            Action::OpenApplications => {
+                // The session is tried as it is, and again after a sign-in or step-up.
+                self.open_applications(actor).await;
+                Box::pin(self.act(actor, Action::StepUp, index)).await?;
+                self.open_applications(actor).await;
+                Some(())
             }
             Action::RestoreAddress => self.restore_address(actor, index).await,
             Action::Report => {
@@ -369,7 +490,7 @@ impl Model {
             Action::StepUp => {
                 let at = self.choose_credential(actor, index)?;
                 let passed = accepted(portal.sign_in.step_up(visit, &self.answer(at, &browser).await?).await)?;
-                self.assert_usable(at);
+                self.record_proof(visit.session.handle, at);
                 self.rotate(actor, passed.elevated).await;
             }
             Action::Remove => {
@@ -377,7 +498,7 @@ impl Model {
                 accepted(portal.holders.remove_factor(visit, self.credentials[at].id).await)?;
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
-                self.credentials[at].status = Status::Removed;
+                self.record_removal(at);
                 let mut remaining = self.credentials.iter().filter(|it| it.status != Status::Removed);
                 if was_approved && !remaining.clone().any(|it| it.is_approved_key) {
                     self.first_key = None;
@@ -417,6 +538,8 @@ impl Model {
                 accepted(portal.accounts.delete(visit, &self.address, false).await)?;
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
                 self.is_finished = true;
+                self.revoke_grants(|_| true);
+                self.check_grants().await;
                 self.app.advance(HOUR);
                 self.sign_in(Actor::Attacker, &self.address.clone(), false, None).await;
             }
@@ -482,6 +605,9 @@ impl Model {
             status: Status::Usable,
             is_approved_key,
         });
+        if matches!(action, Action::AddTotp | Action::AddHotp) {
+            self.proofs.push((visit.session.handle, id));
+        }
         self.rotate(actor, needs_new_id).await;
         Some(())
     }
@@ -522,6 +648,15 @@ impl Model {
         Some(())
     }
 
+    async fn change_group(&mut self) {
+        self.is_in_group = !self.is_in_group;
+        let group = GROUP.parse().expect("a group");
+        self.app.portal.admin.set_group(&self.mail_address(), &group, self.is_in_group).await.done();
+        if !self.is_in_group {
+            self.revoke_grants(|it| it.client.group.is_some());
+        }
+    }
+
     async fn apply(&mut self, event: Event, index: Index) -> Option<()> {
         let (portal, address) = (self.app.portal.clone(), self.mail_address());
         match event {
@@ -543,7 +678,7 @@ impl Model {
             Event::OperatorRemoves => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
                 portal.admin.remove_factor(&address, self.credentials[at].id).await.done();
-                self.credentials[at].status = Status::Removed;
+                self.record_removal(at);
             }
             Event::OperatorApproves => {
                 let at = self.choose(index, |it| it.holder == Actor::Owner && matches!(it.device, Device::Key(_)))?;
@@ -554,6 +689,7 @@ impl Model {
             Event::OperatorDisables => {
                 portal.admin.disable(&address).await.done();
                 self.revoke_access();
+                self.check_grants().await;
                 let sessions = self.sessions.len();
                 for actor in [Actor::Owner, Actor::Attacker] {
                     for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
@@ -577,6 +713,14 @@ impl Model {
                 portal.admin.revoke_role(&address).await.done();
                 self.revoke_admin_tokens();
             }
+            Event::OperatorChangesGroup => self.change_group().await,
+            Event::ApplicationGetsTokens => self.get_tokens(self.choose_grant(index, |_| true)?).await?,
+            Event::CodeIsReplayed => {
+                let at = self.choose_grant(index, |it| it.tokens.is_some())?;
+                let grant = &mut self.grants[at];
+                assert!(grant.client.redeem(&self.app, &grant.code).await.is_none(), "a code worked twice");
+                grant.is_revoked = true;
+            }
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.set_address(&address, &self.mail_address()).await.done();
@@ -598,6 +742,8 @@ impl Model {
             Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
             Event::RestoreBackup => {
                 restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");
+                portal.oidc.end_invalid_grants().await.expect("a store");
+                self.revoke_grants(|_| true);
             }
         }
         Some(())
@@ -615,6 +761,20 @@ impl Model {
         }
         self.step += 1;
         self.app.advance(MINUTE / 2);
+    }
+
+    /// Checks that revoked grants are refused, even before the indexer has removed them, and that logouts follow. Must
+    /// run before the clock advances, because codes expire after a minute.
+    async fn check_grants(&mut self) {
+        for at in 0..self.grants.len() {
+            let Grant { tokens, is_revoked: true, .. } = &self.grants[at] else { continue };
+            if let Some(tokens) = tokens {
+                assert!(!has_access(&self.app, tokens).await, "G3, G4, G6: a revoked access token works");
+            }
+            self.get_tokens(at).await;
+        }
+        self.logouts.append(&mut deliver_logouts(&self.app).await);
+        assert!(self.logouts.is_superset(&self.expected_logouts), "an application got no back-channel logout");
     }
 
     async fn check_invariants(&self) {
@@ -667,12 +827,15 @@ fn event() -> impl Strategy<Value = Event> {
         30 => select(&[SignInAndTrust, SignInWithPasskey, SignUpWithFormerAddress, AddTotp, AddHotp, Remove, Approve, CreateAppPassword, ChangeAddress, RestoreAddress][..]),
         1 => select(&[Action::RenewRecoveryCodes, Action::DeleteAccount][..]),
         2 => Just(Action::CreateAdminToken),
+        2 => Just(Action::SignOut),
+        10 => Just(Action::OpenApplications),
     ];
     prop_oneof![
-        24 => (select(&[Actor::Owner, Actor::Attacker][..]), action).prop_map(|(actor, action)| Event::Act(actor, action)),
+        28 => (select(&[Actor::Owner, Actor::Attacker][..]), action).prop_map(|(actor, action)| Event::Act(actor, action)),
         2 => select(&[11, 65, 6 * 24 * 60, 8 * 24 * 60][..]).prop_map(|minutes| Event::Wait(Duration::from_mins(minutes))),
         3 => select(&[Event::StealCookie, Event::StealCookie, OwnerRecovers][..]),
         2 => select(&[Event::OperatorDisables, Event::OperatorGrantsRole, Event::OperatorGrantsRole, Event::OperatorRevokesRole][..]),
+        3 => select(&[Event::OperatorChangesGroup, Event::ApplicationGetsTokens, Event::CodeIsReplayed][..]),
         4 => select(&[StrangerFloods, OperatorResets, OperatorRemoves, OperatorApproves, OperatorSetsAddress, BackUp, RestoreBackup][..]),
     ]
 }
@@ -695,9 +858,12 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
         model.enrol(Actor::Owner, *action, &model.browsers[0].clone()).await.expect("the first factors");
     }
     model.next_step().await;
+    model.change_group().await;
+    model.open_applications(Actor::Owner).await;
     model.app.advance(HOUR * 24 * age_days);
     for (event, index) in events {
         model.apply(*event, *index).await;
+        model.check_grants().await;
         if model.is_finished {
             break;
         }

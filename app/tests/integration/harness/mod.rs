@@ -140,7 +140,7 @@ impl TestApp {
     /// Delivers queued emails and returns all emails so far, oldest first.
     pub async fn emails(&self) -> Vec<Email> {
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
-        for lane in Lane::ALL {
+        for lane in [Lane::Urgent, Lane::Bulk] {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 let email = self.portal.emails.open_job(&job).await.expect("a readable email");
                 // Drops expired emails, as the worker does.

@@ -102,7 +102,7 @@ impl TestApp {
     pub async fn emails(&self) -> Vec<Email> {
         let mut emails = Vec::new();
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
-        for lane in Lane::ALL {
+        for lane in [Lane::Urgent, Lane::Bulk] {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 emails.extend(self.portal.emails.open_job(&job).await.expect("a readable email"));
                 self.store.finish(job.id).await.expect("a store");

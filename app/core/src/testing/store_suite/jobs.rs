@@ -137,6 +137,20 @@ pub async fn queue_priorities_are_independent(store: SharedStore) {
     assert_eq!(lease_from(&store, Lane::Bulk, NOW + MINUTE).await.expect("a job").value[0], 2, "its lease ran out");
 }
 
+pub async fn job_is_leased_only_from_its_own_lane(store: SharedStore) {
+    for lane in Lane::ALL {
+        enqueue_in(&store, lane, 1, NOW).await;
+        for other in Lane::ALL.into_iter().filter(|other| *other != lane) {
+            assert_eq!(lease_from(&store, other, NOW).await, None, "{lane:?} in {other:?}");
+        }
+        let job = lease_from(&store, lane, NOW).await.expect("a job");
+        store.postpone(job.id, NOW).await.expect("store call");
+        assert_eq!((job.id.lane, lease_from(&store, lane, NOW).await.map(|job| job.id)), (lane, Some(job.id)));
+        store.finish(job.id).await.expect("store call");
+        assert_eq!(lease_from(&store, lane, NOW + MINUTE).await, None);
+    }
+}
+
 pub async fn job_is_not_leased_before_due_time(store: SharedStore) {
     let due = NOW + MINUTE;
     store.enqueue(job(Lane::Bulk, vec![1], NOW + MINUTE * 60, due), NOW).await.expect("store call");

@@ -131,6 +131,7 @@ macro_rules! store_suite {
                 expired_job_is_dropped,
                 expired_jobs_do_not_hide_a_live_one,
                 queue_priorities_are_independent,
+                job_is_leased_only_from_its_own_lane,
                 job_is_not_leased_before_due_time,
                 job_delayed_beyond_maximum_is_due_immediately,
                 renewed_lease_does_not_expire,

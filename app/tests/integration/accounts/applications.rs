@@ -1,0 +1,119 @@
+//! Simulated applications that sign people in with OpenID Connect.
+
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_app::oidc::{Application, ApplicationFields, ClientCredentials, Parameters, Source, TokenResponse};
+use postern_core::engine::UseCaseError;
+use postern_core::model::Network;
+use postern_core::port::{Expect, Key, Store as _, Write};
+use serde_json::Value;
+use tokio::sync::OnceCell;
+
+use crate::harness::{ResultExt, TestApp, Visitor};
+
+const REDIRECT_URI: &str = "https://app.example.org/callback";
+const SECRET: &str = "0123456789abcdef0123456789abcdef";
+
+/// An application, and what it requires of a session.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Client {
+    pub id: &'static str,
+    pub level: u8,
+    pub group: Option<&'static str>,
+}
+
+/// Returns the result of a use case, or `None` if it was rejected.
+pub fn accepted<T, R: Debug>(answer: Result<T, UseCaseError<R>>) -> Option<T> {
+    match answer {
+        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
+        other => other.ok(),
+    }
+}
+
+/// Registers the applications. All stores get the same signing keys, because generating an RSA key is slow.
+pub async fn register(app: &TestApp, clients: &[Client]) {
+    static KEYS: OnceCell<Vec<u8>> = OnceCell::const_new();
+    let key = Key::new("oidc", "oidc-keys");
+    let generate = async || {
+        let other = TestApp::open().await;
+        other.portal.admin.rotate_signing_keys(true).await.done();
+        other.store.load(&key, other.now()).await.expect("a store").expect("signing keys").value
+    };
+    let keys = KEYS.get_or_init(generate).await.clone();
+    app.store.write(Write::new(key, Expect::Absent, keys, None), app.now()).await.expect("a store");
+    app.portal.oidc.replace_configured(clients.iter().map(|client| client.application()).collect());
+}
+
+impl Client {
+    fn application(self) -> Application {
+        let fields = ApplicationFields {
+            name: self.id.to_owned(),
+            redirect_uris: vec![REDIRECT_URI.to_owned()],
+            backchannel_logout_uri: "https://app.example.org/logout".to_owned(),
+            level: self.level.to_string(),
+            who: Vec::from_iter(self.group.map(|name| format!("group:{name}"))),
+            algorithm: "ES256".to_owned(),
+            ..ApplicationFields::default()
+        };
+        Application::new(self.id.to_owned(), Some(SECRET), Source::ConfigFile, fields.validate().expect("valid fields"))
+    }
+
+    /// Requests an authorization code with offline access.
+    pub async fn authorize(self, browser: &Visitor) -> Option<String> {
+        let (oidc, visit) = (&browser.app.portal.oidc, &browser.visit);
+        let query = Parameters::from_iter([
+            ("client_id", self.id),
+            ("redirect_uri", REDIRECT_URI),
+            ("response_type", "code"),
+            ("scope", "openid offline_access"),
+        ]);
+        let (application, callback) = oidc.find_callback(&query, visit.network).await.expect("an application");
+        let request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
+        Some(accepted(oidc.authorize(visit, &application, &request, browser.app.now()).await)?.expose().clone())
+    }
+
+    pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {
+        self.exchange(app, &[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", REDIRECT_URI)])
+            .await
+    }
+
+    pub async fn refresh(self, app: &TestApp, tokens: &TokenResponse) -> Option<TokenResponse> {
+        let token = tokens.refresh_token.as_ref().expect("a refresh token");
+        self.exchange(app, &[("grant_type", "refresh_token"), ("refresh_token", token.expose())]).await
+    }
+
+    async fn exchange(self, app: &TestApp, form: &[(&str, &str)]) -> Option<TokenResponse> {
+        let form = form.iter().copied().collect();
+        let credentials = ClientCredentials { basic: Some((self.id, SECRET)), form: &form, network: Network::LOCAL };
+        accepted(app.portal.oidc.issue_tokens(credentials).await)
+    }
+}
+
+pub async fn has_access(app: &TestApp, tokens: &TokenResponse) -> bool {
+    accepted(app.portal.oidc.userinfo(tokens.access_token.expose()).await).is_some()
+}
+
+/// Returns the level that the ID token's `acr` names.
+pub fn reported_level(tokens: &TokenResponse) -> u8 {
+    let acr = claim(&tokens.id_token, "acr");
+    acr.strip_prefix("urn:postern:level:").and_then(|level| level.parse().ok()).expect("a level")
+}
+
+/// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles.
+pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
+    app.portal.holders.indexer.catch_up().await.expect("a store");
+    let (queue, mut delivered) = (&app.portal.oidc.logouts, BTreeSet::new());
+    while let Some(logout) = queue.lease().await.expect("a store") {
+        let session = claim(&logout.token, "sid").split('.').next().expect("a session handle").to_owned();
+        delivered.insert((claim(&logout.token, "aud"), session));
+        queue.complete(logout, Ok(())).await.expect("a store");
+    }
+    delivered
+}
+
+fn claim(token: &str, name: &str) -> String {
+    let payload = BASE64URL_NOPAD.decode(token.split('.').nth(1).expect("a payload").as_bytes()).expect("base64url");
+    serde_json::from_slice::<Value>(&payload).expect("JSON")[name].as_str().expect(name).to_owned()
+}
