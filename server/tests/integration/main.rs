@@ -5,4 +5,5 @@ mod doc_links;
 mod http;
 mod mail;
 mod operator;
+mod release_fixtures;
 mod store;

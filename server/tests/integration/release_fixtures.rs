@@ -1,0 +1,336 @@
+//! Upgrades: the store and the backup of every release must still sign people in with every kind of factor.
+//!
+//! `release_fixtures/` has one folder per release. To add that of the current version, run
+//! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::current`. Never change a released folder.
+
+use std::fs::{self, File};
+use std::io;
+use std::path::{Path, PathBuf};
+
+use flate2::Compression;
+use flate2::read::{GzDecoder, GzEncoder};
+use postern_core::testing::Authenticator;
+use reqwest::Method;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
+use testkit::process::{MASTER_KEY, Process};
+use testkit::smtp::SmtpServer;
+
+const ORIGIN: &str = "https://mfa.example.org";
+const REDIRECT_URI: &str = "https://wiki.example.org/callback";
+
+/// The Unix time at which all fixtures are made. The clock is frozen, so they never expire.
+const CREATED_AT: u64 = 1_800_000_000;
+const UPGRADED_AT: u64 = CREATED_AT + 24 * 60 * 60;
+
+const STORE_FILES: [&str; 2] = ["postern.redb", "store-id"];
+const BACKUP_FILE: &str = "postern.backup";
+const MANIFEST_FILE: &str = "manifest.json";
+
+/// Two hardware tokens. Their seeds are in hexadecimal for the import and in Base32 for `oathtool`.
+const TOKENS_CSV: &str = "serial,seed,type\n\
+    TK1,3132333435363738393031323334353637383930,totp\n\
+    TK2,3039383736353433323130393837363534333231,hotp\n";
+const TOTP_TOKEN: &str = "otpauth://totp/TK1?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+const HOTP_TOKEN: &str = "otpauth://hotp/TK2?secret=GA4TQNZWGU2DGMRRGA4TQNZWGU2DGMRR";
+
+/// The number of HOTP codes that a restore skips: the next one and the look-ahead window.
+const SKIPPED_HOTP_CODES: u64 = 11;
+
+/// What the operator, the people and an application have outside the store. A new field needs `#[serde(default)]`.
+#[derive(Serialize, Deserialize)]
+struct Manifest {
+    master_key: String,
+    application: Application,
+    jwks: Value,
+    accounts: Vec<Account>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Application {
+    client_id: String,
+    client_secret: String,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Account {
+    address: String,
+    factor: Factor,
+    /// The claim `sub`, by which the application knows the account.
+    subject: String,
+    refresh_token: String,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+enum Factor {
+    EmailCode,
+    Totp { uri: String },
+    Hotp { uri: String, counter: u64 },
+    SecurityKey(Key),
+    Passkey(Key),
+    RecoveryCode { code: String },
+}
+
+#[derive(Serialize, Deserialize)]
+struct Key {
+    seed: u8,
+    count: u32,
+    verifies_user: bool,
+    user_handle: Option<String>,
+}
+
+impl Key {
+    async fn register(browser: &mut Browser, seed: u8, verifies_user: bool) -> Self {
+        let mut key = Authenticator { verifies_user, ..Authenticator::new(seed) };
+        let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+        browser.api(Method::PUT, "/security-keys/registration", key.create(&options, ORIGIN, |_| {})).await.expect(201);
+        Self { seed, count: key.count, verifies_user, user_handle: key.user_handle }
+    }
+
+    fn sign(&self, options: &TestResponse) -> Value {
+        let (count, verifies_user, user_handle) = (self.count, self.verifies_user, self.user_handle.clone());
+        let mut key = Authenticator { count, verifies_user, user_handle, ..Authenticator::new(self.seed) };
+        key.get(&options.expect(200), ORIGIN, |_| {})
+    }
+}
+
+/// The real binary with the embedded store.
+struct Portal {
+    process: Process,
+    mail: SmtpServer,
+}
+
+impl Portal {
+    async fn new(master_key: &str, now: u64) -> Self {
+        let mail = SmtpServer::start().await;
+        let process = Process::new(&[
+            ("POSTERN_MASTER_KEY", master_key),
+            ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
+            ("POSTERN_SMTP_URL", &mail.url()),
+            ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
+            ("POSTERN_LIMITS_EMAILS_PER_NETWORK", "1000"),
+        ]);
+        process.set_clock(now);
+        Self { process, mail }
+    }
+
+    /// Runs a command in the data directory, and returns its output.
+    fn run(&self, args: &[&str]) -> Vec<u8> {
+        let output = self.process.command(args).output().expect("the binary is built");
+        assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
+        output.stdout
+    }
+
+    fn browser(&self) -> Browser {
+        Browser::new(self.process.address, ORIGIN)
+    }
+
+    async fn pass_email_step(&self, browser: &mut Browser, address: &str) -> TestResponse {
+        let (mut inbox, page) = (self.mail.inbox(address), browser.open("/sign-in").await);
+        let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
+        page.page(200, "Enter the code from the email");
+        loop {
+            let subject = inbox.next().await.subject;
+            if let Some(code) = subject.split(' ').find(|word| word.len() == 6 && word.parse::<u32>().is_ok()) {
+                return browser.submit(&page, "/forms/sign-in/check", &[("code", code)]).await;
+            }
+        }
+    }
+
+    async fn enrol(&self, browser: &mut Browser, address: &str, kind: &str) -> Factor {
+        match kind {
+            "email-code" => Factor::EmailCode,
+            "totp" => Factor::Totp { uri: enrol_otp(browser, kind, |phone| phone.code_at(CREATED_AT)).await },
+            "hotp" => Factor::Hotp { uri: enrol_otp(browser, kind, |phone| phone.hotp_code(0)).await, counter: 1 },
+            "totp-token" => {
+                let codes = [CREATED_AT - 30, CREATED_AT].map(|time| Phone::scan(TOTP_TOKEN).code_at(time));
+                self.assign_token(browser, address, "TK1", codes).await;
+                Factor::Totp { uri: TOTP_TOKEN.to_owned() }
+            }
+            "hotp-token" => {
+                let codes = [0, 1].map(|counter| Phone::scan(HOTP_TOKEN).hotp_code(counter));
+                self.assign_token(browser, address, "TK2", codes).await;
+                Factor::Hotp { uri: HOTP_TOKEN.to_owned(), counter: 2 }
+            }
+            "security-key" => Factor::SecurityKey(Key::register(browser, 1, false).await),
+            "passkey" => Factor::Passkey(Key::register(browser, 2, true).await),
+            "recovery-code" => {
+                enrol_otp(browser, "totp", |phone| phone.code_at(CREATED_AT)).await;
+                let page = browser.open("/account").await;
+                let page = browser.post(&page, "/forms/account/recovery-codes", &[]).await;
+                Factor::RecoveryCode { code: page.texts("#codes code").remove(0) }
+            }
+            _ => panic!("unknown kind {kind}"),
+        }
+    }
+
+    async fn assign_token(&self, browser: &mut Browser, address: &str, serial: &str, [code, next]: [String; 2]) {
+        self.run(&["tokens", "assign", serial, address]);
+        let page = browser.open("/account/hardware-token").await;
+        let codes = [("code", code.as_str()), ("next_code", next.as_str())];
+        browser.submit(&page, "/forms/account/hardware-token", &codes).await.page(200, "Your account");
+    }
+
+    /// Returns the browser if the sign-in succeeds. An HOTP token first advances by `skipped_codes`.
+    async fn sign_in(&self, account: &Account, now: u64, skipped_codes: u64) -> Option<Browser> {
+        let mut browser = self.browser();
+        if let Factor::Passkey(key) = &account.factor {
+            let assertion = key.sign(&browser.api_post("/passkeys/authentication", json!({})).await);
+            browser.api(Method::PUT, "/passkeys/authentication", assertion).await;
+        } else {
+            let page = self.pass_email_step(&mut browser, &account.address).await;
+            let second_step = match &account.factor {
+                Factor::EmailCode | Factor::Passkey(_) => None,
+                Factor::Totp { uri } => Some(("totp", "code", Phone::scan(uri).code_at(now))),
+                Factor::Hotp { uri, counter } => {
+                    Some(("hotp", "code", Phone::scan(uri).hotp_code(counter + skipped_codes)))
+                }
+                Factor::SecurityKey(key) => {
+                    let options = browser.post_form("/forms/sign-in/key-options", &[]).await;
+                    Some(("security-key", "answer", key.sign(&options).to_string()))
+                }
+                Factor::RecoveryCode { code } => Some(("recovery", "code", code.clone())),
+            };
+            if let Some((form, field, value)) = second_step {
+                page.page(200, "Confirm your second factor");
+                browser.post_form(&format!("/forms/sign-in/{form}"), &[(field, &value)]).await;
+            }
+        }
+        (browser.get("/account").await.status == 200).then_some(browser)
+    }
+
+    /// Signs in to the application. Returns the claim `sub` and a refresh token.
+    async fn authorize(&self, browser: &mut Browser, application: &Application) -> (String, String) {
+        let query = format!("client_id={}&redirect_uri={REDIRECT_URI}", application.client_id);
+        let response = browser.get(&format!("/oidc/authorize?{query}&response_type=code&scope=offline_access")).await;
+        let callback = url::Url::parse(&response.location().expect("a redirect")).expect("the redirect URI");
+        let (_, code) = callback.query_pairs().find(|(name, _)| name == "code").expect("a code");
+        let grant = [("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", REDIRECT_URI)];
+        let tokens = self.request_tokens(application, &grant).await.expect(200);
+        let request = browser.request(Method::GET, "/oidc/userinfo").bearer_auth(text(&tokens["access_token"]));
+        (text(&browser.send(request).await.expect(200)["sub"]), text(&tokens["refresh_token"]))
+    }
+
+    async fn request_tokens(&self, application: &Application, grant: &[(&str, &str)]) -> TestResponse {
+        let mut client = self.browser();
+        let request = client.request(Method::POST, "/oidc/token").form(grant);
+        client.send(request.basic_auth(&application.client_id, Some(&application.client_secret))).await
+    }
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().expect("a string").to_owned()
+}
+
+/// Enrols a TOTP or HOTP factor, and returns its `otpauth:` URI.
+async fn enrol_otp(browser: &mut Browser, kind: &str, first_code: fn(&Phone) -> String) -> String {
+    let uri = text(&browser.api_post(&format!("/{kind}"), json!({})).await.expect(201)["uri"]);
+    let verified = browser.api_post(&format!("/{kind}/verify"), json!({ "otp": first_code(&Phone::scan(&uri)) })).await;
+    assert_eq!(verified.expect(200)["status"], true);
+    uri
+}
+
+/// Makes a store with one account for each kind of factor, and saves it in `folder` with its backup.
+async fn generate(folder: &Path) {
+    let mut portal = Portal::new(MASTER_KEY, CREATED_AT).await;
+    portal.process.start_again();
+    fs::write(portal.process.data_dir().join("tokens.csv"), TOKENS_CSV).expect("a writable directory");
+    portal.run(&["tokens", "import", "tokens.csv"]);
+    let added = portal.run(&["apps", "add", "Wiki", "--redirect-uri", REDIRECT_URI, "--level", "1", "--json"]);
+    let application = serde_json::from_slice(&added).expect("credentials");
+    let mut accounts = Vec::new();
+    for kind in ["email-code", "totp", "hotp", "totp-token", "hotp-token", "security-key", "passkey", "recovery-code"] {
+        let (address, mut browser) = (format!("{kind}@example.org"), portal.browser());
+        portal.pass_email_step(&mut browser, &address).await.page(200, "Your account");
+        let factor = portal.enrol(&mut browser, &address, kind).await;
+        let (subject, refresh_token) = portal.authorize(&mut browser, &application).await;
+        accounts.push(Account { address, factor, subject, refresh_token });
+    }
+    let jwks = portal.browser().get("/oidc/jwks").await.expect(200);
+    portal.process.stop();
+    portal.run(&["backup", BACKUP_FILE]);
+    for name in STORE_FILES.into_iter().chain([BACKUP_FILE]) {
+        let file = File::open(portal.process.data_dir().join(name)).expect("a file");
+        save(GzEncoder::new(file, Compression::best()), &folder.join(format!("{name}.gz")));
+    }
+    let manifest = Manifest { master_key: MASTER_KEY.to_owned(), application, jwks, accounts };
+    let manifest = serde_json::to_string_pretty(&manifest).expect("JSON") + "\n";
+    save(manifest.as_bytes(), &folder.join(MANIFEST_FILE));
+}
+
+fn save(mut contents: impl io::Read, path: &Path) {
+    io::copy(&mut contents, &mut File::create_new(path).expect("a new file")).expect("readable contents");
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    Store,
+    Backup,
+}
+
+/// Starts from the store or the backup in `folder`. What a restore invalidates is in "Effects of a restore" in
+/// `docs/operations.md`.
+async fn verify(folder: &Path, source: Source) {
+    println!("{source:?} in {}", folder.display());
+    let manifest = fs::read(folder.join(MANIFEST_FILE)).expect("a manifest");
+    let Manifest { master_key, application, jwks, accounts } = serde_json::from_slice(&manifest).expect("a manifest");
+    let (mut portal, is_restored) = (Portal::new(&master_key, UPGRADED_AT).await, source == Source::Backup);
+    for name in if is_restored { &[BACKUP_FILE][..] } else { &STORE_FILES } {
+        let file = File::open(folder.join(format!("{name}.gz"))).expect("a fixture");
+        save(GzDecoder::new(file), &portal.process.data_dir().join(name));
+    }
+    if is_restored {
+        portal.run(&["restore", BACKUP_FILE]);
+    }
+    // TOTP codes from around the time of a restore are rejected.
+    let now = UPGRADED_AT + 5 * 60;
+    portal.process.set_clock(now);
+    portal.process.start_again();
+    assert_eq!(portal.browser().get("/oidc/jwks").await.expect(200), jwks);
+    for account @ Account { address, factor, subject, refresh_token } in &accounts {
+        let refresh = [("grant_type", "refresh_token"), ("refresh_token", refresh_token)];
+        let refreshed = portal.request_tokens(&application, &refresh).await;
+        assert_eq!(refreshed.status, if is_restored { 400 } else { 200 }, "{address}: {}", refreshed.body);
+
+        let browser = portal.sign_in(account, now, if is_restored { SKIPPED_HOTP_CODES } else { 0 }).await;
+        let is_invalidated = is_restored && matches!(factor, Factor::RecoveryCode { .. });
+        assert_eq!(browser.is_some(), !is_invalidated, "{address}");
+        if let Some(mut browser) = browser {
+            assert_eq!(&portal.authorize(&mut browser, &application).await.0, subject, "{address}");
+        }
+    }
+    portal.run(&["audit", "verify"]);
+}
+
+fn releases() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/integration/release_fixtures")
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn store_and_backup_of_every_release_sign_in_with_every_factor() {
+    let entries = fs::read_dir(releases()).expect("a directory").map(|entry| entry.expect("an entry").path());
+    let folders: Vec<_> = entries.filter(|path| path.is_dir()).collect();
+    assert!(folders.contains(&releases().join("0.1.0")), "{folders:?}");
+    for folder in folders {
+        verify(&folder, Source::Store).await;
+        verify(&folder, Source::Backup).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn current_version_generates_fixtures_that_sign_in_with_every_factor() {
+    let generated = tempfile::tempdir().expect("a directory");
+    generate(generated.path()).await;
+    verify(generated.path(), Source::Store).await;
+    verify(generated.path(), Source::Backup).await;
+    if std::env::var_os("SAVE_RELEASE_FIXTURES").is_some() {
+        let folder = releases().join(env!("CARGO_PKG_VERSION"));
+        fs::create_dir(&folder).expect("this version has no fixtures yet");
+        for file in fs::read_dir(generated.path()).expect("a directory").map(|entry| entry.expect("an entry")) {
+            fs::copy(file.path(), folder.join(file.file_name())).expect("a writable directory");
+        }
+    }
+}
