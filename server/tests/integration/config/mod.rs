@@ -1,5 +1,6 @@
 //! Configuration loading, validation and error messages.
 
+mod apps;
 mod containers;
 mod gate;
 mod limits;

@@ -11,7 +11,7 @@ use crate::http::accounts::{
     request_sign_in_code, session_count,
 };
 use crate::http::helpers::{enrol_totp, visitor};
-use crate::http::test_portal::{UNKNOWN_ID, route_table};
+use crate::http::test_portal::{OIDC_PAGES, UNKNOWN_ID, route_table};
 
 /// Account data that must not leak.
 struct OwnerData {
@@ -57,6 +57,8 @@ fn body(path: &str, data: &OwnerData) -> String {
         path if path.contains("/clients/") || path.starts_with("/quorum") => {
             format!("client={factor}&key=Mine&old_key=Mine&secret=Mine&code=123456")
         }
+        // These redirect with the form as their query.
+        path if OIDC_PAGES.contains(&path) => "client_id=postern-demo".to_owned(),
         path if path.contains("delete") => format!("address={ADA}"),
         path if path.ends_with("/keep") => format!("keep%5B%5D={factor}"),
         _ => format!("code=123456&factor={factor}&session={session}&name=Mine&key={factor}&entry={factor}"),

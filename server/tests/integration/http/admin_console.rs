@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use postern_app::oidc::ApplicationFields;
 use postern_core::model::{Permission, Role};
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -24,6 +25,7 @@ const MANAGE: &[Role] = &[Administrator];
 const AUDIT: &[Role] = &[Administrator, Auditor];
 
 const SEED: &str = "3132333435363738393031323334353637383930";
+pub const REDIRECT_URI: &str = "https://wiki.example.org/callback";
 const FORBIDDEN: &str = "You do not have permission";
 /// An account with a role, which is not the operator's.
 const COLLEAGUE: &str = "colleague@example.org";
@@ -74,6 +76,16 @@ pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
     browser
 }
 
+pub fn application_fields(name: &str) -> ApplicationFields {
+    ApplicationFields { name: name.into(), redirect_uris: vec![REDIRECT_URI.into()], ..ApplicationFields::default() }
+}
+
+/// Registers an OpenID Connect application and returns its client id.
+pub async fn register_application(app: &TestApp, name: &str, is_public: bool) -> String {
+    let registered = app.services().admin.register_application(&application_fields(name), is_public).await;
+    registered.expect("an application").client_id
+}
+
 /// Creates an admin token with all scopes of the operator's role.
 pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     let mut fields = vec![("name", "Everything"), ("days", "30")];
@@ -93,7 +105,7 @@ async fn may_submit(browser: &mut Browser, path: &str, fields: Fields<'_>) -> bo
 async fn console_pages_and_forms_allow_exactly_their_roles() {
     let key_file = format!("TK1,{SEED}");
     let token = [("serial", "TK2"), ("seed", &SEED[2..]), ("encoding", "hex"), ("kind", "hotp")];
-    let forms: [(&str, Fields<'_>, &[Role]); 14] = [
+    let forms: [(&str, Fields<'_>, &[Role]); 18] = [
         ("invitations/invite", &[("address", "new@example.org")], SUPPORT),
         ("invitations/invite", &[("address", "new@example.org"), ("groups", "staff")], MANAGE),
         ("invitations/import", &[("file", "next@example.org")], SUPPORT),
@@ -105,12 +117,17 @@ async fn console_pages_and_forms_allow_exactly_their_roles() {
         ("hardware-tokens/add", &token, MANAGE),
         ("hardware-tokens/assign", &[("serial", "TK1"), ("account", "grace.hopper")], SUPPORT),
         ("hardware-tokens/unassign", &[("serial", "TK1")], SUPPORT),
+        ("applications/register", &[("name", "Chat"), ("redirect_uris", REDIRECT_URI)], MANAGE),
+        ("applications/change", &[("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", REDIRECT_URI)], MANAGE),
+        ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
+        ("applications/remove", &[("id", "Wiki")], MANAGE),
         ("audit/verify", &[], AUDIT),
         ("api-tokens/create", &[("name", "Reports"), ("scope", "accounts:read"), ("days", "30")], ALL),
         ("api-tokens/revoke", &[("token", "p9Qmdm3yT0mXcJ9mUuVZ1g")], ALL),
     ];
     for role in [None, Some(Administrator), Some(HelpDesk), Some(Auditor)] {
         let (app, mut browser) = portal_with_operator(role).await;
+        register_application(&app, "Wiki", false).await;
         let is_among = |roles: &[Role]| role.is_some_and(|role| roles.contains(&role));
         for (path, roles) in [
             ("", ALL),
@@ -118,6 +135,8 @@ async fn console_pages_and_forms_allow_exactly_their_roles() {
             ("/account?id=grace.hopper", ALL),
             ("/invitations", ALL),
             ("/hardware-tokens", ALL),
+            ("/applications", ALL),
+            ("/application?id=Wiki&account=grace.hopper", ALL),
             ("/api-tokens", ALL),
             ("/audit", AUDIT),
             ("/audit/export?format=csv", AUDIT),

@@ -4,6 +4,7 @@ use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 
 use postern::middleware::proxy_report;
+use postern_app::api::REFERENCE;
 use postern_core::model::Network;
 use reqwest::Method;
 use serde_json::json;
@@ -12,7 +13,7 @@ use tracing_subscriber::fmt::MakeWriter;
 
 use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, forms, verify_totp};
-use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
+use crate::http::test_portal::{OAUTH_ENDPOINTS, OIDC_PAGES, TestPortal, needs_client_auth, route_table};
 use crate::http::vault::with_user_hash;
 
 /// Upper bound on the number of store calls per request.
@@ -78,6 +79,8 @@ fn expects_problem(response: &TestResponse) -> bool {
 fn assert_unavailable(response: &TestResponse, context: &str) {
     if expects_problem(response) {
         response.problem(503, "store-away");
+    } else if OAUTH_ENDPOINTS.contains(&response.path.as_str()) {
+        assert_eq!(response.expect(503)["error"], "temporarily_unavailable", "{context}");
     } else {
         assert_eq!(response.texts("h1"), ["The service is temporarily unavailable"], "{context}: {response:?}");
         response.page(503, "The service is temporarily unavailable");
@@ -99,6 +102,9 @@ fn assert_internal_error(response: &TestResponse, context: &str) {
             .expect("a string")
             .trim_matches('.')
             .to_owned()
+    } else if OAUTH_ENDPOINTS.contains(&response.path.as_str()) {
+        assert_eq!(response.expect(500)["error"], "server_error", "{context}");
+        response.header(REFERENCE.as_str()).unwrap_or_default().to_owned()
     } else {
         assert_eq!(response.texts("h1"), ["Something went wrong"], "{context}: {response:?}");
         response.page(500, "Something went wrong");
@@ -137,6 +143,7 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/forms/totp/rename" => "name=Phone",
         "/forms/language" => "language=de&page=/",
         "/forms/totp/begin" => "",
+        "/oidc/token" | "/oidc/revoke" => "client_id=wiki",
         _ => "code=123456&entry=AAAAAAAAAAAAAAAAAAAAAA",
     };
     let table = route_table(true).await.into_iter();
@@ -156,6 +163,10 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/vault/offline",
         "/vault-worker.js",
         "/vault.webmanifest",
+        // The demo always has an application.
+        "/.well-known/openid-configuration",
+        // A token that the portal has not issued is refused without the store.
+        "/oidc/userinfo",
         proxy_report::PATH,
     ];
     let stateless = |path: &str| {
@@ -167,8 +178,10 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         *method == Method::GET
             && (path.starts_with("/forms/") || is_quorum_form || ["/quorum", "/quorum/ask"].contains(&path))
     };
+    let only_redirects = |method: &Method, path: &str| *method == Method::POST && OIDC_PAGES.contains(&path);
     pairs
-        .filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))
+        .filter(|(method, path)| ![Method::HEAD, Method::OPTIONS].contains(method) && !stateless(path))
+        .filter(|(method, path)| !is_form_get(method, path) && !only_redirects(method, path))
         .map(|(method, path)| (method.clone(), path.clone(), body(&method, &path)))
         .collect()
 }
@@ -220,6 +233,8 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
     let client = portal.client().await;
     // The first use records its time, which may fail without failing the request.
     portal.portal.clients.authenticate(Network::LOCAL, &client.0, &client.1).await.expect("valid credentials");
+    // Generates the signing keys, which is too slow to repeat for every call.
+    visitor.get("/oidc/jwks").await.expect(200);
     let before = store.inner.snapshot();
     for (method, path, body) in all_requests {
         let client = needs_client_auth(&path).then_some(&client);

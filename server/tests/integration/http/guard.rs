@@ -10,7 +10,7 @@ use testkit::browser::{Browser, TestResponse, raw};
 use testkit::on_each_store;
 
 use crate::http::helpers::{enrol_totp, visitor};
-use crate::http::test_portal::{TestPortal, needs_credentials, route_table};
+use crate::http::test_portal::{TestPortal, accepts_cross_site_requests, needs_credentials, route_table};
 
 const ORIGIN: &str = "http://localhost:3000";
 
@@ -36,7 +36,8 @@ async fn unsafe_routes() -> Vec<(Method, String)> {
     let unsafe_methods = |(path, methods): (String, Vec<Method>)| {
         methods.into_iter().filter(|method| !method.is_safe()).map(move |method| (method, path.clone()))
     };
-    let routes: Vec<_> = route_table(true).await.into_iter().flat_map(unsafe_methods).collect();
+    let mut routes: Vec<_> = route_table(true).await.into_iter().flat_map(unsafe_methods).collect();
+    routes.retain(|(_, path)| !accepts_cross_site_requests(path));
     assert!(routes.iter().any(|(method, path)| *method == Method::DELETE && path == "/api/v1/session"), "{routes:?}");
     assert!(routes.iter().any(|(method, path)| *method == Method::POST && path == "/forms/session/end"));
     routes

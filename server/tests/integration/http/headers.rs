@@ -11,7 +11,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use crate::http::helpers::visitor;
-use crate::http::test_portal::{TestPortal, needs_credentials, route_table};
+use crate::http::test_portal::{OAUTH_ENDPOINTS, OIDC_PAGES, TestPortal, needs_credentials, route_table};
 use crate::http::vault::{oversized_len, with_user_hash};
 
 const BASE_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; \
@@ -51,7 +51,10 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     };
     let mut policy = BASE_CSP.replace("; form-action", &format!("{extra_directives}; form-action"));
     // Standalone pages allow their inline style by CSP hash, which cannot be recomputed from a HEAD response.
-    let is_standalone = response.status == 421 || (response.path == "/gate" && response.status == 410);
+    let is_standalone = matches!(
+        (response.path.as_str(), response.status),
+        (_, 421) | ("/gate" | "/oidc/continue", 410) | ("/oidc/authorize", 400)
+    );
     if is_standalone && response.header("content-type") == Some("text/html; charset=utf-8") {
         let is_head = response.body.is_empty();
         policy = if is_head {
@@ -60,11 +63,13 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
             standalone_csp(response)
         };
     }
+    // An application may open these pages in a pop-up.
+    let keeps_opener = OIDC_PAGES.contains(&response.path.as_str()) || response.path == "/oidc/continue";
     for (name, value) in [
         ("content-security-policy", policy.as_str()),
         ("x-content-type-options", "nosniff"),
         ("referrer-policy", "same-origin"),
-        ("cross-origin-opener-policy", "same-origin"),
+        ("cross-origin-opener-policy", if keeps_opener { "unsafe-none" } else { "same-origin" }),
         ("cross-origin-resource-policy", "same-origin"),
     ] {
         let values: Vec<_> = response.headers.get_all(name).iter().collect();
@@ -88,10 +93,12 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
         "/vault-worker.js",
         "/vault.webmanifest",
     ];
-    if response.path.starts_with("/assets/") || sessionless_paths.contains(&response.path.as_str()) {
+    let is_oauth = OAUTH_ENDPOINTS.contains(&response.path.as_str());
+    if is_oauth || response.path.starts_with("/assets/") || sessionless_paths.contains(&response.path.as_str()) {
         assert!(response.cookies().is_empty(), "{context}");
     }
-    for forbidden in ["server", "x-powered-by", "access-control-allow-origin"] {
+    assert_eq!(response.header("access-control-allow-origin"), is_oauth.then_some("*"), "{context}");
+    for forbidden in ["server", "x-powered-by", "access-control-allow-credentials"] {
         assert!(response.header(forbidden).is_none(), "{context}: {forbidden}");
     }
 }
@@ -124,12 +131,16 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         ("another odd method", browser.request(Method::TRACE, path), Some(405)),
     ];
     if !method.is_safe() {
-        cases.push((
-            "cross-site",
-            browser.request(method.clone(), path).header("sec-fetch-site", "cross-site"),
-            Some(403),
-        ));
-        cases.push(("an odd type", same_origin().header("content-type", "text/plain").body("x"), body_status(415)));
+        let (cross_site_status, odd_type_status) = match path {
+            "/oidc/userinfo" => (401, 401),
+            _ if OAUTH_ENDPOINTS.contains(&path) => (401, 400),
+            _ if OIDC_PAGES.contains(&path) => (303, 415),
+            _ => (403, 415),
+        };
+        let cross_site = browser.request(method.clone(), path).header("sec-fetch-site", "cross-site");
+        cases.push(("cross-site", cross_site.header("content-type", content_type), Some(cross_site_status)));
+        let odd_type = same_origin().header("content-type", "text/plain").body("x");
+        cases.push(("an odd type", odd_type, body_status(odd_type_status)));
         cases.push((
             "oversized",
             same_origin().header("content-type", content_type).body("x".repeat(oversized_len(path))),

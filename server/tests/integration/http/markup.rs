@@ -11,7 +11,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, forms, pending_sign_in, request_sign_in_code, signed_in};
-use crate::http::admin_console::operator;
+use crate::http::admin_console::{operator, register_application};
 use crate::http::clients_page::{activate_new_key, verified_visitor};
 use crate::http::helpers::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
 
@@ -27,7 +27,7 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 15] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 16] = [
     ("/forms/account/passkey", &["answer"]),
     ("/forms/account/app-password", &["name", "host", "lasts"]),
     ("/forms/step-up/totp", &["code"]),
@@ -43,6 +43,8 @@ const UNLINKED_FORMS: [(&str, &[&str]); 15] = [
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
     ("/forms/clients/disable/check", &["code", "client"]),
+    // Last, because it signs out.
+    ("/forms/oidc/logout", &["id_token_hint", "client_id", "post_logout_redirect_uri", "state"]),
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
@@ -135,6 +137,8 @@ impl Crawler {
         self.post_forms(&mut browser, &ADMIN_FORMS).await;
         let (action, id) = ("/forms/admin/account", app.services().admin.account(&ADA).await.expect("an account").id);
         self.actions.insert(action.to_owned());
+        let client_id = register_application(app, "Wiki", false).await;
+        self.page(&mut browser, "/admin/applications").await;
         for payload in PAYLOADS {
             for operation in ["set-name", "add-group"] {
                 let fields = [("account", &*id), ("operation", operation), ("value", payload)];
@@ -142,15 +146,22 @@ impl Crawler {
                 self.assert_escaped(&mut browser, response, (action, ""), payload).await;
             }
             let text: String = url::form_urlencoded::byte_serialize(payload.as_bytes()).collect();
+            // The application's page lists this refused request.
+            let refused = browser.get(&format!("/oidc/authorize?client_id={client_id}&redirect_uri={text}")).await;
+            assert_no_live_markup(&refused, "the redirect URI");
             for path in [
                 "accounts".to_owned(),
                 format!("accounts?search={text}&group={text}"),
                 format!("account?id={id}&url={text}"),
                 format!("audit?account={text}&application={text}&since={text}"),
+                "applications".to_owned(),
+                format!("application?id={client_id}&account={text}"),
+                format!("application?id={client_id}&account={id}"),
             ] {
                 assert_no_live_markup(&browser.open(&format!("/admin/{path}")).await, &path);
             }
         }
+        self.page(&mut browser, &format!("/admin/application?id={client_id}")).await;
     }
 
     async fn assert_escaped(
@@ -273,6 +284,7 @@ on_each_store! {
         for field in [
             "/quorum key", "/quorum names", "/quorum ages", "/quorum/ask share", "/forms/sign-in/send address",
             "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/rename name",
+            "/forms/admin/applications/register redirect_uris", "/forms/admin/applications/change who",
         ] {
             assert!(crawler.echoed_fields.contains(field), "{field} was not given back: {:?}", crawler.echoed_fields);
         }

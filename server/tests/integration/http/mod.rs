@@ -57,6 +57,7 @@ mod messages;
 mod metrics;
 mod modules;
 mod offline_vault;
+mod oidc;
 mod openapi;
 mod outages;
 mod page_sizes;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use postern_app::oidc::{Application, Source};
 use postern_core::model::Role;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -9,13 +10,13 @@ use testkit::browser::Browser;
 use testkit::phone::Phone;
 
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
-use crate::http::admin_console::operator;
+use crate::http::admin_console::{REDIRECT_URI, application_fields, operator, register_application};
 use crate::http::helpers::{enrol_totp, visitor};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 15] = [
+const INFALLIBLE_FORMS: [&str; 16] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
@@ -26,6 +27,7 @@ const INFALLIBLE_FORMS: [&str; 15] = [
     "/forms/clients/another",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
+    "/forms/oidc/logout",
     "/forms/session/end",
     "/forms/session/start-over",
     "/forms/sign-in/another",
@@ -117,6 +119,46 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/api-tokens/revoke", "malformed", &[("token", "x")]),
     ];
     collector.expect_errors(&mut browser, &rows).await;
+    check_applications(&app, &mut browser, collector).await;
+}
+
+async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mut ErrorCollector) {
+    let (id, public_id) =
+        (register_application(app, "Wiki", false).await, register_application(app, "App", true).await);
+    let [register, change, replace, remove] =
+        ["register", "change", "replace-secret", "remove"].map(|form| format!("/forms/admin/applications/{form}"));
+    for (form, id) in [(&register, ""), (&change, &id)] {
+        for (reason, field, value) in [
+            ("no name", "name", ""),
+            ("name taken", "name", "APP"),
+            ("redirect URI", "redirect_uris", "http://wiki.example.org/callback"),
+            ("post-logout URI", "post_logout_redirect_uris", "/"),
+            ("back-channel URI", "backchannel_logout_uri", "/"),
+            ("start page", "url", "javascript:alert(1)"),
+            ("level", "level", "4"),
+            ("duration", "fresh", "1s"),
+            ("member", "who", "staff"),
+            ("algorithm", "algorithm", "none"),
+        ] {
+            let valid = [("id", id), ("name", "Chat"), ("redirect_uris", REDIRECT_URI)];
+            let fields: Vec<_> = valid.into_iter().filter(|(name, _)| *name != field).chain([(field, value)]).collect();
+            collector.expect_errors(browser, &[(form, reason, &fields)]).await;
+        }
+    }
+    let configured = application_fields("Forge").validate().expect("valid fields");
+    app.services().oidc.replace_configured(vec![Application::new(
+        "forge".into(),
+        None,
+        Source::ConfigFile,
+        configured,
+    )]);
+    let rows: [Row<'_>; 4] = [
+        (&replace, "public", &[("id", &public_id)]),
+        (&replace, "read-only", &[("id", "forge")]),
+        (&change, "read-only", &[("id", "forge")]),
+        (&remove, "read-only", &[("id", "forge")]),
+    ];
+    collector.expect_errors(browser, &rows).await;
 }
 
 /// Checks form errors for a new anonymous session with no factors or pending codes.

@@ -96,6 +96,31 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
     process.stop();
 }
 
+#[tokio::test]
+async fn sighup_reloads_applications_only_if_valid() {
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let write = |client_id: &str| {
+        let keys = "name = 'Wiki'\npublic = true\nredirect_uris = 'https://wiki.example.org/'";
+        std::fs::write(&file, format!("[[apps]]\nclient_id = '{client_id}'\n{keys}")).expect("written");
+    };
+    write("old");
+    let mut process = Process::start(&[("POSTERN_CONFIG", &file.path().to_string_lossy())]);
+    let client = Browser::api_client(process.address, &process.origin());
+    let revoke_as = async |client_id: &str| {
+        let request = client.request(Method::POST, "/oidc/revoke").body(format!("client_id={client_id}&token=x"));
+        let request = request.header("content-type", "application/x-www-form-urlencoded");
+        request.send().await.expect("a response").status().as_u16()
+    };
+    assert_eq!((revoke_as("old").await, revoke_as("new").await), (200, 401));
+    for (client_id, logged) in [("new", "configuration reloaded"), ("not valid", "nothing has changed")] {
+        write(client_id);
+        send("-HUP", process.pid());
+        process.wait_for_line(logged);
+        assert_eq!((revoke_as("old").await, revoke_as("new").await), (401, 200), "{client_id}");
+    }
+    process.stop();
+}
+
 #[test]
 fn sigterm_while_waiting_for_redis_exits_cleanly() {
     let settings = [

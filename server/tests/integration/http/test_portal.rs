@@ -155,6 +155,17 @@ impl TestPortal {
 /// A well-formed id that was never issued.
 pub const UNKNOWN_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
+/// The OpenID Connect endpoints for programs, which use no cookies and report errors as OAuth does.
+pub const OAUTH_ENDPOINTS: [&str; 5] =
+    ["/.well-known/openid-configuration", "/oidc/jwks", "/oidc/token", "/oidc/userinfo", "/oidc/revoke"];
+
+/// The OpenID Connect endpoints for browsers, which turn a `POST` from any site into a `GET`.
+pub const OIDC_PAGES: [&str; 2] = ["/oidc/authorize", "/oidc/logout"];
+
+pub fn accepts_cross_site_requests(path: &str) -> bool {
+    OAUTH_ENDPOINTS.contains(&path) || OIDC_PAGES.contains(&path)
+}
+
 pub fn needs_client_auth(path: &str) -> bool {
     path.starts_with("/api/v1/mfa/") && !path.starts_with("/api/v1/mfa/api-key") && path != "/api/v1/mfa/status"
 }

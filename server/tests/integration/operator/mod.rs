@@ -1,5 +1,6 @@
 //! Operator commands of the real binary, on both stores, with and without a running portal.
 
+mod apps;
 mod backup;
 mod check;
 mod clients;

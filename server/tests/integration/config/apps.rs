@@ -1,0 +1,146 @@
+//! The `[[apps]]` tables of the configuration file.
+
+use std::fs::Permissions;
+use std::os::unix::fs::PermissionsExt as _;
+
+use postern::config::{Config, ConfigSources};
+use postern_app::oidc::{ApplicationFields, Source};
+use serde_json::json;
+
+use super::{TestDir, assert_errors_match, load_file, variables};
+
+const SECRET: &str = "hunter2-0123456789abcdef0123456789";
+
+/// A valid application on lines 1 to 5.
+const WIKI: &str = "[[apps]]
+name = 'Wiki'
+client_id = 'wiki'
+redirect_uris = ['https://wiki.example.org/callback']
+public = true
+";
+
+fn errors(text: &str) -> Vec<String> {
+    load_file(text, variables(&[])).expect_err(text).0
+}
+
+#[test]
+fn applications_are_loaded_with_defaults_or_all_keys() {
+    let text = format!(
+        "totp.skew = 0\n{WIKI}
+        [[apps]]
+        name = 'Forge'
+        client_id = 'forge'
+        client_secret = '{SECRET}'
+        redirect_uris = 'https://forge.example.org/callback'
+        post_logout_redirect_uris = ['https://forge.example.org/']
+        backchannel_logout_uri = 'http://forge.internal/logout'
+        url = 'https://forge.example.org/start'
+        level = 3
+        fresh = '10m'
+        who = ['ada@example.org', '@example.net', 'group:staff']
+        algorithm = 'ES256'"
+    );
+    let config = load_file(&text, variables(&[])).expect("a valid configuration");
+    let [wiki, forge] = &config.apps.applications[..] else { panic!("{:?}", config.apps) };
+    assert_eq!((&*wiki.client_id, wiki.is_public(), wiki.source), ("wiki", true, Source::ConfigFile));
+    let defaults = ApplicationFields::from(wiki.settings.clone());
+    assert_eq!((&*defaults.level, &*defaults.fresh, defaults.who.len(), &*defaults.algorithm), ("2", "", 0, "RS256"));
+    assert_eq!((&*forge.client_id, forge.is_public()), ("forge", false));
+    assert_eq!(
+        json!(ApplicationFields::from(forge.settings.clone())),
+        json!({
+            "name": "Forge",
+            "redirect_uris": ["https://forge.example.org/callback"],
+            "post_logout_redirect_uris": ["https://forge.example.org/"],
+            "backchannel_logout_uri": "http://forge.internal/logout",
+            "url": "https://forge.example.org/start",
+            "level": "3",
+            "fresh": "10m",
+            "who": ["ada@example.org", "@example.net", "group:staff"],
+            "algorithm": "ES256",
+        })
+    );
+}
+
+#[test]
+fn invalid_value_is_reported_with_its_key_and_line() {
+    for (key, value, expected) in [
+        ("post_logout_redirect_uris", "['/']", "full URIs"),
+        ("backchannel_logout_uri", "'wiki.example.org'", "http or https URL"),
+        ("url", "'javascript:alert(1)'", "http or https URL"),
+        ("level", "4", "1, 2 or 3"),
+        ("level", "true", "expected a string or an integer"),
+        ("level", "''", "value is empty"),
+        ("fresh", "'1s'", "from 30s to 30d"),
+        ("who", "['staff']", "group:name"),
+        // These would otherwise admit everybody.
+        ("who", "[]", "list is empty"),
+        ("who", "''", "value is empty"),
+        ("who", "[' ']", "value is empty"),
+        ("algorithm", "'none'", "RS256 or ES256"),
+        ("groups", "['staff']", "unknown key"),
+        ("sign_up", "'closed'", "settings belong above"),
+    ] {
+        let errors = errors(&format!("{WIKI}{key} = {value}"));
+        assert_errors_match(&errors, &[&[&format!("apps.{key} ("), "line 6)", expected]]);
+    }
+}
+
+#[test]
+fn missing_conflicting_or_malformed_parts_are_reported_with_their_line() {
+    let change = |old: &str, new: &str| WIKI.replace(old, new);
+    for (text, expected) in [
+        (change("name = 'Wiki'", ""), ["apps.name (", "line 1)", "missing"]),
+        (change("client_id = 'wiki'", ""), ["apps.client_id (", "line 1)", "required"]),
+        (change("redirect_uris", "# "), ["apps.redirect_uris (", "line 1)", "missing"]),
+        (change("'wiki'", "'the wiki'"), ["apps.client_id (", "line 3)", "got \"the wiki\""]),
+        (change("https:", "http:"), ["apps.redirect_uris (", "line 4)", "http on localhost"]),
+        (change("true", "false"), ["apps (", "line 1)", "exactly one of"]),
+        (format!("{WIKI}client_secret = '{SECRET}'"), ["apps (", "line 1)", "exactly one of"]),
+        (change("true", &format!("'no'\nclient_secret = '{SECRET}'")), ["apps.public (", "line 5)", "true or false"]),
+        (change("public = true", "client_secret = 'hunter2'"), ["apps.client_secret (", "line 5)", "at least 32"]),
+        (change("public = true", "client_secret_file = '/nowhere'"), ["_file (", "line 5)", "cannot read /nowhere"]),
+        (change("'Wiki'", "'Other'") + WIKI, ["apps (", "line 6)", "same client_id or name"]),
+        (change("'wiki'", "'other'").replace("Wiki", "WIKI") + WIKI, ["apps (", "line 6)", "same client_id or name"]),
+        (change("[[apps]]", "[apps]"), ["apps (", "line 1)", "expected [[apps]]"]),
+        ("apps = ['wiki']".to_owned(), ["apps (", "line 1)", "expected a table"]),
+    ] {
+        assert_errors_match(&errors(&text), &[&expected]);
+    }
+}
+
+#[test]
+fn client_secret_is_never_printed() {
+    let with_secret = |line: &str| WIKI.replace("public = true", line);
+    let valid = format!("client_secret = '{SECRET}'");
+    let config = load_file(&with_secret(&valid), variables(&[])).expect("a valid configuration");
+    let mut output = format!("{config:?} {}", config.effective());
+    for line in [
+        "client_secret = 'hunter2'".to_owned(),
+        format!("client_secret = ['{SECRET}']"),
+        format!("client_secret = '{SECRET}"),
+        format!("client_secrte = '{SECRET}'"),
+        format!("{valid}\n{valid}"),
+        format!("{valid}\nlevel = 4"),
+    ] {
+        output.extend(errors(&with_secret(&line)));
+    }
+    assert!(!output.contains("hunter2"), "{output}");
+}
+
+#[test]
+fn file_with_a_client_secret_is_reported_if_others_can_read_it() {
+    let dir = TestDir::new();
+    let (secret_file, config_file) = (dir.file("secret", &format!("{SECRET}\n")), dir.file("p.toml", ""));
+    for (line, file) in [
+        (format!("client_secret = '{SECRET}'"), &config_file),
+        (format!("client_secret_file = '{}'", secret_file.display()), &secret_file),
+    ] {
+        let path = dir.file("p.toml", &WIKI.replace("public = true", &line));
+        let config = Config::load(&ConfigSources { file: Some(path), ..ConfigSources::default() }).expect(&line);
+        for (mode, is_exposed) in [(0o644, true), (0o600, false)] {
+            std::fs::set_permissions(file, Permissions::from_mode(mode)).expect("a file");
+            assert_eq!(config.exposed_secret_files().contains(file), is_exposed, "{line}");
+        }
+    }
+}

@@ -1,0 +1,373 @@
+//! A relying party for the tests. It verifies tokens with none of Postern's own code.
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+
+use axum::routing::post;
+use data_encoding::BASE64URL_NOPAD;
+use postern_app::admin::ApplicationCredentials;
+use postern_app::oidc::ApplicationFields;
+use reqwest::{Method, StatusCode};
+use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
+use serde_json::Value;
+use sha2::{Digest as _, Sha256};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::wait::within;
+use tokio::net::TcpListener;
+use tokio::sync::{Mutex, mpsc, watch};
+use url::form_urlencoded;
+
+use crate::http::accounts::{ADA, signed_in};
+
+pub const DISCOVERY: &str = "/.well-known/openid-configuration";
+pub const AUTHORIZE: &str = "/oidc/authorize";
+pub const TOKEN: &str = "/oidc/token";
+pub const USERINFO: &str = "/oidc/userinfo";
+pub const JWKS: &str = "/oidc/jwks";
+pub const REVOKE: &str = "/oidc/revoke";
+pub const LOGOUT: &str = "/oidc/logout";
+
+pub const CALLBACK: &str = "https://wiki.example.org/callback";
+pub const SIGNED_OUT: &str = "https://wiki.example.org/signed-out";
+pub const STATE: &str = "af0ifjsldkj";
+pub const LEVELS: [&str; 3] = ["urn:postern:level:1", "urn:postern:level:2", "urn:postern:level:3"];
+
+/// The example of RFC 7636, appendix B.
+pub const VERIFIER: (&str, &str) = ("code_verifier", "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk");
+pub const PKCE: [(&str, &str); 2] =
+    [("code_challenge", "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"), ("code_challenge_method", "S256")];
+pub const ALL_SCOPES: (&str, &str) = ("scope", "openid profile email groups offline_access");
+pub const SILENT: (&str, &str) = ("prompt", "none");
+
+/// Selects the link with which the account page goes on to the application.
+pub const CONTINUE_LINK: &str = "a[href^='/oidc/continue']";
+
+pub type Pairs<'a> = &'a [(&'a str, &'a str)];
+pub type Fields = BTreeMap<String, String>;
+
+/// Returns the settings of an application that needs level 1.
+pub fn settings(name: &str) -> ApplicationFields {
+    ApplicationFields {
+        name: name.to_owned(),
+        redirect_uris: vec![CALLBACK.to_owned()],
+        post_logout_redirect_uris: vec![SIGNED_OUT.to_owned()],
+        level: "1".to_owned(),
+        ..ApplicationFields::default()
+    }
+}
+
+/// Returns a portal with the application "Wiki", and a browser in which Ada has signed in with an email code.
+pub async fn portal() -> (TestApp, Client, Browser) {
+    portal_on(Backend::Embedded).await
+}
+
+pub async fn portal_on(backend: Backend) -> (TestApp, Client, Browser) {
+    let app = TestApp::open(backend).await;
+    let (client, browser) = (Client::register(&app, settings("Wiki")).await, signed_in(&app, ADA).await);
+    (app, client, browser)
+}
+
+pub fn url(path: &str, parameters: Pairs<'_>) -> String {
+    format!("{path}?{}", form_urlencoded::Serializer::new(String::new()).extend_pairs(parameters).finish())
+}
+
+/// Replaces defaults by the `changes` of the same name. An empty value removes the parameter.
+fn merge<'a>(defaults: &[(&'a str, &'a str)], changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
+    let kept = defaults.iter().filter(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
+    kept.chain(changes).copied().filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// Loads a page and follows the redirects that stay on the portal.
+pub async fn navigate(browser: &mut Browser, url: &str) -> TestResponse {
+    let mut response = browser.get(url.trim_start_matches(&browser.origin)).await;
+    for _ in 0..5 {
+        let Some(next) = response.location().filter(|next| next.starts_with('/')) else { return response };
+        response = browser.get(&next).await;
+    }
+    panic!("redirect loop: {response:?}");
+}
+
+pub async fn click(browser: &mut Browser, page: &TestResponse, selector: &str) -> TestResponse {
+    navigate(browser, &page.attribute(selector, "href").unwrap_or_else(|| panic!("no {selector}: {}", page.body))).await
+}
+
+/// Returns where a response sends the browser: by a redirect, or by a page that goes on by itself.
+pub fn destination(response: &TestResponse) -> Option<String> {
+    response.location().or_else(|| response.attribute("a[data-automatic]", "href"))
+}
+
+/// Asserts that a response is an error page that leads nowhere but to the portal.
+#[track_caller]
+pub fn assert_error_page(response: &TestResponse) {
+    response.page(400, "This sign-in link does not work");
+    assert_eq!((response.header("location"), response.texts("form, meta[http-equiv]").len()), (None, 0));
+    assert!(response.attributes("a", "href").iter().all(|href| href.starts_with("http://localhost")), "{response:?}");
+}
+
+/// Asserts that a response is an error in OAuth's format (RFC 6749 §5.2).
+#[track_caller]
+pub fn assert_error(response: &TestResponse, status: u16, error: &str) {
+    let body = response.expect(status);
+    assert_eq!((body["error"].as_str(), response.header("content-type")), (Some(error), Some("application/json")));
+    let is_allowed = |byte: u8| matches!(byte, 0x20..=0x7e) && !b"\"\\".contains(&byte);
+    assert!(body["error_description"].as_str().is_some_and(|text| text.bytes().all(is_allowed)), "{body}");
+    assert_eq!(response.header("cache-control"), Some("no-store"));
+}
+
+#[track_caller]
+pub fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_else(|| panic!("expected a string, got {value}"))
+}
+
+pub fn decode(part: &str) -> Vec<u8> {
+    BASE64URL_NOPAD.decode(part.as_bytes()).expect("base64url")
+}
+
+/// Returns the header and the claims of a JWT, if the key that it names is in `jwks` and has signed it.
+pub fn verify(jwks: &Value, token: &str) -> Option<(Value, Value)> {
+    let (message, signature) = token.rsplit_once('.')?;
+    let parse = |part: &str| serde_json::from_slice::<Value>(&decode(part)).expect("JSON");
+    let (header, claims) = message.split_once('.').map(|(header, claims)| (parse(header), parse(claims)))?;
+    let key = jwks["keys"].as_array()?.iter().find(|key| key["kid"].is_string() && key["kid"] == header["kid"])?;
+    let (member, message, signature) = (|name| decode(text(&key[name])), message.as_bytes(), decode(signature));
+    let verified = match (text(&header["alg"]), text(&key["kty"])) {
+        ("RS256", "RSA") => RsaPublicKeyComponents { n: member("n"), e: member("e") }.verify(
+            &RSA_PKCS1_2048_8192_SHA256,
+            message,
+            &signature,
+        ),
+        ("ES256", "EC") if key["crv"] == "P-256" => {
+            let point = [vec![4], member("x"), member("y")].concat();
+            UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, point).verify(message, &signature)
+        }
+        _ => return None,
+    };
+    verified.ok().map(|()| (header, claims))
+}
+
+/// A token response whose ID token was verified.
+pub struct Tokens {
+    pub body: Value,
+    pub access: String,
+    /// Empty if none was issued.
+    pub refresh: String,
+    pub id_token: String,
+    pub header: Value,
+    pub claims: Value,
+}
+
+#[derive(Clone)]
+pub struct Client {
+    pub http: Browser,
+    pub id: String,
+    /// Empty for a public client.
+    pub secret: String,
+    pub redirect_uri: String,
+    /// Empty for the default.
+    pub response_mode: &'static str,
+}
+
+impl Client {
+    pub fn new(http: Browser, id: &str, secret: &str) -> Self {
+        Self {
+            http,
+            id: id.to_owned(),
+            secret: secret.to_owned(),
+            redirect_uri: CALLBACK.to_owned(),
+            response_mode: "",
+        }
+    }
+
+    pub async fn register(app: &TestApp, fields: ApplicationFields) -> Self {
+        Self::register_as(app, fields, false).await
+    }
+
+    pub async fn register_public(app: &TestApp, fields: ApplicationFields) -> Self {
+        Self::register_as(app, fields, true).await
+    }
+
+    async fn register_as(app: &TestApp, mut fields: ApplicationFields, is_public: bool) -> Self {
+        let ApplicationCredentials { client_id, client_secret, .. } =
+            app.services().admin.register_application(&fields, is_public).await.expect("valid settings");
+        let secret = client_secret.as_ref().map_or("", |secret| secret.expose());
+        Self { redirect_uri: fields.redirect_uris.remove(0), ..Self::new(app.api_client(), &client_id, secret) }
+    }
+
+    /// Returns a copy that sends its requests to another instance.
+    pub fn at(&self, address: SocketAddr) -> Self {
+        Self { http: self.http.at(address), ..self.clone() }
+    }
+
+    /// Returns a copy for `query` and one for `form_post`.
+    pub fn in_both_modes(&self) -> [Self; 2] {
+        ["", "form_post"].map(|response_mode| Self { response_mode, ..self.clone() })
+    }
+
+    pub fn parameters<'a>(&'a self, changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
+        let defaults = [
+            ("response_type", "code"),
+            ("client_id", &self.id),
+            ("redirect_uri", &self.redirect_uri),
+            ("response_mode", self.response_mode),
+            ("scope", "openid"),
+            ("state", STATE),
+        ];
+        merge(&defaults, changes)
+    }
+
+    /// Sends a browser to the authorization endpoint. Returns the last response of the portal.
+    pub async fn authorize(&self, browser: &mut Browser, changes: Pairs<'_>) -> TestResponse {
+        navigate(browser, &url(AUTHORIZE, &self.parameters(changes))).await
+    }
+
+    /// Returns what a response delivers to the redirect URI, in the client's response mode.
+    #[track_caller]
+    pub fn callback(&self, response: &TestResponse) -> Fields {
+        let fields: Fields = if self.response_mode == "form_post" {
+            response.form(&self.redirect_uri).into_iter().collect()
+        } else {
+            let Some(target) = destination(response) else { panic!("no way back: {}", response.text()) };
+            let prefix = format!("{}{}", self.redirect_uri, if self.redirect_uri.contains('?') { '&' } else { '?' });
+            let Some(query) = target.strip_prefix(&prefix) else { panic!("{target} is not below {prefix}") };
+            form_urlencoded::parse(query.as_bytes()).into_owned().collect()
+        };
+        assert_eq!(fields["iss"], self.http.origin, "RFC 9207");
+        assert_ne!(fields.contains_key("code"), fields.contains_key("error"), "{fields:?}");
+        fields
+    }
+
+    /// Returns the error that an authorization request delivers to the redirect URI.
+    pub async fn error(&self, browser: &mut Browser, changes: Pairs<'_>) -> String {
+        let mut fields = self.callback(&self.authorize(browser, changes).await);
+        assert_eq!(fields["state"], STATE);
+        fields.remove("error").unwrap_or_else(|| panic!("{changes:?} got a code"))
+    }
+
+    #[track_caller]
+    pub fn code_in(&self, response: &TestResponse) -> String {
+        let mut fields = self.callback(response);
+        assert_eq!(fields["state"], STATE);
+        let Some(code) = fields.remove("code") else { panic!("{fields:?}") };
+        code
+    }
+
+    pub async fn code(&self, browser: &mut Browser, changes: Pairs<'_>) -> String {
+        self.code_in(&self.authorize(browser, changes).await)
+    }
+
+    /// Runs the whole flow in a browser that is signed in.
+    pub async fn sign_in(&self, browser: &mut Browser, changes: Pairs<'_>) -> Tokens {
+        self.finish(&self.authorize(browser, changes).await).await
+    }
+
+    /// Redeems the code that a response delivers.
+    pub async fn finish(&self, response: &TestResponse) -> Tokens {
+        self.accept(&self.redeem(&self.code_in(response), &[]).await).await
+    }
+
+    /// Posts a form with exactly these Basic credentials and fields.
+    pub async fn post_as(&self, basic: Option<(&str, &str)>, path: &str, form: Pairs<'_>) -> TestResponse {
+        let request = self.http.request(Method::POST, path).form(form);
+        let request = basic.iter().fold(request, |request, (id, secret)| request.basic_auth(id, Some(secret)));
+        self.http.clone().send(request).await
+    }
+
+    /// Posts a form with the client's own credentials.
+    pub async fn post(&self, path: &str, form: Pairs<'_>) -> TestResponse {
+        if self.secret.is_empty() {
+            self.post_as(None, path, &merge(&[("client_id", &self.id)], form)).await
+        } else {
+            self.post_as(Some((&self.id, &self.secret)), path, form).await
+        }
+    }
+
+    pub fn redemption<'a>(&'a self, code: &'a str, changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
+        merge(&[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", &self.redirect_uri)], changes)
+    }
+
+    pub async fn redeem(&self, code: &str, changes: Pairs<'_>) -> TestResponse {
+        self.post(TOKEN, &self.redemption(code, changes)).await
+    }
+
+    pub async fn refresh(&self, token: &str) -> TestResponse {
+        self.post(TOKEN, &[("grant_type", "refresh_token"), ("refresh_token", token)]).await
+    }
+
+    pub async fn renew(&self, tokens: &Tokens) -> Tokens {
+        self.accept(&self.refresh(&tokens.refresh).await).await
+    }
+
+    pub async fn userinfo(&self, token: &str) -> TestResponse {
+        self.http.clone().send(self.http.request(Method::GET, USERINFO).bearer_auth(token)).await
+    }
+
+    pub async fn get(&self, path: &str) -> Value {
+        self.http.clone().get(path).await.expect(200)
+    }
+
+    /// Validates a token response (OpenID Connect Core §3.1.3.7 and §3.1.3.8).
+    pub async fn accept(&self, response: &TestResponse) -> Tokens {
+        let body = response.expect(200);
+        assert_eq!((response.header("cache-control"), text(&body["token_type"])), (Some("no-store"), "Bearer"));
+        let [access, id_token] = ["access_token", "id_token"].map(|name| text(&body[name]).to_owned());
+        let (header, claims) = verify(&self.get(JWKS).await, &id_token).expect("a valid signature");
+        assert_eq!((text(&claims["iss"]), text(&claims["aud"])), (&*self.http.origin, &*self.id));
+        assert_eq!(decode(text(&claims["at_hash"])), Sha256::digest(&access)[..16]);
+        let refresh = body["refresh_token"].as_str().unwrap_or_default().to_owned();
+        Tokens { body, access, refresh, id_token, header, claims }
+    }
+
+    /// Asserts that neither the access token nor the refresh token works.
+    pub async fn assert_revoked(&self, tokens: &Tokens) {
+        assert_error(&self.userinfo(&tokens.access).await, 401, "invalid_token");
+        assert_error(&self.refresh(&tokens.refresh).await, 400, "invalid_grant");
+    }
+}
+
+/// An application's back-channel logout endpoint.
+pub struct LogoutReceiver {
+    pub uri: String,
+    /// The status of its responses. It keeps only the tokens that it accepts.
+    pub status: watch::Sender<StatusCode>,
+    tokens: Mutex<mpsc::UnboundedReceiver<String>>,
+}
+
+impl LogoutReceiver {
+    pub async fn start() -> Self {
+        let ((status, current), (sender, tokens)) = (watch::channel(StatusCode::OK), mpsc::unbounded_channel());
+        let receive = move |body: String| {
+            let form: Fields = form_urlencoded::parse(body.as_bytes()).into_owned().collect();
+            let status = *current.borrow();
+            if status.is_success() {
+                let _ = sender.send(form["logout_token"].clone());
+            }
+            std::future::ready(status)
+        };
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let uri = format!("http://{}/logout", listener.local_addr().expect("bound"));
+        tokio::spawn(axum::serve(listener, axum::Router::new().route("/logout", post(receive))).into_future());
+        Self { uri, status, tokens: Mutex::new(tokens) }
+    }
+
+    /// Returns the settings of an application that has this endpoint.
+    pub fn settings(&self, name: &str) -> ApplicationFields {
+        ApplicationFields { backchannel_logout_uri: self.uri.clone(), ..settings(name) }
+    }
+
+    /// Waits for the next logout token, and asserts that it is valid and ends the session of `tokens` (OpenID Connect
+    /// Back-Channel Logout §2.6). Returns the token.
+    pub async fn expect_logout(&self, app: &TestApp, client: &Client, tokens: &Tokens) -> String {
+        app.services().holders.indexer.catch_up().await.expect("a store");
+        let token = within("a logout arrives", self.tokens.lock().await.recv()).await.expect("a token");
+        let (header, claims) = verify(&client.get(JWKS).await, &token).expect("a valid signature");
+        assert_eq!((text(&header["typ"]), &header["alg"]), ("logout+jwt", &tokens.header["alg"]));
+        for name in ["iss", "aud", "sub", "sid"] {
+            assert_eq!(text(&claims[name]), tokens.claims[name], "{name}");
+        }
+        assert_eq!(claims["events"], serde_json::json!({ "http://schemas.openid.net/event/backchannel-logout": {} }));
+        assert_eq!(["iat", "exp"].map(|name| claims[name].as_u64()), [0, 120].map(|secs| Some(app.unix_time() + secs)));
+        assert!(claims["jti"].is_string() && claims.get("nonce").is_none(), "{claims}");
+        token
+    }
+}

@@ -1,0 +1,10 @@
+//! The OpenID provider, as applications, browsers and operators use it.
+
+mod client;
+mod conformance;
+mod console;
+mod holes;
+mod keys;
+mod levels;
+mod protocol;
+mod revocation;
