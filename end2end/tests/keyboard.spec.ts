@@ -6,6 +6,7 @@ import type { BasePage } from "../pages/base-page.ts";
 import { QuorumSessionPage } from "../pages/quorum.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
+import { signInAsAdministrator } from "../visual/admin-scenarios.ts";
 
 test.use({ javaScriptEnabled: false });
 
@@ -200,6 +201,43 @@ test.describe("with scripts", () => {
     await enters(({ page }) => page.locator("summary", { hasText: "More" }));
     await enters(button("Close vault"));
     await expect(vault.rows).toHaveCount(0);
+  });
+
+  test("admin console's tabs, account search and application registration work by keyboard", { tag: "@slow" }, async ({ visitor, portal }) => {
+    const { admin, page } = visitor;
+    const tab = (name: string) => () => page.getByRole("navigation", { name: "Administration" }).getByRole("link", { name });
+    const type = async (label: string, text: string) => {
+      await tabTo(admin, page.getByLabel(label, { exact: true }));
+      await page.keyboard.type(text);
+    };
+    await signInAsAdministrator(visitor, portal);
+    for (const name of ["Invitations", "Hardware tokens", "Audit log", "API tokens", "Overview", "Accounts"]) {
+      await enter(admin, tab(name));
+      await expect(tab(name)()).toHaveAttribute("aria-current", "page");
+    }
+
+    await type("Name, address or ID", "grace");
+    await enter(admin, button("Search"));
+    await expect(admin.rows).toHaveCount(0);
+    // Tab selects the text of a field, so typing replaces it.
+    await type("Name, address or ID", "ada");
+    await admin.navigate(() => page.keyboard.press("Enter"));
+    await enter(admin, link("Ada Lovelace"));
+    await admin.expectHeading("Ada Lovelace");
+
+    await enter(admin, tab("Applications"));
+    await type("Name", "Wiki");
+    await type("Redirect URIs", "https://wiki.example.org/callback");
+    await type("Minimum level", "3");
+    await tabTo(admin, page.locator("summary", { hasText: "More settings" }));
+    await page.keyboard.press("Enter");
+    await type("Maximum age of the factor (optional)", "10m");
+    await enter(admin, button("Register"));
+    await expect(admin.secret).toBeVisible();
+    await enter(admin, link("Go to its settings"));
+    await admin.expectHeading("Wiki");
+    await expect(page.getByLabel("Minimum level")).toHaveValue("3");
+    await expect(page.getByLabel("Maximum age of the factor")).toHaveValue("10m");
   });
 });
 

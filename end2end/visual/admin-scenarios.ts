@@ -1,26 +1,33 @@
 // Scenarios for the admin console.
 import { expect } from "@playwright/test";
+import type { Postern } from "../fixtures/postern.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
-import { ADA } from "../pages/visitor.ts";
-import type { Scenario } from "./scenarios.ts";
+import { ADA, type Visitor } from "../pages/visitor.ts";
+import type { Checkpoint, Scenario } from "./scenarios.ts";
 
 export const KEY_FILE = "serial,seed,type,counter\nTK0002,3132333435363738393031323334353637383930,hotp,3";
 
+/** Creates Ada's account with the role and an approved security key. Ends on the console's overview. */
+export async function signInAsAdministrator(visitor: Visitor, portal: Postern, checkpoint?: Checkpoint) {
+  const { admin, securityKeys, page } = visitor;
+  await visitor.signInByEmail();
+  await SecurityKey.plugIn(page);
+  await securityKeys.open();
+  await securityKeys.register("Blue key");
+  portal.accounts("set-name", ADA, "Ada Lovelace");
+  portal.accounts("role", "grant", ADA, "administrator");
+  await admin.open();
+  await checkpoint?.("admin-key-needed");
+  portal.accounts("approve-key", ADA, await page.locator("main dd code").innerText());
+  await admin.open();
+}
+
 export const adminScenarios: Record<string, Scenario> = {
   async "admin console"(visitor, checkpoint, portal) {
-    const { admin, securityKeys, page } = visitor;
+    const { admin, page } = visitor;
     await admin.open();
     await checkpoint("admin-demo");
-    await visitor.signInByEmail();
-    await SecurityKey.plugIn(page);
-    await securityKeys.open();
-    await securityKeys.register("Blue key");
-    portal.accounts("set-name", ADA, "Ada Lovelace");
-    portal.accounts("role", "grant", ADA, "administrator");
-    await admin.open();
-    await checkpoint("admin-key-needed");
-    portal.accounts("approve-key", ADA, await page.locator("main dd code").innerText());
-    await admin.open();
+    await signInAsAdministrator(visitor, portal, checkpoint);
     await checkpoint("admin-overview");
 
     await admin.go("/invitations");

@@ -2,10 +2,11 @@
 import { accountScenarios } from "./account-scenarios.ts";
 import { adminScenarios } from "./admin-scenarios.ts";
 import { clientScenarios } from "./client-scenarios.ts";
+import { oidcScenarios } from "./oidc-scenarios.ts";
 import { quorumScenarios } from "./quorum-scenarios.ts";
 import { recoveryScenarios } from "./recovery-scenarios.ts";
 import { referenceScenarios } from "./reference-scenarios.ts";
 import { vaultScenarios } from "./vault-scenarios.ts";
 import { visitScenarios } from "./scenarios.ts";
 
-export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...recoveryScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios, ...adminScenarios });
+export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...recoveryScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios, ...adminScenarios, ...oidcScenarios });
