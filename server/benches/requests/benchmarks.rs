@@ -15,14 +15,16 @@ use testkit::process::Process;
 use testkit::service::Service;
 use testkit::smtp::SmtpServer;
 
+use crate::floor::Cryptography;
 use crate::load::RequestSequence;
+use crate::oidc;
 
 /// One row of the results table.
 pub struct Benchmark {
     pub name: &'static str,
     /// The number of Redis round trips that the baseline server makes per request.
     pub round_trips: usize,
-    pub signatures: usize,
+    pub cryptography: Cryptography,
     pub bytes: usize,
     scenario: Scenario,
 }
@@ -44,12 +46,15 @@ enum Scenario {
     VaultPull,
     /// Forward-auth requests for a signed-in browser.
     Gate,
+    /// OpenID Connect token requests, each of which rotates a refresh token and signs an ID token.
+    Refresh,
+    Userinfo,
 }
 
 pub const WRONG_CODE: Benchmark = Benchmark {
     name: "POST /api/v1/totp/verify, wrong",
     round_trips: 2,
-    signatures: 0,
+    cryptography: Cryptography::None,
     bytes: 20,
     scenario: Scenario::WrongCode,
 };
@@ -57,7 +62,7 @@ pub const WRONG_CODE: Benchmark = Benchmark {
 pub const RIGHT_CODE: Benchmark = Benchmark {
     name: "POST /api/v1/hotp/verify, right",
     round_trips: 3,
-    signatures: 0,
+    cryptography: Cryptography::None,
     bytes: 30,
     scenario: Scenario::ValidCode,
 };
@@ -65,9 +70,25 @@ pub const RIGHT_CODE: Benchmark = Benchmark {
 pub const PAGE: Benchmark = Benchmark {
     name: "GET / of a visitor",
     round_trips: 1,
-    signatures: 0,
+    cryptography: Cryptography::None,
     bytes: 6_000,
     scenario: Scenario::Page("/"),
+};
+
+pub const GATE: Benchmark = Benchmark {
+    name: "GET /api/v1/forward-auth",
+    round_trips: 1,
+    cryptography: Cryptography::None,
+    bytes: 0,
+    scenario: Scenario::Gate,
+};
+
+pub const USERINFO: Benchmark = Benchmark {
+    name: "GET /oidc/userinfo",
+    round_trips: 2,
+    cryptography: Cryptography::None,
+    bytes: 170,
+    scenario: Scenario::Userinfo,
 };
 
 pub const BENCHMARKS: &[Benchmark] = &[
@@ -76,21 +97,21 @@ pub const BENCHMARKS: &[Benchmark] = &[
     Benchmark {
         name: "POST /api/v1/mfa/totp/{id}/validate, wrong",
         round_trips: 3,
-        signatures: 0,
+        cryptography: Cryptography::None,
         bytes: 120,
         scenario: Scenario::ClientWrongCode,
     },
     Benchmark {
         name: "PUT /api/v1/security-keys/authentication",
         round_trips: 4,
-        signatures: 1,
+        cryptography: Cryptography::VerifyP256,
         bytes: 60,
         scenario: Scenario::SecurityKey,
     },
     Benchmark {
         name: "GET /, first visit",
         round_trips: 3,
-        signatures: 0,
+        cryptography: Cryptography::None,
         bytes: 6_000,
         scenario: Scenario::FirstVisit,
     },
@@ -98,18 +119,26 @@ pub const BENCHMARKS: &[Benchmark] = &[
     Benchmark {
         name: "GET /totp of a visitor",
         round_trips: 3,
-        signatures: 0,
+        cryptography: Cryptography::None,
         bytes: 6_000,
         scenario: Scenario::Page("/totp"),
     },
     Benchmark {
         name: "GET /api/v1/vault/totps, 100 entries",
         round_trips: 1,
-        signatures: 0,
+        cryptography: Cryptography::None,
         bytes: 18_000,
         scenario: Scenario::VaultPull,
     },
-    Benchmark { name: "GET /api/v1/forward-auth", round_trips: 1, signatures: 0, bytes: 0, scenario: Scenario::Gate },
+    GATE,
+    Benchmark {
+        name: "POST /oidc/token, refresh",
+        round_trips: 5,
+        cryptography: Cryptography::SignRs256,
+        bytes: 1_200,
+        scenario: Scenario::Refresh,
+    },
+    USERINFO,
 ];
 
 /// Settings that enable forward auth.
@@ -145,6 +174,8 @@ impl Benchmark {
         let (sessions, requests) = match self.scenario {
             Scenario::ClientWrongCode => return client_user_requests(postern, mail, round).await,
             Scenario::Gate => return vec![vec![forward_auth_request(postern, mail, round).await; 500]; 32],
+            Scenario::Refresh => return oidc::refresh_requests(postern, mail, round).await,
+            Scenario::Userinfo => return oidc::userinfo_requests(postern, mail, round).await,
             Scenario::WrongCode => (1_000, FREE_ATTEMPTS),
             Scenario::SecurityKey => (400, 5),
             Scenario::ValidCode => (200, 20),
@@ -195,7 +226,7 @@ impl Benchmark {
                 client.send(Method::POST, "/api/v1/vault/totps", &json!({ "totps": entries })).await.expect(200);
                 vec![client.request(Method::GET, "/api/v1/vault/totps", &Value::Null); requests]
             }
-            Scenario::ClientWrongCode | Scenario::Gate => Vec::new(),
+            Scenario::ClientWrongCode | Scenario::Gate | Scenario::Refresh | Scenario::Userinfo => Vec::new(),
         }
     }
 }

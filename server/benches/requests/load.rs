@@ -18,6 +18,10 @@ use tokio::time::{Instant, sleep, sleep_until};
 /// Requests that must be sent in this order, as they belong to one session.
 pub type RequestSequence = Vec<Request<Bytes>>;
 
+/// A request extension that builds the request's body from that of the previous response in its sequence.
+#[derive(Clone, Copy)]
+pub struct BodyFromResponse(pub fn(&[u8]) -> Bytes);
+
 /// The number of connections at a fixed arrival rate. It stays below the usual limit of 1,024 file descriptors.
 const OPEN_LOOP_CONNECTIONS: u32 = 960;
 const OPEN_LOOP_DURATION: Duration = Duration::from_secs(5);
@@ -74,11 +78,16 @@ impl Server {
                 let next = || pending.lock().unwrap_or_else(PoisonError::into_inner).pop();
                 let mut latencies = Vec::new();
                 while let Some(sequence) = next() {
-                    for request in sequence {
+                    let mut previous_body = Bytes::new();
+                    for mut request in sequence {
+                        if let Some(BodyFromResponse(build)) = request.extensions_mut().remove() {
+                            *request.body_mut() = build(&previous_body);
+                        }
                         let (sent_at, response) = (Instant::now(), connection.send(request).await);
                         latencies.push(Some(sent_at.elapsed()));
                         // The MFA API answers a wrong code with 401.
                         assert!(matches!(response.status(), StatusCode::OK | StatusCode::UNAUTHORIZED), "{response:?}");
+                        previous_body = response.into_body();
                     }
                 }
                 latencies
@@ -158,7 +167,7 @@ fn cpu_time(pids: &[u32]) -> Duration {
 pub struct Connection(SendRequest<Body>);
 
 impl Connection {
-    async fn open(address: SocketAddr) -> Self {
+    pub async fn open(address: SocketAddr) -> Self {
         let stream = TcpStream::connect(address).await.expect("a connection");
         stream.set_nodelay(true).expect("an open socket");
         let (sender, connection) = handshake(TokioIo::new(stream)).await.expect("HTTP/1.1");

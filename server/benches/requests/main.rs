@@ -7,12 +7,13 @@ mod benchmarks;
 mod directory;
 mod floor;
 mod load;
+mod oidc;
 mod portal;
 mod scale;
 mod sign_in;
 mod vault;
 
-use benchmarks::{BENCHMARKS, Benchmark, PAGE, RIGHT_CODE, WRONG_CODE};
+use benchmarks::{BENCHMARKS, Benchmark, GATE, PAGE, RIGHT_CODE, USERINFO, WRONG_CODE};
 use load::{Measurement, RequestSequence, Server};
 use portal::{Portal, StoreKind};
 
@@ -43,6 +44,14 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
             let portal = Portal::start(store, 1, Some(benchmark)).await;
             let floor = floor::start(&portal.redis[0].url()).await;
             compare(&title, &portal, benchmark, &floor, async |requests| floor::retarget(requests, benchmark)).await;
+        }
+    }
+    for store in STORES {
+        let title = format!("{}, {store}, against the gate", USERINFO.name);
+        if is_selected(&title) {
+            let (portal, gate) = (Portal::start(store, 1, None).await, Portal::start(store, 1, Some(&GATE)).await);
+            let checks = GATE.prepare(&gate.process, &gate.mail, 0).await;
+            compare(&title, &portal, &USERINFO, &gate.server, async |_| checks.clone()).await;
         }
     }
     let title = format!("{}, Redis, against Vault", WRONG_CODE.name);

@@ -12,14 +12,15 @@ use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
 use serde_json::{Value, json};
 use testkit::phone::Phone;
-use testkit::smtp::Inbox;
+use testkit::process::Process;
+use testkit::smtp::{Inbox, SmtpServer};
 
 use crate::load::{Connection, Measurement};
 use crate::portal::Portal;
 use crate::{CONNECTIONS, ROUNDS};
 
 const USERS_PER_ROUND: u32 = 96;
-const FORM: &str = "application/x-www-form-urlencoded";
+pub const FORM: &str = "application/x-www-form-urlencoded";
 const JSON: &str = "application/json";
 
 /// Returns the median of several rounds, each with new accounts. One request of the result is a whole sign-in.
@@ -27,7 +28,7 @@ pub async fn measure(portal: &Portal) -> Measurement {
     let mut rounds = Vec::new();
     for round in (0..).take(1 + ROUNDS) {
         let numbers = round * USERS_PER_ROUND..(round + 1) * USERS_PER_ROUND;
-        let users: Vec<_> = numbers.map(|number| User::new(portal, number)).collect();
+        let users: Vec<_> = numbers.map(|number| User::new(&portal.process, &portal.mail, number)).collect();
         let (users, _) = for_each(portal, users, Step::SignUp).await;
         rounds.push(for_each(portal, users, Step::SignIn).await.1);
     }
@@ -65,7 +66,7 @@ async fn for_each(portal: &Portal, users: Vec<User>, step: Step) -> (Vec<User>, 
 }
 
 /// A browser that does not parse HTML, which would take more CPU time than the portal needs.
-struct User {
+pub struct User {
     host: String,
     address: String,
     network: Ipv4Addr,
@@ -75,19 +76,19 @@ struct User {
 }
 
 impl User {
-    fn new(portal: &Portal, number: u32) -> Self {
+    pub fn new(postern: &Process, mail: &SmtpServer, number: u32) -> Self {
         let address = format!("user-{number}@example.org");
         Self {
-            host: portal.process.origin().replace("http://", ""),
+            host: postern.origin().replace("http://", ""),
             network: Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + number),
-            inbox: portal.mail.inbox(&address),
+            inbox: mail.inbox(&address),
             address,
             cookies: BTreeMap::new(),
             phone: None,
         }
     }
 
-    async fn sign_up(&mut self, connection: &mut Connection) {
+    pub async fn sign_up(&mut self, connection: &mut Connection) {
         self.verify_email(connection).await;
         let enrolment = self.send(connection, "/api/v1/totp", Some((JSON, "{}".to_owned()))).await;
         let enrolment: Value = serde_json::from_str(&enrolment).expect("JSON");
@@ -97,11 +98,11 @@ impl User {
         // Waits for the notifications about the account and the factor, so that they are not sent during the measurement.
         self.inbox.next().await;
         self.inbox.next().await;
-        self.cookies.remove("postern");
         self.phone = Some(phone);
     }
 
     async fn sign_in(&mut self, connection: &mut Connection) {
+        self.cookies.remove("postern");
         let page = self.verify_email(connection).await;
         // The code of the current time step may have been used for the enrolment.
         let code = self.phone.as_ref().expect("an enrolment").code_at(SystemClock.now().unix_secs() + 30);
@@ -123,8 +124,9 @@ impl User {
         self.send(connection, action, Some((FORM, body))).await
     }
 
-    /// Posts a body with its media type, or else gets a page. Follows redirects.
-    async fn send(&mut self, connection: &mut Connection, path: &str, mut body: Option<(&str, String)>) -> String {
+    /// Posts a body with its media type, or else gets a page. Follows redirects within the portal, and
+    /// returns the body, or the URL of a redirect to another site.
+    pub async fn send(&mut self, connection: &mut Connection, path: &str, mut body: Option<(&str, String)>) -> String {
         let mut path = path.to_owned();
         loop {
             let cookies: Vec<_> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -145,6 +147,9 @@ impl User {
                 return String::from_utf8_lossy(response.body()).into_owned();
             }
             response.headers()[LOCATION].to_str().expect("a path").clone_into(&mut path);
+            if !path.starts_with('/') {
+                return path;
+            }
         }
     }
 }
