@@ -53,7 +53,7 @@ spec:
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
-    # Redis, Sentinel, SMTP and the backup bucket.
+    # Redis, Sentinel, SMTP, the backup bucket, and the back-channel logouts of OpenID Connect.
     - ports:
         - port: 6379
         - port: 26379

@@ -135,7 +135,7 @@ resource "aws_vpc_security_group_ingress_rule" "portal_from_balancer" {
 }
 
 resource "aws_vpc_security_group_egress_rule" "portal_to_aws" {
-  for_each          = { "443" = "Services of AWS", "465" = "Emails to SES" }
+  for_each          = { "443" = "Services of AWS, and back-channel logouts", "465" = "Emails to SES" }
   security_group_id = aws_security_group.portal.id
   description       = each.value
   cidr_ipv4         = "0.0.0.0/0"

@@ -1,0 +1,90 @@
+# Publishes a tagged version: tarballs, Debian packages, SBOMs, checksums and the container image.
+name: release
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+        with: { persist-credentials: false }
+      - run: deploy/package/release-notes "$GITHUB_REF_NAME"
+
+  test:
+    needs: check
+    uses: ./.github/workflows/test.yml
+
+  build:
+    needs: check
+    strategy:
+      matrix:
+        include:
+          - { architecture: amd64, runner: ubuntu-24.04 }
+          - { architecture: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    # The container's C library is the oldest that the binary runs with. Buildah needs namespaces and mounts.
+    container: { image: 'rust:1.95-bookworm', options: --privileged }
+    timeout-minutes: 90
+    env:
+      RUSTUP_TOOLCHAIN: 1.95.0
+    steps:
+      - uses: actions/checkout@v4
+        with: { persist-credentials: false }
+      # The build reads the commit, but the checkout belongs to another user.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update && apt-get install --yes --no-install-recommends buildah
+      - run: make release image
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-${{ matrix.architecture }}
+          path: |
+            target/package
+            target/postern.tar
+          if-no-files-found: error
+
+  # The only job that can write. It compiles nothing, so no dependency's build script runs with its token.
+  publish:
+    needs: [test, build]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/checkout@v4
+        with: { persist-credentials: false }
+      - uses: actions/download-artifact@v4
+        with: { pattern: 'release-*', path: target }
+      - name: Collect the files
+        run: |
+          mkdir target/assets
+          cp target/release-*/package/postern* target/assets
+          cat target/release-*/package/SHA256SUMS >target/assets/SHA256SUMS
+          (cd target/assets && sha256sum --check SHA256SUMS)
+          deploy/package/release-notes "$GITHUB_REF_NAME" >target/notes.md
+      - name: Publish the image
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}
+          buildah manifest create postern
+          for archive in target/release-*/postern.tar; do buildah manifest add postern "oci-archive:$archive"; done
+          buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
+          buildah manifest push --all --digestfile target/digest postern "docker://$image"
+          printf '\nContainer image: %s\n' "$image@$(cat target/digest)" >>target/notes.md
+      - name: Publish the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release create "$GITHUB_REF_NAME" target/assets/* --verify-tag --title "Postern ${GITHUB_REF_NAME#v}" \
+            --notes-file target/notes.md
