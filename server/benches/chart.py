@@ -6,6 +6,7 @@
 
 import sys
 from html import escape
+from itertools import dropwhile, takewhile
 
 WIDTH, LABEL_WIDTH, BAR_WIDTH, ROW_HEIGHT, TOP = 860, 400, 400, 34, 44
 STYLE = """
@@ -18,7 +19,8 @@ text { font: 13px system-ui, sans-serif; fill: #1f2328 }
 
 def read_rows(lines):
     """Returns the name and the requests per second of Postern and of the baseline, for each row on Redis."""
-    cells = ([cell.strip() for cell in line.split("|")[1:-1]] for line in lines)
+    table = takewhile(lambda line: line.startswith("|"), dropwhile(lambda line: not line.startswith("|"), lines))
+    cells = ([cell.strip() for cell in line.split("|")[1:-1]] for line in table)
     return [(row[0].replace(", Redis", ""), int(row[1]), int(row[2])) for row in cells if len(row) == 9 and ", Redis" in row[0]]
 
 
