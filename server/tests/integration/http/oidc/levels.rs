@@ -116,7 +116,9 @@ async fn trusted_browser_has_level_2_but_is_neither_mfa_nor_fresh() {
 async fn tokens_of_a_trusted_browser_end_with_the_last_second_factor() {
     let app = TestApp::open(Backend::Embedded).await;
     let (client, mut owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
-    let tokens = client.sign_in(&mut trusted_browser(&app, &owner).await, &[ALL_SCOPES]).await;
+    // The session that removes the factor stays, so only its lower level can end the grant.
+    owner.browser = trusted_browser(&app, &owner).await;
+    let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
     assert_eq!(tokens.claims["acr"], LEVELS[1]);
     owner.refresh(&app).await;
     owner.browser.api_delete("/totp").await.expect(204);
