@@ -207,6 +207,7 @@ impl Gate {
             started_at: now,
             expires_at: now,
             pending: None,
+            generation: Session::ANY_GENERATION,
         };
         let (must_enrol, timeouts) =
             (self.holders.lacks_second_factor(&holder), self.backend.settings.session_timeouts);

@@ -67,6 +67,7 @@ impl Pass {
             started_at: self.started_at,
             expires_at: self.expires_at,
             pending: None,
+            generation: Session::ANY_GENERATION,
         };
         Visit::new(session, network, Browser::default())
     }

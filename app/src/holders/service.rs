@@ -150,15 +150,19 @@ impl Holders {
             check_session(visit, stored.as_ref(), self.backend.settings.session_timeouts, now)?;
             Ok(stored.unwrap_or_default())
         };
-        let (session, mut elevated) = (&visit.session, false);
+        let session = &visit.session;
+        let mut new_generation = None;
         let change = |holder: &mut Holder, tx: &mut Transaction<'_>| {
             let before = Privileges::for_session(holder, session.handle, tx.now);
             let result = change(holder, tx);
-            elevated = Privileges::for_session(holder, session.handle, tx.now).exceed(before);
+            let is_elevated = Privileges::for_session(holder, session.handle, tx.now).exceed(before);
+            new_generation = is_elevated.then(|| holder.advance_generation(session.handle));
             result
         };
         let outcome = self.update_record(session.holder, check_access, Some(session.expires_at), change).await?;
-        visit.elevation.record(elevated);
+        if let Some(generation) = new_generation {
+            visit.elevation.record_generation(generation);
+        }
         Ok(outcome)
     }
 

@@ -6,7 +6,7 @@ use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
 use super::service::Holders;
-use super::state::{VisitState, has_address};
+use super::state::{VisitState, has_address, is_superseded};
 use super::transaction::Transaction;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::email::AccountChange;
@@ -141,7 +141,7 @@ impl Holders {
         let (handle, holder) = (entropy.id(), entropy.id());
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
-        Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None })
+        Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
     }
 
     /// Loads the current session and user state.
@@ -224,6 +224,14 @@ impl Holders {
         Ok(Some(self.visit_state(visit, holder, now)))
     }
 
+    /// Returns whether a verification within the last `period` has invalidated this request's session id.
+    pub(crate) async fn was_just_superseded(&self, visit: &Visit, period: Duration) -> Result<bool, InternalError> {
+        let now = self.backend.now();
+        let holder = self.repository.load_or_default(visit.session.holder, now).await?;
+        let is_recent = holder.last_proof_at(visit.session.handle).is_some_and(|at| now < at + period);
+        Ok(is_recent && is_superseded(visit, &holder))
+    }
+
     /// Returns the account targeted by the pending sign-in, and the current time.
     pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(Holder, Timestamp)> {
         let now = self.backend.now();
@@ -233,9 +241,16 @@ impl Holders {
 
     /// Returns a copy of `visit` that is signed in to the given account.
     pub(crate) fn account_visit(&self, visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
-        let (kind, expires_at) = (SessionKind::Account, now + self.backend.settings.session_timeouts.max_lifetime);
-        let session =
-            Session { handle: visit.session.handle, holder, kind, started_at: now, expires_at, pending: None };
+        let session = Session {
+            handle: visit.session.handle,
+            holder,
+            kind: SessionKind::Account,
+            started_at: now,
+            expires_at: now + self.backend.settings.session_timeouts.max_lifetime,
+            pending: None,
+            // The handle stays, and the session may have been signed in to this account before.
+            generation: visit.generation() + 1,
+        };
         Visit { session, ..visit.clone() }
     }
 
@@ -416,5 +431,6 @@ pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
         opened: OpenedApplications::default(),
         grants_until: None,
         device: None,
+        generation: signed_in_visit.session.generation,
     }
 }

@@ -107,7 +107,7 @@ impl VisitState {
     }
 }
 
-/// Fails with [`Refusal::NoSession`] if the session has ended or belongs to another user.
+/// Fails with [`Refusal::NoSession`] if the session has ended, has moved to a new id or belongs to another user.
 pub fn check_session(
     visit: &Visit,
     holder: Option<&Holder>,
@@ -119,7 +119,8 @@ pub fn check_session(
         let handle = visit.session.handle;
         let is_authenticated =
             || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
-        holder.session_origin(handle).is_some_and(|origin| !timeouts.is_live(origin, now) || !is_authenticated())
+        let has_timed_out = |origin: &SessionOrigin| !timeouts.is_live(origin, now) || !is_authenticated();
+        is_superseded(visit, holder) || holder.session_origin(handle).is_some_and(has_timed_out)
     };
     match holder {
         None if !visit.is_signed_in() => Ok(()),
@@ -128,21 +129,32 @@ pub fn check_session(
     }
 }
 
+/// Returns whether another request has given the session more privileges since this request's session id was issued.
+pub(super) fn is_superseded(visit: &Visit, holder: &Holder) -> bool {
+    holder.session_origin(visit.session.handle).is_some_and(|origin| visit.generation() < origin.generation)
+}
+
 /// The privileges of a session. An increase rotates the session id, which prevents session fixation.
 #[derive(Clone, Copy)]
 pub struct Privileges {
     pub level: Level,
     fresh_grade: Option<Grade>,
+    /// Every proof of an account counts, because roles and access rules ask for the age of particular ones.
+    last_proof_at: Option<Timestamp>,
 }
 
 impl Privileges {
     pub fn for_session(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
-        let fresh_grade = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
-        Self { level: assurance::level(holder, session), fresh_grade }
+        let is_account = holder.account.is_some();
+        Self {
+            level: assurance::level(holder, session),
+            fresh_grade: assurance::fresh_grade(holder, session, now).filter(|_| is_account),
+            last_proof_at: holder.last_proof_at(session).filter(|_| is_account),
+        }
     }
 
     pub fn exceed(self, before: Self) -> bool {
-        self.level > before.level || self.fresh_grade > before.fresh_grade
+        self.level > before.level || self.fresh_grade > before.fresh_grade || self.last_proof_at > before.last_proof_at
     }
 }
 

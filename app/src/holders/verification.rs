@@ -173,8 +173,11 @@ impl Holders {
     ) -> Result<Passed> {
         let attempt = counted.attempt();
         match engine::verify(&self.verification(request), kind, submission, counted, now).await {
-            Ok((passed, after_commit)) => {
+            Ok(Accepted { passed, new_generation, after_commit }) => {
                 request.visit.elevation.record(passed.elevated);
+                if let Some(generation) = new_generation {
+                    request.visit.elevation.record_generation(generation);
+                }
                 self.after_commit(after_commit, now).await;
                 if passed.confirmed_now {
                     self.index.protect_addresses(request.visit).await;
@@ -248,6 +251,14 @@ impl Holders {
     }
 }
 
+/// What the write of a successful verification leaves to do.
+pub(crate) struct Accepted {
+    passed: Passed,
+    /// Set if the write invalidated the id of an existing session.
+    new_generation: Option<u32>,
+    after_commit: AfterCommit,
+}
+
 /// Verification context for portal users, as opposed to API clients' users.
 pub(crate) struct HolderVerification<'a> {
     holders: &'a Holders,
@@ -259,7 +270,7 @@ pub(crate) struct HolderVerification<'a> {
 impl VerificationContext for HolderVerification<'_> {
     /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
     type PriorState = (Privileges, Result<Grade, Refusal>);
-    type Output = (Passed, AfterCommit);
+    type Output = Accepted;
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
@@ -392,8 +403,9 @@ impl VerificationContext for HolderVerification<'_> {
         let after = Privileges::for_session(holder, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
+        let new_generation = (passed.elevated && opens.is_none()).then(|| holder.advance_generation(handle));
         let (effects, after_commit) = tx.finish(visit.session.holder)?;
-        Ok(Committed { output: (passed, after_commit), effects })
+        Ok(Committed { output: Accepted { passed, new_generation, after_commit }, effects })
     }
 }
 

@@ -74,7 +74,7 @@ impl Sessions {
             network,
             browser: browser::from_headers(headers, self.https),
             elevation: Elevation::default(),
-            state: Mutex::new(State { session, cookies: Vec::new() }),
+            state: Mutex::new(State { session, ..State::default() }),
             sessions: self,
         })))
     }
@@ -100,7 +100,7 @@ impl Sessions {
 
     /// Moves a session to a new id. Returns `None` if a concurrent request has rotated or ended it first.
     ///
-    /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage signs nobody out.
+    /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
         metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
         let new = self.open(None);
@@ -160,6 +160,8 @@ struct State {
     session: Option<Session>,
     /// Cookies to set in the response.
     cookies: Vec<Cookie<'static>>,
+    /// Whether a concurrent request is moving the session to a new id, which this one must not disturb.
+    is_being_rotated: bool,
 }
 
 /// The result of [`CurrentSession::resume`].
@@ -211,7 +213,10 @@ impl CurrentSession {
         let Some(visit) = self.visit() else { return Ok(SessionStatus::Missing) };
         if visit.session.check_live(sessions.backend.now()).is_ok() {
             match sessions.holders.touch_session(&visit).await {
-                Err(UseCaseError::Refused(_)) => {}
+                Err(UseCaseError::Refused(_)) => {
+                    let is_being_rotated = sessions.holders.was_just_superseded(&visit, ROTATION_GRACE).await?;
+                    self.state().is_being_rotated = is_being_rotated;
+                }
                 state => return Ok(SessionStatus::Active(visit, state?.map(Arc::new))),
             }
         }
@@ -265,6 +270,10 @@ impl CurrentSession {
         let previous = self.state().session.replace(session.clone());
         let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
         self.0.elevation.record(!keeps_id);
+        self.insert(session).await
+    }
+
+    async fn insert(&self, session: &Session) -> Result<(), InternalError> {
         let text = serde_json::to_string(session).map_err(to_internal_error)?;
         self.0.stored.insert(SESSION_KEY, text).await.map_err(to_internal_error)
     }
@@ -295,10 +304,10 @@ impl CurrentSession {
     ///
     /// Fails if the store is unavailable. No cookie is set then.
     pub async fn commit(self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
-        let State { session, cookies } = std::mem::take(&mut *self.state());
+        let State { session, cookies, is_being_rotated } = std::mem::take(&mut *self.state());
         let new_id = match session {
-            Some(session) => self.save(&session, method).await?,
-            None => None,
+            Some(session) if !is_being_rotated => self.save(session, method).await?,
+            _ => None,
         };
         let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
         for cookie in cookies.iter().chain(&session_cookie) {
@@ -308,10 +317,14 @@ impl CurrentSession {
     }
 
     /// Saves the session if modified. Returns the new ID if one was created.
-    async fn save(&self, session: &Session, method: &Method) -> Result<Option<Id>, InternalError> {
+    async fn save(&self, mut session: Session, method: &Method) -> Result<Option<Id>, InternalError> {
         let Inner { sessions, stored, presented_ids, elevation, .. } = &*self.0;
         if !stored.is_modified() && !elevation.occurred() {
             return Ok(None);
+        }
+        if session.generation < elevation.generation() {
+            session.generation = elevation.generation();
+            self.insert(&session).await?;
         }
         let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
         stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));

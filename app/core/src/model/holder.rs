@@ -63,6 +63,10 @@ pub struct SessionOrigin {
     /// The current id of the browser, which links its sessions: signing out also ends those that have timed out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub device: Option<DeviceId>,
+    /// Advances in every write that gives the session more privileges. Session ids of earlier generations are invalid,
+    /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
+    #[serde(default)]
+    pub generation: u32,
 }
 
 /// The user record of an anonymous visitor, an account or an API client's user.
@@ -176,6 +180,19 @@ impl Holder {
     /// The mutable form of [`session_origin`](Self::session_origin).
     pub fn session_origin_mut(&mut self, handle: SessionHandle) -> Option<&mut SessionOrigin> {
         self.sessions.iter_mut().find(|session| session.handle == handle)?.origin.as_mut()
+    }
+
+    /// Invalidates the ids that were issued for a session, and returns its new [generation](SessionOrigin::generation).
+    /// Returns 0 if the session is not signed in.
+    pub fn advance_generation(&mut self, handle: SessionHandle) -> u32 {
+        let Some(origin) = self.session_origin_mut(handle) else { return 0 };
+        origin.generation += 1;
+        origin.generation
+    }
+
+    /// Returns when the session last verified a factor.
+    pub fn last_proof_at(&self, handle: SessionHandle) -> Option<Timestamp> {
+        self.proofs(handle).iter().map(|proof| proof.at).max()
     }
 
     /// Returns the session's factor verifications, or an empty slice if the session is unknown.

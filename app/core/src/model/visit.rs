@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -27,6 +27,9 @@ pub struct Session {
     /// The sign-in awaiting a second factor, if any. Grants no access.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<PendingSignIn>,
+    /// The [generation](super::SessionOrigin::generation) of the session for which this id was issued.
+    #[serde(default)]
+    pub generation: u32,
 }
 
 /// A sign-in that has passed email verification and is awaiting a second factor.
@@ -59,6 +62,9 @@ pub enum SessionKind {
 impl Session {
     /// The maximum tolerated clock skew between instances.
     pub const SKEW: Duration = Duration::from_mins(1);
+
+    /// The generation of a credential that survives id rotation, because it gains nothing from later verifications.
+    pub const ANY_GENERATION: u32 = u32::MAX;
 
     /// Checks that the session is live.
     ///
@@ -93,21 +99,43 @@ impl Visit {
     pub fn is_signed_in(&self) -> bool {
         self.session.kind == SessionKind::Account
     }
+
+    /// Returns the session's generation, which a verification during this request may have advanced.
+    pub fn generation(&self) -> u32 {
+        self.session.generation.max(self.elevation.generation())
+    }
 }
 
-/// A flag that makes the session middleware rotate the session id. Clones share it, and it cannot be cleared.
+/// Makes the session middleware rotate the session id. Clones share their state, and it cannot be cleared.
 #[derive(Clone, Debug, Default)]
-pub struct Elevation(Arc<AtomicBool>);
+pub struct Elevation(Arc<ElevationState>);
+
+#[derive(Debug, Default)]
+struct ElevationState {
+    occurred: AtomicBool,
+    generation: AtomicU32,
+}
 
 impl Elevation {
-    /// Sets the flag if `elevated` is true.
+    /// Asks for a new session id if `elevated` is true.
     pub fn record(&self, elevated: bool) {
-        self.0.fetch_or(elevated, Ordering::Relaxed);
+        self.0.occurred.fetch_or(elevated, Ordering::Relaxed);
+    }
+
+    /// Asks for a new session id, for a generation that this request has written to the account's record.
+    pub fn record_generation(&self, generation: u32) {
+        self.0.generation.fetch_max(generation, Ordering::Relaxed);
+        self.record(true);
     }
 
     /// Returns whether the session gained privileges during this request.
     pub fn occurred(&self) -> bool {
-        self.0.load(Ordering::Relaxed)
+        self.0.occurred.load(Ordering::Relaxed)
+    }
+
+    /// Returns the newest generation that this request has written, or 0.
+    pub fn generation(&self) -> u32 {
+        self.0.generation.load(Ordering::Relaxed)
     }
 }
 

@@ -97,6 +97,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
                 opened,
                 grants_until: None,
                 device: None,
+                generation: 1,
             },
         )
     };

@@ -58,7 +58,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let correct_code = phone.code(app.now());
     let email = assert_notifies(
         &ada,
-        ada.submit_totp(&correct_code),
+        Box::pin(ada.submit_totp(&correct_code)),
         &["A factor was added to your account", "Authenticator app"],
     )
     .await;
@@ -77,8 +77,12 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     )
     .await;
     let mut token = ada.start_hotp().await;
-    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Hardware token"])
-        .await;
+    assert_notifies(
+        &ada,
+        Box::pin(ada.submit_hotp(&token.press())),
+        &["A factor was added to your account", "Hardware token"],
+    )
+    .await;
     assert_notifies(
         &ada,
         Box::pin(ada.try_register(&mut Authenticator::new(1))),

@@ -170,3 +170,29 @@ async fn visitor_needs_no_step_up() {
     visitor.remove(&TOTP).await.done();
     visitor.register(&mut Authenticator::new(1)).await;
 }
+
+#[tokio::test]
+async fn copied_cookie_ends_in_the_write_that_records_a_step_up() {
+    // The second proof raises neither the level nor the strength of the recent proofs.
+    for age in [STEP_UP_WINDOW * 2, STEP_UP_WINDOW / 2] {
+        let app = TestApp::open().await;
+        let (ada, mut key) = with_key(&app).await;
+        let thief = ada.with_copied_cookie();
+        app.advance(age);
+        assert!(thief.has_valid_session().await);
+
+        ada.step_up_with(&mut key).await;
+        assert_eq!(thief.try_register(&mut Authenticator::new(2)).await.refusal(), Refusal::NoSession);
+        assert!(ada.with_copied_cookie().has_valid_session().await, "the new cookie works");
+    }
+}
+
+#[tokio::test]
+async fn copied_cookie_ends_when_its_session_signs_in_again() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let thief = ada.with_copied_cookie();
+    app.advance(STEP_UP_WINDOW * 2);
+    let ada = ada.sign_in_with_passkey(&mut key).await;
+    assert!(ada.has_valid_session().await && !thief.has_valid_session().await);
+}

@@ -34,6 +34,12 @@ impl Visitor {
         Self { app, visit: Visit::new(session, network, Browser::default()) }
     }
 
+    /// Returns another browser with a copy of this one's session cookie. Unlike a clone, it gets no later session id.
+    pub fn with_copied_cookie(&self) -> Self {
+        let session = Session { generation: self.visit.generation(), ..self.visit.session.clone() };
+        Self::new(self.app.clone(), session, self.visit.network)
+    }
+
     /// Returns the same session, served by another instance.
     pub fn via(&self, app: &TestApp) -> Self {
         Self { app: app.clone(), ..self.clone() }
