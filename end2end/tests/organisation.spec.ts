@@ -116,7 +116,8 @@ test.describe(() => {
       portal.clock.advance(11 * 60);
       await admin.change("disable");
       await ada.stepUp.touch();
-      await admin.press("Continue");
+      await expect(ada.page.getByRole("main")).toContainText(PERSON_1);
+      await admin.press("Disable the account");
       await expect(await openWiki()).toHaveText(/Sign in/);
     });
 

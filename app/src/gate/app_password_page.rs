@@ -17,7 +17,7 @@ const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
     let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lasts)];
-    Routes::new().page(PAGE, load_page).form::<Create>(PAGE, &echoed)
+    Routes::new().page(PAGE, load_page).form::<Create>(PAGE, &echoed).with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {
@@ -45,6 +45,26 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
     let access = AppPasswordRequest { name: &name, hosts: &host, has_highest_level: protected.is_checked(), ttl };
     let password = gate.create_app_password(&context.visit, &state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
+}
+
+async fn summarize(form: Create) -> UiResult<ActionSummary> {
+    let label = t!("step-up-submit-create-app-password", name = form.name.text());
+    let protected = if form.protected.is_checked() { t!("step-up-yes") } else { String::new() };
+    let lifetime = lifetime_choices().find(|(value, _)| *value == form.lasts.text()).map(|(_, label)| label);
+    Ok(ActionSummary::new(t!("step-up-intro-create-app-password"), label)
+        .detail(t!("admin-applications"), form.host.join("\n"))
+        .detail(t!("app-password-protected"), protected)
+        .detail(t!("app-password-duration"), lifetime.unwrap_or_default()))
+}
+
+/// Returns the value and the label of each lifetime.
+fn lifetime_choices() -> impl Iterator<Item = (&'static str, String)> {
+    LIFETIMES.into_iter().zip([
+        t!("app-password-duration-30-days"),
+        t!("app-password-duration-90-days"),
+        t!("app-password-duration-1-year"),
+        t!("app-password-duration-unlimited"),
+    ])
 }
 
 #[component]
@@ -129,13 +149,7 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
 
 fn lifetimes(flash: &FlashMessage) -> AnyView {
     let chosen = flash.echoed(field!(Create.lasts)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
-    let labels = [
-        t!("app-password-duration-30-days"),
-        t!("app-password-duration-90-days"),
-        t!("app-password-duration-1-year"),
-        t!("app-password-duration-unlimited"),
-    ];
-    let choices = LIFETIMES.into_iter().zip(labels).map(|(value, label)| {
+    let choices = lifetime_choices().map(|(value, label)| {
         view! {
             <label class="choice">
                 <input type="radio" name=field!(Create.lasts) value=value checked=value == chosen />

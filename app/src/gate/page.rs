@@ -131,14 +131,7 @@ async fn step_up(
         _ => assurance::kinds_with_grade(state.holder(), required_grade),
     };
     if !with.is_empty() {
-        let echoed = vec![("host".into(), host.to_owned())];
-        let form = RefusedForm {
-            path: page.address.page().to_string(),
-            has_submission_token: false,
-            has_all_fields: false,
-            page: page.address.page(),
-            echoed,
-        };
+        let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
         return Ok(Reply::redirect(handle_refusal(context, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));

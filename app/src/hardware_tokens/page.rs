@@ -10,7 +10,7 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::ConfirmToken;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<Confirm>(PAGE, &[field!(Confirm.serial)])
+    Routes::new().page(PAGE, load_page).form::<Confirm>(PAGE, &[field!(Confirm.serial)]).with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {
@@ -36,6 +36,10 @@ async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
         Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::Account)),
         Err(error) => Err(error.into()),
     }
+}
+
+async fn summarize(form: Confirm) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("hardware-token-set-up", serial = form.serial.text())))
 }
 
 #[component]

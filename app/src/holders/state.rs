@@ -43,6 +43,12 @@ impl VisitState {
         self.factors().find(|factor| factor.kind == *kind)
     }
 
+    /// Returns the name of the usable or suspended factor whose id is given as text, or [`Refusal::NotEnrolled`].
+    pub(crate) fn factor_name(&self, id: &str) -> Result<String, Refusal> {
+        let factor = id.parse().ok().and_then(|id| self.holder.any_factor(id));
+        factor.map(|factor| factor.name.clone()).ok_or(Refusal::NotEnrolled)
+    }
+
     /// The confirmed email address.
     ///
     /// # Errors

@@ -296,6 +296,11 @@ impl CurrentSession {
         Ok(())
     }
 
+    /// Adds a cookie to the response, unless that is a server error.
+    pub(crate) fn set_cookie(&self, cookie: Cookie<'static>) {
+        self.state().cookies.push(cookie);
+    }
+
     /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
     /// request gets a new id, which prevents session fixation. The session cookie is set only when the id changes, so
     /// that a late response cannot overwrite a newer cookie.

@@ -11,7 +11,7 @@ use crate::backend::Backend;
 use crate::holders::keys;
 use postern_core::engine::InternalError;
 use postern_core::model::Visit;
-use postern_core::port::{Expect, Write};
+use postern_core::port::{Count, Expect, Key, Window, Write};
 
 /// Default TTL of a session note.
 const NOTE_LIFETIME: Duration = Duration::from_mins(10);
@@ -51,8 +51,19 @@ impl Notes {
         Ok(())
     }
 
-    /// Returns the value stored for `page` without consuming it.
-    pub(crate) async fn get<T: DeserializeOwned>(
+    /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.
+    pub(crate) async fn reserve(&self, visit: &Visit, kind: &str, limit: u32) -> Result<bool, InternalError> {
+        let key = Key::new(visit.session.handle, format_args!("notes/{kind}"));
+        let window = Window { limit, span: NOTE_LIFETIME };
+        Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
+    }
+
+    /// Returns the value stored for `page`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the value is not a `T`.
+    pub async fn get<T: DeserializeOwned>(
         &self,
         visit: &Visit,
         page: impl Display,
@@ -66,18 +77,5 @@ impl Notes {
         let key = keys::note(visit.session.handle, page);
         self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
         Ok(())
-    }
-
-    /// Atomically removes and returns the value stored for `page`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable or the value is not a `T`.
-    pub async fn take<T: DeserializeOwned>(
-        &self,
-        visit: &Visit,
-        page: impl Display,
-    ) -> Result<Option<T>, InternalError> {
-        self.backend.records.take(&keys::note(visit.session.handle, page), self.backend.now()).await
     }
 }

@@ -11,7 +11,10 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::PasskeyOffer;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<CreatePasskey>(PAGE, &[])
+    Routes::new()
+        .page(PAGE, load_page)
+        .form::<CreatePasskey>(PAGE, &[])
+        .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor(t!("passkey-create"))))
 }
 
 async fn load_page() -> UiResult {

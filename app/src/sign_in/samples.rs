@@ -158,23 +158,38 @@ fn second_steps(samples: &mut Samples) {
     add(samples, "second-unsupported", || challenge(page::FLOW, &app, None, 0));
 }
 
-fn step_ups(samples: &mut Samples) {
-    let form = |path: &str| {
-        let (page, (field, value)) = match path {
-            "app-password" => (Page::NewAppPassword, ("name", PHONE)),
-            "address/send" => (Page::ChangeAddress, ("address", "ada@example.net")),
-            "delete" => (Page::DeleteAccount, ("address", ADDRESS)),
-            _ => (Page::Account, ("factor", "1")),
-        };
-        let echoed = vec![(field.into(), value.to_owned())];
-        RefusedForm {
-            path: format!("/forms/account/{path}"),
-            has_submission_token: true,
-            has_all_fields: true,
-            page,
-            echoed,
+fn interrupted_form(path: &str) -> RefusedForm {
+    let summary = match path {
+        "add" => ActionSummary::add_factor(t!("totp-label-set-up")),
+        "export" => ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")),
+        "recovery-codes" => ActionSummary::new(t!("step-up-intro-recovery-codes"), t!("step-up-submit-recovery-codes")),
+        "address/send" => {
+            let label = t!("step-up-submit-send-code", address = "ada@example.net");
+            ActionSummary::new(t!("step-up-intro-change-address"), label)
         }
+        "delete" => ActionSummary::new(t!("step-up-intro-delete-account"), t!("step-up-submit-delete-account")),
+        "rename" => ActionSummary::rename_factor(PHONE, "Work phone"),
+        "end-others" => {
+            ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"))
+        }
+        "role" => ActionSummary::new(t!("step-up-intro-admin"), t!("admin-grant-role"))
+            .detail(t!("admin-action"), t!("admin-grant-role"))
+            .detail(t!("admin-account"), "grace.hopper@example.org (grace.hopper)")
+            .detail(t!("admin-role"), t!("role-help-desk")),
+        _ => ActionSummary::new(t!("step-up-intro-remove-factor"), t!("step-up-submit-remove-factor", name = PHONE))
+            .destructive(),
     };
+    RefusedForm {
+        path: format!("/forms/account/{path}"),
+        has_submission_token: true,
+        has_all_fields: true,
+        page: Page::Account,
+        echoed: vec![("factor".into(), "1".to_owned())],
+        summary: Some(summary),
+    }
+}
+
+fn step_ups(samples: &mut Samples) {
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
         samples.add(
             format!("step-up-{name}"),
@@ -182,7 +197,7 @@ fn step_ups(samples: &mut Samples) {
             || view! { <StepUpPage back=Page::Account step=step() /> },
         );
     };
-    let ask = |path, challenge| challenge_step(Some(&form(path)), false, challenge);
+    let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), false, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
     let email = |is_sent, refusal| {
         let (to, expires_at, resend_at) =
@@ -204,11 +219,12 @@ fn step_ups(samples: &mut Samples) {
     add("mail-wrong", &|| ask("address/send", email(true, Some(wrong_code()))));
     add("app", &|| ask("delete", factor(totp::KIND, None)));
     add("rename", &|| ask("rename", factor(totp::KIND, None)));
+    add("role", &|| ask("role", factor(security_key::KIND, None)));
     add("key", &|| ask("end-others", factor(security_key::KIND, None)));
     add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
-    add("confirmed", &|| confirmed_step(form("address/send"), None));
-    add("confirmed-app-password", &|| confirmed_step(form("app-password"), None));
-    add("confirmed-remove", &|| confirmed_step(form("remove"), Some(PHONE)));
+    add("confirmed", &|| confirmed_step(interrupted_form("address/send")));
+    add("confirmed-role", &|| confirmed_step(interrupted_form("role")));
+    add("confirmed-remove", &|| confirmed_step(interrupted_form("remove")));
 }
 
 /// Returns the view state for a pending email code, with an optional error.

@@ -6,6 +6,7 @@ use std::time::Duration;
 use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
+use super::browser_nonce::NonceCookie;
 use super::components::ShowsRefusal;
 use super::flash::FlashMessage;
 use super::form::PageToken;
@@ -158,15 +159,24 @@ impl RequestContext {
     }
 
     /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a
-    /// double click, reload or language switch.
+    /// double click, reload or language switch. In an account, only this browser sees a message that carries values.
     pub(crate) async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
+        let is_private = self.visit.is_signed_in() && message.has_values();
+        let mut message = message.clone();
+        message.nonce = is_private.then(|| self.issue_nonce(NonceCookie::Flash));
         self.app.notes.put_with_ttl(&self.visit, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the flash message for a page.
     pub(crate) async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
-        Ok(found.filter(|(target, _)| *target == page).map(|(_, message)| message))
+        let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
+        Ok(message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https())))
+    }
+
+    /// Returns a random value that only this browser gets.
+    pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
+        cookie.issue(&self.session, self.app.holders.backend.entropy.id(), self.app.is_https())
     }
 
     /// Clears the session's flash message.

@@ -57,6 +57,9 @@ pub struct FlashMessage {
     echoed: EchoedFields,
     /// The path of the form that was rejected.
     pub(crate) form: Option<String>,
+    /// If set, only the browser with this nonce sees the message.
+    #[serde(default)]
+    pub(super) nonce: Option<String>,
 }
 
 /// Field names and values used to repopulate a form.
@@ -64,7 +67,7 @@ pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
     pub fn new(content: FlashContent, echoed: EchoedFields) -> Self {
-        Self { content, echoed: truncate_fields(echoed), form: None }
+        Self { content, echoed: truncate_fields(echoed), form: None, nonce: None }
     }
 
     /// Creates a flash message with a feature-specific payload. Read it with [`get`](Self::get).
@@ -77,6 +80,11 @@ impl FlashMessage {
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.echoed.push((name.into(), value.into()));
         Self { echoed: truncate_fields(self.echoed), ..self }
+    }
+
+    /// Returns whether the message carries values for the page.
+    pub(super) fn has_values(&self) -> bool {
+        !self.echoed.is_empty()
     }
 
     /// Returns whether this error came from the form at `path`.

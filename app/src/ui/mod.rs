@@ -6,12 +6,14 @@
 //! | `routes`, `reply`, `form`, `multipart` | declaring and running pages and forms; their results and fields |
 //! | `submission` | running a form only once, however often it is submitted |
 //! | `context`, `path` | the site, the request context, and the site map |
-//! | `flash`, `page_cookie`, `refused_form` | what a form passes to the next page or to a step-up |
+//! | `flash`, `page_cookie` | what a form passes to the next page |
+//! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
 //! | `return_address` | where a tab continues after a sign-in |
 //! | `document`, `components`, `rail` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `factor` | the interface of a kind of factor |
 
+mod browser_nonce;
 pub mod components;
 mod context;
 mod document;
@@ -23,6 +25,7 @@ mod multipart;
 mod notice;
 pub(crate) mod page_cookie;
 pub mod path;
+mod pending_step_up;
 mod rail;
 pub mod refusals;
 mod refused_form;
@@ -41,8 +44,10 @@ pub use flash::FlashRefusal;
 pub use form::{HtmlForm, Input, TOKEN_FIELD, action};
 pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, other_host};
+pub(crate) use pending_step_up::{PendingStepUp, handle_refusal};
 pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
-pub(crate) use refused_form::{PendingStepUp, RefusedForm, STEP_UP_NOTE, handle_refusal};
+pub use refused_form::ActionSummary;
+pub(crate) use refused_form::RefusedForm;
 pub use reply::{Reply, UiError, UiResult, extract};
 pub(crate) use return_address::{
     ApplicationRequest, Destination, PendingAuthorization, ReturnAddress, return_application, sign_in_first,
@@ -62,6 +67,6 @@ pub mod prelude {
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub(crate) use super::with_return_address;
-    pub use super::{HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
+    pub use super::{ActionSummary, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
     pub use crate::field;
 }

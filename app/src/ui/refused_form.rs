@@ -1,13 +1,13 @@
-//! Handles rejected form submissions by setting a flash message or redirecting to step-up.
+//! A form that was rejected, and the description of what it would have done.
+
+use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
+use url::form_urlencoded;
 
-use super::context::RequestContext;
-use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, truncate_fields};
+use super::flash::{EchoedFields, truncate_fields};
 use super::form::TOKEN_FIELD;
 use super::path::Page;
-use postern_core::engine::InternalError;
-use postern_core::model::{FactorKind, Refusal};
 
 /// A rejected form submission, with the fields that are safe to echo.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -15,79 +15,91 @@ pub struct RefusedForm {
     pub path: String,
     /// Whether the form carried an idempotency token.
     pub has_submission_token: bool,
-    /// Whether `echoed` holds every submitted field, so that the form can be resubmitted unchanged.
+    /// Whether `echoed` holds every submitted field in full, so that the form can be resubmitted unchanged.
     pub has_all_fields: bool,
     pub page: Page,
     pub echoed: EchoedFields,
+    /// What the form does. Without it, a step-up returns to `page` instead of offering to resubmit the form.
+    pub summary: Option<ActionSummary>,
 }
 
 impl RefusedForm {
     /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty.
     pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
-        let fields = || url::form_urlencoded::parse(body);
-        let mut echoed_fields = EchoedFields::new();
+        let fields = || form_urlencoded::parse(body);
+        let mut submitted = EchoedFields::new();
         for &name in echoed {
             let mut values = fields().filter(|(field, _)| field == name).map(|(_, value)| value.into_owned());
-            echoed_fields.push((name.into(), values.next().unwrap_or_default()));
-            echoed_fields.extend(values.map(|value| (name.into(), value)));
+            submitted.push((name.into(), values.next().unwrap_or_default()));
+            submitted.extend(values.map(|value| (name.into(), value)));
         }
-        let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
-        let has_all_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
-        Self { path: path.to_owned(), has_submission_token: runs_once, has_all_fields, page, echoed: echoed_fields }
+        let truncated = truncate_fields(submitted.clone());
+        let has_only_echoed_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
+        Self {
+            path: path.to_owned(),
+            has_submission_token: fields().any(|(name, _)| name == TOKEN_FIELD),
+            has_all_fields: has_only_echoed_fields && truncated == submitted,
+            page,
+            echoed: truncated,
+            summary: None,
+        }
+    }
+
+    /// Stands in for a form when it is a page that needs the step-up.
+    pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
+        Self { path: page.to_string(), has_submission_token: false, has_all_fields: false, page, echoed, summary: None }
     }
 
     /// Returns a field's submitted value, for repopulating the form.
     pub fn echoed(&self, field: &str) -> Option<&str> {
         self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
-}
 
-/// Returns the redirect target for a rejected form. Saves the form if step-up is required; otherwise sets an error
-/// flash message.
-pub(crate) async fn handle_refusal(
-    context: &RequestContext,
-    form: RefusedForm,
-    refusal: FormRefusal,
-) -> Result<Page, InternalError> {
-    let page = form.page;
-    match refusal {
-        FormRefusal::Shared(Refusal::StepUp { with }) => {
-            let echoed = truncate_fields(form.echoed.clone());
-            // A form that was cut short is shown again instead of being resubmitted.
-            let form = RefusedForm { has_all_fields: form.has_all_fields && echoed == form.echoed, echoed, ..form };
-            context
-                .app
-                .notes
-                .put(&context.visit, STEP_UP_NOTE, &PendingStepUp { form, accepted_kinds: with, is_confirmed: false })
-                .await?;
-            Ok(Page::StepUp)
-        }
-        // The signed-in session has ended; the next request shows the signed-out page.
-        FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
-        // The user signed out in another tab, so this session is now anonymous.
-        FormRefusal::Shared(Refusal::NoSession) => {
-            let flash = FlashMessage::from(Refusal::NoSession);
-            context.set_flash(Page::SignIn, &flash).await?;
-            Ok(Page::SignIn)
-        }
-        refusal => {
-            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
-            flash.form = Some(form.path);
-            context.set_flash(page, &flash).await?;
-            Ok(page)
-        }
+    /// Returns the body with which the form would be resubmitted.
+    pub(super) fn echoed_body(&self) -> String {
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.echoed).finish()
     }
 }
 
-/// The key of the session note that stores the form interrupted by a step-up.
-pub const STEP_UP_NOTE: &str = "/step-up";
-
-/// A form submission interrupted by a step-up.
+/// What a form does, and to what. A person reads this before a step-up, and again before the form is resubmitted.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct PendingStepUp {
-    pub form: RefusedForm,
-    /// Factor kinds that satisfy the step-up.
-    pub accepted_kinds: Vec<FactorKind>,
-    /// Whether the step-up has been completed.
-    pub is_confirmed: bool,
+#[must_use]
+pub struct ActionSummary {
+    /// The sentence that explains the step-up.
+    pub intro: String,
+    /// The label of the button that resubmits the form.
+    pub label: String,
+    /// The names and values of what the form acts on.
+    pub details: Vec<(String, String)>,
+    pub is_destructive: bool,
+}
+
+impl ActionSummary {
+    pub const fn new(intro: String, label: String) -> Self {
+        Self { intro, label, details: Vec::new(), is_destructive: false }
+    }
+
+    /// Describes the enrolment of a factor.
+    pub fn add_factor(label: String) -> Self {
+        Self::new(t!("step-up-intro-add-factor"), label)
+    }
+
+    /// Describes the renaming of a factor.
+    pub fn rename_factor(old_name: &str, new_name: &str) -> Self {
+        let label = t!("step-up-submit-rename-factor", name = new_name);
+        Self::new(t!("step-up-intro-rename-factor"), label).detail(t!("step-up-factor"), old_name)
+    }
+
+    /// Adds a value, unless it is blank.
+    pub fn detail(mut self, name: String, value: impl Display) -> Self {
+        let value = value.to_string();
+        if !value.trim().is_empty() {
+            self.details.push((name, value));
+        }
+        self
+    }
+
+    pub fn destructive(self) -> Self {
+        Self { is_destructive: true, ..self }
+    }
 }

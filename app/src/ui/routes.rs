@@ -32,7 +32,8 @@ use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
 use super::multipart;
 use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS, UPLOADS};
-use super::refused_form::{RefusedForm, handle_refusal};
+use super::pending_step_up::handle_refusal;
+use super::refused_form::{ActionSummary, RefusedForm};
 use super::reply::{Reply, UiError, UiResult};
 use super::return_address::{ReturnAddress, sign_in_first};
 use super::submission::submit_once;
@@ -114,7 +115,11 @@ struct FormHandler {
     /// The page to redirect to on error. `None` for sessionless forms.
     page: Option<Page>,
     echoed: Vec<&'static str>,
+    summarize: Option<Summarizer>,
 }
+
+/// Decodes a body and describes what the form would do.
+type Summarizer = Box<dyn Fn(&[u8]) -> Option<BoxFuture<'static, UiResult<ActionSummary>>> + Send + Sync>;
 
 impl Routes {
     pub fn new() -> Self {
@@ -162,6 +167,19 @@ impl Routes {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
     }
 
+    /// Describes the form that was added last, for when it needs a step-up. Only such a form can be resubmitted from
+    /// the step-up page. `summarize` gets the echoed fields.
+    pub fn with_summary<F, S>(mut self, summarize: impl Fn(F) -> S + Send + Sync + 'static) -> Self
+    where
+        F: ServerForm,
+        S: Future<Output = UiResult<ActionSummary>> + Send + 'static,
+    {
+        if let Some(form) = self.forms.last_mut() {
+            form.handler.summarize = Some(Box::new(move |body| Some(summarize(decode(body)?).boxed())));
+        }
+        self
+    }
+
     /// Adds a form without a session. It has no flash messages and renders errors itself.
     pub fn public_form<F: ServerForm>(self) -> Self {
         self.form_with::<F>(SessionPolicy::Anonymous)
@@ -180,7 +198,7 @@ impl Routes {
         echoed: &[&'static str],
     ) -> Self {
         let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
-        let handler = FormHandler { run, page, echoed: echoed.to_vec() };
+        let handler = FormHandler { run, page, echoed: echoed.to_vec(), summarize: None };
         self.forms.push(Endpoint { path, policy, after_sign_in: None, providers: Vec::new(), handler });
         self
     }
@@ -408,14 +426,17 @@ impl Endpoint<FormHandler> {
     }
 
     async fn run(&self, body: Bytes) -> UiResult {
-        let FormHandler { run, page, echoed } = &self.handler;
+        let FormHandler { run, page, echoed, .. } = &self.handler;
         let Some(page) = *page else { return run(body).await };
         let context: RequestContext = request()?;
         match run(body.clone()).await {
             // There is no session to store a flash message in.
             error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,
             Err(UiError::Refused(refusal)) => {
-                let form = RefusedForm::new(&self.path, page, &body, echoed);
+                let mut form = RefusedForm::new(&self.path, page, &body, echoed);
+                if matches!(refusal, FormRefusal::Shared(Refusal::StepUp { .. })) {
+                    form.summary = self.summarize(&form).await?;
+                }
                 Ok(Reply::redirect(handle_refusal(&context, form, refusal).await?))
             }
             Ok(reply) if reply.target == Some(page) && reply.flash.is_none() => {
@@ -423,6 +444,16 @@ impl Endpoint<FormHandler> {
                 Ok(reply)
             }
             result => result,
+        }
+    }
+
+    /// Returns `None` if the form has no summary, or names something that does not exist or that the session cannot see.
+    async fn summarize(&self, form: &RefusedForm) -> Result<Option<ActionSummary>, InternalError> {
+        let summary = self.handler.summarize.as_ref().and_then(|summarize| summarize(form.echoed_body().as_bytes()));
+        let Some(summary) = summary else { return Ok(None) };
+        match summary.await {
+            Err(UiError::Internal(error)) => Err(error),
+            summary => Ok(summary.ok()),
         }
     }
 }

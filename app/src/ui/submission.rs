@@ -8,10 +8,11 @@ use axum::response::{IntoResponse, Response};
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::uri::PathAndQuery;
-use http::{StatusCode, header};
+use http::{HeaderMap, StatusCode, header};
 use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 
+use super::browser_nonce::NonceCookie;
 use super::{ErrorPage, Site, error_reply};
 use crate::session::{
     CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
@@ -64,13 +65,23 @@ pub(super) async fn submit_once(
                 let Some(mut response) = response else { return Ok(conflict(ErrorPage::AlreadySubmitted)) };
                 // Do not overwrite a valid session cookie with the stored, older cookie.
                 if is_per_session && sessions.exists(&request.headers).await {
-                    response.headers_mut().remove(header::SET_COOKIE);
+                    keep_only_nonce_cookies(response.headers_mut(), site.is_https());
                 }
                 return Ok(response);
             }
         }
     }
     Err(InternalError::Contended.into())
+}
+
+/// Removes the other cookies from a response. The browser may have abandoned the request that first got the nonces.
+fn keep_only_nonce_cookies(headers: &mut HeaderMap, https: bool) {
+    let cookies = headers.get_all(header::SET_COOKIE).iter();
+    let nonces: Vec<_> = cookies.filter(|cookie| NonceCookie::is_set_by(cookie, https)).cloned().collect();
+    headers.remove(header::SET_COOKIE);
+    for nonce in nonces {
+        headers.append(header::SET_COOKIE, nonce);
+    }
 }
 
 /// Stores the response for replay. Error responses are not stored, so the form can be resubmitted.

@@ -13,7 +13,11 @@ pub const SIZES: &[(&str, usize, &str)] = &[
         "20 keys of 3 KiB, 50 sessions with a proof of each factor, 20 devices, 20 app passwords of 3 KiB",
     ),
     ("activity", KIB, "one event; a log keeps up to 200"),
-    ("note", 24 * KIB, "a flash message: the refusal, 16 fields of 254 characters and 4 KiB of longer lists"),
+    (
+        "note",
+        48 * KIB,
+        "a refused form: 16 fields of 254 characters and 4 KiB of longer lists, and again in its summary",
+    ),
     ("mail-code", 2 * KIB, "an address and a keyed hash"),
     ("submission", KIB, "whether a form was submitted"),
     ("outcome", 520 * KIB, "the response to a submitted form, up to 512 KiB, sealed once more"),
@@ -88,7 +92,7 @@ mod tests {
             assert!(*size > 0 && !description.is_empty());
             assert!(SIZES[..index].iter().all(|(other, ..)| other != name), "{name}");
         }
-        assert_eq!(max_bytes("note/totp"), Some(24 * KIB));
+        assert_eq!(max_bytes("note/totp"), Some(48 * KIB));
         assert_eq!(max_bytes("unheard-of"), None);
     }
 }

@@ -16,7 +16,9 @@ pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, load_page)
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
+        .with_summary(summarize_send_code)
         .form::<VerifyCode>(PAGE, &[])
+        .with_summary(summarize_verify_code)
         .form::<ResendCode>(PAGE, &[])
         .form::<CancelCode>(PAGE, &[])
 }
@@ -38,11 +40,20 @@ async fn send_code(address: Input) -> UiResult {
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
+async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
+    let label = t!("step-up-submit-send-code", address = form.address.text());
+    Ok(ActionSummary::new(t!("step-up-intro-change-address"), label))
+}
+
 #[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
 async fn verify_code(code: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let changed = accounts.finish_address_change(&context.visit, &code.code()?).await;
     changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
+}
+
+async fn summarize_verify_code(_: VerifyCode) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::new(t!("step-up-intro-change-address"), t!("account-change-address")))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]

@@ -11,7 +11,10 @@ use postern_core::model::Timestamp;
 const PAGE: Page = Page::DeleteAccount;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
+    Routes::new()
+        .page(PAGE, load_page)
+        .form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
+        .with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {
@@ -32,6 +35,15 @@ async fn delete(address: Input, release: Input) -> UiResult {
     context.replace_with_visitor_session().await?;
     let forget_address = address_cookie::removal(context.app.is_https()).to_string();
     Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn).header(http::header::SET_COOKIE, forget_address))
+}
+
+async fn summarize(form: Delete) -> UiResult<ActionSummary> {
+    let release = if form.release.is_checked() { t!("step-up-yes") } else { String::new() };
+    let summary = ActionSummary::new(t!("step-up-intro-delete-account"), t!("step-up-submit-delete-account"));
+    Ok(summary
+        .detail(t!("account-address"), form.address.text())
+        .detail(t!("recovery-release-own"), release)
+        .destructive())
 }
 
 /// If `is_reserved`, the email address stays blocked for sign-up after deletion unless the user releases it.

@@ -6,7 +6,7 @@ use crate::ui::prelude::*;
 use postern_core::model::Refusal;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::EndSessions, load_page).form::<EndOthers>(Page::Account, &[])
+    Routes::new().page(Page::EndSessions, load_page).form::<EndOthers>(Page::Account, &[]).with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {
@@ -21,6 +21,10 @@ async fn end_others() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.end_other_sessions(&context.visit).await?;
     Ok(AccountOutcome::OtherSessionsEnded.redirect())
+}
+
+async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions")))
 }
 
 #[component]

@@ -13,7 +13,10 @@ const PAGE: Page = Page::RemoveFactor;
 
 pub fn routes() -> Routes {
     // Errors are shown on the account page, because the factor may no longer exist.
-    Routes::new().page(PAGE, load_page).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+    Routes::new()
+        .page(PAGE, load_page)
+        .form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+        .with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {
@@ -46,6 +49,12 @@ async fn remove_factor(factor: Input) -> UiResult {
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
     accounts.holders.remove_factor(&context.visit, record.id).await?;
     Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
+}
+
+async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
+    let name = request()?.state().await?.factor_name(form.factor.text())?;
+    let label = t!("step-up-submit-remove-factor", name = name);
+    Ok(ActionSummary::new(t!("step-up-intro-remove-factor"), label).destructive())
 }
 
 fn find_removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {

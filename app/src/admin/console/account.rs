@@ -10,7 +10,8 @@ use super::components::{
     self, SCRIPTS, account_url, card, day, disclosure, filter_form, link, list, names, page, secret_page, section,
     select, table, text_field, time, two_lines, url,
 };
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, describe_account, done, load};
+use crate::admin::operation::parse;
 use crate::admin::{
     AccountOperation, AccountView, AdminRefusal, AdminService, Diagnosis, FactorView, OperationKind, Reason, Result,
     UseCaseError,
@@ -27,7 +28,7 @@ const EVENTS: usize = 20;
 
 pub fn routes() -> Routes {
     let echoed = [field!(Change.account), field!(Change.operation), field!(Change.value), field!(Change.fingerprint)];
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &echoed)
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &echoed).with_summary(summarize)
 }
 
 /// The view model of the page.
@@ -58,9 +59,8 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 
 #[server(prefix = "/forms", endpoint = "admin/account", protocol = HtmlForm)]
 async fn change(account: Input, operation: Input, value: Input, fingerprint: Input) -> UiResult {
-    let name: StrDeserializer<'_, ValueError> = operation.text().into_deserializer();
     let (admin, id) = (authorize().await?, account.text());
-    let action = OperationKind::deserialize(name).map_err(|_| UiError::BadRequest)?;
+    let action = parse_operation(&operation)?;
     let (value, fingerprint) = (Some(value.text().to_owned()), Some(fingerprint.text().to_owned()));
     let reply = match admin.apply(&id, &AccountOperation { action, value: value.clone(), fingerprint }).await {
         Ok(Some(link)) => {
@@ -77,6 +77,40 @@ async fn change(account: Input, operation: Input, value: Input, fingerprint: Inp
         Err(error) => return Err(error.into()),
     };
     Ok(reply.with(field!(Change.account), id).for_id(id))
+}
+
+fn parse_operation(name: &Input) -> UiResult<OperationKind> {
+    let name: StrDeserializer<'_, ValueError> = name.text().into_deserializer();
+    OperationKind::deserialize(name).map_err(|_| UiError::BadRequest)
+}
+
+async fn summarize(form: Change) -> UiResult<ActionSummary> {
+    let account = authorize().await?.account(&form.account.text()).await?;
+    let value = form.value.text().trim();
+    let summary = |action| action_summary(action).detail(t!("admin-account"), describe_account(&account));
+    Ok(match parse_operation(&form.operation)? {
+        OperationKind::Unblock => summary(t!("admin-unblock")),
+        OperationKind::EndSessions => summary(t!("admin-end-sessions")),
+        OperationKind::ResetFactors => summary(t!("admin-reset-factors")).destructive(),
+        OperationKind::RemoveFactor => {
+            let factor = account.factors.iter().find(|factor| factor.id == value).ok_or(UiError::BadRequest)?;
+            summary(t!("step-up-submit-remove-factor", name = &factor.name)).destructive()
+        }
+        OperationKind::ApproveKey => summary(t!("admin-approve-key")).detail(t!("admin-fingerprint"), value),
+        OperationKind::RecoveryLink => summary(t!("admin-recovery-link")),
+        OperationKind::AssignToken => summary(t!("admin-assign-token")).detail(t!("admin-serial"), value),
+        OperationKind::SetName => summary(t!("admin-set-name")).detail(t!("admin-name"), value),
+        OperationKind::SetAddress => summary(t!("admin-set-address")).detail(t!("admin-address"), value),
+        OperationKind::AddGroup => summary(t!("admin-add-group")).detail(t!("admin-group"), value),
+        OperationKind::RemoveGroup => summary(t!("admin-remove-group")).detail(t!("admin-group"), value),
+        OperationKind::GrantRole => summary(t!("admin-grant-role"))
+            .detail(t!("admin-role"), i18n::role(parse(value, "role")?))
+            .detail(t!("admin-fingerprint"), form.fingerprint.text()),
+        OperationKind::RevokeRole => summary(t!("admin-revoke-role")).destructive(),
+        OperationKind::Disable => summary(t!("admin-disable")).destructive(),
+        OperationKind::Enable => summary(t!("admin-enable")),
+        OperationKind::Delete => summary(t!("admin-delete")).destructive(),
+    })
 }
 
 /// Renders the forms that change one account.

@@ -6,7 +6,7 @@ use super::components::{
     SCRIPTS, account_url, card, disclosure, filter_form, form, link, names, next_page, page, select, table, text_field,
     time, two_lines,
 };
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{AccountQuery, AccountSummary, AdminService, Result};
 use crate::holders::AccountStatus;
@@ -18,7 +18,10 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::AdminAccounts;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Release>(PAGE, &[field!(Release.address)])
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Release>(PAGE, &[field!(Release.address)])
+        .with_summary(summarize_release)
 }
 
 async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
@@ -31,6 +34,10 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 async fn release(address: Input) -> UiResult {
     authorize().await?.release_address(&parse(address.text(), "address")?).await?;
     Ok(done(PAGE, t!("admin-released")))
+}
+
+async fn summarize_release(form: Release) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("admin-release")).detail(t!("admin-address"), form.address.text()))
 }
 
 pub fn view(frame: &Frame, filter: &AccountQuery, accounts: Paged<AccountSummary>, catalog: &FactorCatalog) -> AnyView {

@@ -3,7 +3,7 @@
 use postern_core::model::{AdminToken, Permission};
 
 use super::components::{SCRIPTS, card, form, names, page, secret_page, section, select, table, text_field, two_lines};
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, NewAdminToken, Result};
 use crate::ui::prelude::*;
@@ -14,7 +14,9 @@ pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, || load(PAGE, load_page))
         .form::<Create>(PAGE, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
+        .with_summary(summarize_create)
         .form::<Revoke>(PAGE, &[field!(Revoke.token)])
+        .with_summary(summarize_revoke)
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
@@ -40,10 +42,25 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
     Ok(Reply::page(t!("admin-api-token"), &["copy.js"], page))
 }
 
+async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
+    let days: u64 = parse(form.days.text(), "days")?;
+    Ok(action_summary(t!("admin-create-api-token"))
+        .detail(t!("admin-name"), form.name.text())
+        .detail(t!("admin-scopes"), form.scope.join("\n"))
+        .detail(t!("admin-lifetime"), t!("admin-days", count = days)))
+}
+
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
 async fn revoke(token: Input) -> UiResult {
     authorize().await?.revoke_token(parse(token.text(), "token")?).await?;
     Ok(done(PAGE, t!("admin-api-token-revoked")))
+}
+
+async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let mut tokens = state.holder().role().into_iter().flat_map(|grant| &grant.tokens);
+    let token = tokens.find(|token| token.id.to_string() == form.token.text()).ok_or(UiError::BadRequest)?;
+    Ok(action_summary(t!("admin-revoke")).detail(t!("admin-api-token"), &token.name))
 }
 
 /// `tokens` is `None` for the demo's administrator, who has no account.

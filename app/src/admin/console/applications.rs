@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use super::components::{
     SCRIPTS, card, disclosure, filter_form, form, link, names, page, section, select, table, text_field, two_lines, url,
 };
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::{AdminRefusal, AdminService, ApplicationCredentials, ApplicationView, Result};
 use crate::gate::AccessVerdict;
 use crate::oidc::{Algorithm, ApplicationFields, Claims, InvalidField, RefusedRequest, Scope, Source, path};
@@ -34,9 +34,13 @@ pub fn routes() -> Routes {
         .page(LIST, || load(LIST, load_list))
         .page(DETAILS, || load(DETAILS, load_details))
         .form_at::<Save>("register", LIST, &FIELDS)
+        .with_summary(summarize_save)
         .form_at::<Save>("change", DETAILS, &FIELDS)
+        .with_summary(summarize_save)
         .form::<ReplaceSecret>(DETAILS, &[field!(ReplaceSecret.id)])
+        .with_summary(async |form: ReplaceSecret| summarize(t!("admin-replace-secret"), &form.id).await)
         .form::<Remove>(DETAILS, &[field!(Remove.id)])
+        .with_summary(async |form: Remove| Ok(summarize(t!("admin-remove-application"), &form.id).await?.destructive()))
 }
 
 async fn load_list(admin: AdminService, frame: Frame) -> Result<Reply> {
@@ -104,6 +108,31 @@ async fn save(
     };
     admin.change_application(id, &fields).await?;
     Ok(done(DETAILS, t!("admin-application-changed")).for_id(id))
+}
+
+async fn summarize_save(form: Save) -> UiResult<ActionSummary> {
+    let summary = match form.id.optional() {
+        Some(_) => summarize(t!("admin-save-application"), &form.id).await?,
+        None if form.kind.text() == "public" => action_summary(t!("admin-register-application"))
+            .detail(t!("admin-client-kind"), t!("admin-client-kind", "public")),
+        None => action_summary(t!("admin-register-application")),
+    };
+    let who = form.who.optional().map_or_else(|| t!("admin-application-everybody"), str::to_owned);
+    Ok(summary
+        .detail(t!("admin-name"), form.name.text())
+        .detail(t!("admin-redirect-uris"), form.redirect_uris.text())
+        .detail(t!("admin-minimum-level"), form.level.text())
+        .detail(t!("admin-access"), who)
+        .detail(t!("admin-fresh"), form.fresh.text())
+        .detail(t!("admin-post-logout-uris"), form.post_logout_redirect_uris.text())
+        .detail(t!("admin-backchannel-uri"), form.backchannel_logout_uri.text())
+        .detail(t!("admin-start-url"), form.url.text()))
+}
+
+/// Describes an action on the application with this client id.
+async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
+    let (application, _) = authorize().await?.application(id.text()).await?;
+    Ok(action_summary(action).detail(t!("admin-application"), application.fields.name))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm)]

@@ -6,7 +6,7 @@ use super::components::{
     SCRIPTS, account_url, card, file_field, form, link, names, next_page, page, section, select, table, text_field,
     two_lines,
 };
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::{AdminRefusal, AdminService, HardwareTokenView, Result};
 use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use crate::import::FileProblem;
@@ -26,7 +26,9 @@ pub fn routes() -> Routes {
         .form::<Import>(PAGE, &[])
         .form::<Add>(PAGE, &echoed)
         .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account)])
+        .with_summary(summarize_assign)
         .form::<Unassign>(PAGE, &[field!(Unassign.serial)])
+        .with_summary(summarize_unassign)
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
@@ -64,10 +66,21 @@ async fn assign(serial: Input, account: Input) -> UiResult {
     Ok(done(PAGE, t!("admin-token-assigned")))
 }
 
+async fn summarize_assign(form: Assign) -> UiResult<ActionSummary> {
+    let account = authorize().await?.account(&form.account.text()).await?;
+    Ok(action_summary(t!("admin-assign"))
+        .detail(t!("admin-serial"), form.serial.text())
+        .detail(t!("admin-account"), describe_account(&account)))
+}
+
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
 async fn unassign(serial: Input) -> UiResult {
     authorize().await?.assign_token(serial.text(), None).await?;
     Ok(done(PAGE, t!("admin-token-unassigned")))
+}
+
+async fn summarize_unassign(form: Unassign) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("admin-unassign")).detail(t!("admin-serial"), form.serial.text()))
 }
 
 pub fn view(frame: &Frame, tokens: Paged<HardwareTokenView>) -> AnyView {

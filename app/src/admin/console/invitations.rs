@@ -5,7 +5,7 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use super::components::{
     SCRIPTS, card, day, file_field, form, names, next_page, page, section, table, text_field, two_lines,
 };
-use super::{Frame, authorize, done, load};
+use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::invitations::{InviteeFields, parse_groups};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, Invitation, Result};
@@ -20,9 +20,12 @@ pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, || load(PAGE, load_page))
         .form::<Invite>(PAGE, &echoed)
+        .with_summary(summarize_invite)
         .form::<Import>(PAGE, &[field!(Import.groups)])
         .form::<Resend>(PAGE, &[field!(Resend.address)])
+        .with_summary(async |form: Resend| Ok(summary(t!("admin-send-invitation"), &form.address)))
         .form::<Revoke>(PAGE, &[field!(Revoke.address)])
+        .with_summary(async |form: Revoke| Ok(summary(t!("admin-revoke-invitation"), &form.address)))
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
@@ -55,6 +58,17 @@ async fn resend(address: Input) -> UiResult {
 async fn revoke(address: Input) -> UiResult {
     authorize().await?.revoke_invitation(&parse(address.text(), "address")?).await?;
     Ok(done(PAGE, t!("admin-invitation-revoked")))
+}
+
+async fn summarize_invite(form: Invite) -> UiResult<ActionSummary> {
+    Ok(summary(t!("admin-send-invitation"), &form.address)
+        .detail(t!("admin-name"), form.name.text())
+        .detail(t!("account-user-name"), form.username.text())
+        .detail(t!("admin-groups"), form.groups.text()))
+}
+
+fn summary(action: String, address: &Input) -> ActionSummary {
+    action_summary(action).detail(t!("admin-address"), address.text())
 }
 
 pub fn view(frame: &Frame, invitations: Paged<Invitation>) -> AnyView {

@@ -20,6 +20,7 @@ use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use super::access::{Authorizer, has_confirmed_key};
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::service::AdminService;
+use super::views::AccountView;
 use crate::holders::VisitState;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
@@ -104,8 +105,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
         Ok(reply) => Ok(reply),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
         Err(UseCaseError::Refused(refusal @ AdminRefusal::Shared(Refusal::StepUp { .. }))) => {
-            let (path, echoed) = (page.to_string(), Vec::new());
-            let form = RefusedForm { path, has_submission_token: false, has_all_fields: false, page, echoed };
+            let form = RefusedForm::for_page(page, Vec::new());
             Ok(Reply::redirect(handle_refusal(&context, form, refusal.into()).await?))
         }
         Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
@@ -129,6 +129,16 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
 /// Redirects to a page, which says that a form has succeeded.
 fn done(page: Page, text: String) -> Reply {
     Reply::flash(FlashMessage::custom(&text), page)
+}
+
+/// Describes a change in the console for a step-up.
+fn action_summary(action: String) -> ActionSummary {
+    ActionSummary::new(t!("step-up-intro-admin"), action.clone()).detail(t!("admin-action"), action)
+}
+
+/// Names an account by what its owner cannot choose freely: the address and the user name.
+fn describe_account(account: &AccountView) -> String {
+    format!("{} ({})", account.address.ascii_address, account.user_name)
 }
 
 /// Makes this session the demo's administrator. The route exists only in the demo, and nothing but a session note is

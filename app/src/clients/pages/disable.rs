@@ -29,6 +29,7 @@ pub fn routes() -> Routes {
     code_forms(FORM_SCOPE, PAGE, CodeForm::DisableApiKey)
         .page(PAGE, load_page)
         .form::<Disable>(PAGE, &[field!(Disable.client)])
+        .with_summary(summarize_disable)
         .form::<SendCode>(PAGE, &[field!(SendCode.client)])
         .page(Page::DisableBySecret, load_disable_by_secret_page)
         .form::<DisableBySecret>(Page::DisableBySecret, &[field!(DisableBySecret.key)])
@@ -81,6 +82,13 @@ async fn disable(client: Input) -> UiResult {
     }
     notes(&clients).delete(&context.visit, SELECTED_CLIENT).await?;
     Ok(KeyOutcome::Disabled.reply())
+}
+
+async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
+    let (_, clients, owner) = owner_context().await?;
+    let key = clients.find_owned(&owner, form.client.text()).await?.key.to_string();
+    let summary = ActionSummary::new(t!("step-up-intro-disable-key"), t!("step-up-submit-disable-key"));
+    Ok(summary.detail(t!("clients-key"), abbreviate(&key)).destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm)]

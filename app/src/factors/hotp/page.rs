@@ -16,7 +16,7 @@ use postern_core::model::{FactorState, Hint, Refusal, Timestamp};
 
 pub(super) fn forms() -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
-    Routes::new().form::<Begin>(Page::Hotp, &echoed).form::<Resync>(Page::Hotp, &[])
+    Routes::new().form::<Begin>(Page::Hotp, &echoed).with_summary(summarize_begin).form::<Resync>(Page::Hotp, &[])
 }
 
 impl OathPage for Setting {
@@ -42,6 +42,10 @@ impl OathPage for Setting {
     fn view(status: HotpStatus, page: PageState) -> AnyView {
         view! { <HotpPage status page /> }.into_any()
     }
+}
+
+async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("hotp-label-set-up")))
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]

@@ -43,6 +43,7 @@ pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
         .form_at::<Check>(S::KIND, S::PAGE, &[])
         .form_at::<StartOver>(S::KIND, S::PAGE, &[])
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
+        .with_summary(summarize_rename)
         .form_at::<Remove>(S::KIND, S::PAGE, &[])
         .provide(FormScope { kind: S::KIND, page: S::PAGE, holders: holders.clone() })
         .provide(OathService::<S>::new(holders.clone()))
@@ -157,6 +158,13 @@ pub(super) async fn rename(name: Input) -> UiResult {
     let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
     scope.holders.rename_factor(&context.visit, factor, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, scope.page))
+}
+
+async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
+    let (context, scope) = context::<FormScope>()?;
+    let state = context.state().await?;
+    let factor = state.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?;
+    Ok(ActionSummary::rename_factor(&factor.name, form.name.text()))
 }
 
 /// Removes the factor. Signed-in users are redirected to a confirmation page instead.

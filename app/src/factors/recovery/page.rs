@@ -10,7 +10,9 @@ use postern_core::model::{FactorId, Refusal};
 pub fn routes(holders: &Holders) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::Account, &[])
+        .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
         .form::<ActivateCodes>(Page::Account, &[field!(ActivateCodes.set)])
+        .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
         .provide(RecoveryCodeService::new(holders.clone()))
 }
 
@@ -26,6 +28,10 @@ async fn activate_codes(set: Input) -> UiResult {
     let (context, service) = context::<RecoveryCodeService>()?;
     service.activate(&context.visit, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::Account))
+}
+
+fn summary(label: String) -> ActionSummary {
+    ActionSummary::new(t!("step-up-intro-recovery-codes"), label)
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or redirects to the account page.

@@ -19,7 +19,7 @@ pub(super) struct Skew(pub u64);
 
 pub(super) fn forms() -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period), field!(Begin.app)];
-    Routes::new().form::<Begin>(Page::Totp, &echoed)
+    Routes::new().form::<Begin>(Page::Totp, &echoed).with_summary(summarize_begin)
 }
 
 impl OathPage for Setting {
@@ -54,6 +54,10 @@ pub(super) async fn begin(algorithm: Input, digits: Input, period: Input, app: I
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_named_enrolment(&context.visit, setting, None, app.optional()).await?;
     Ok(Reply::redirect(Page::Totp))
+}
+
+async fn summarize_begin(form: Begin) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("totp-label-set-up")).detail(t!("totp-another-name"), form.app.text()))
 }
 
 #[component]

@@ -19,8 +19,10 @@ pub(super) fn routes() -> Routes {
     Routes::new()
         .page(PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
+        .with_summary(async |_: Register| Ok(ActionSummary::add_factor(t!("webauthn-label-set-up"))))
         .form::<Authenticate>(PAGE, &[])
         .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
+        .with_summary(summarize_rename)
         .form::<Remove>(PAGE, &[])
 }
 
@@ -71,6 +73,11 @@ async fn rename(key: Input, name: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     keys.rename(&context.visit, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
+}
+
+async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
+    let old_name = request()?.state().await?.factor_name(form.key.text())?;
+    Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]

@@ -1,26 +1,17 @@
-//! Flash messages: read once, and scoped to a session and page.
+//! Flash messages: short-lived, and scoped to a session and page.
 
 use std::time::Duration;
 
 use postern_core::rules::record_sizes;
 
-use crate::harness::{TestApp, Visitor, concurrently};
+use crate::harness::{TestApp, Visitor};
 
 async fn put_flash(visitor: &Visitor, page: &str, note: &str) {
     visitor.app.portal.notes.put(&visitor.visit, page, &note).await.expect("a store");
 }
 
-async fn take_flash(visitor: &Visitor, page: &str) -> Option<String> {
-    visitor.app.portal.notes.take(&visitor.visit, page).await.expect("a store")
-}
-
-#[tokio::test]
-async fn flash_message_is_read_once() {
-    let app = TestApp::open().await;
-    let ada = app.visitor().await;
-    put_flash(&ada, "/totp", "done").await;
-    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
-    assert_eq!(take_flash(&ada, "/totp").await, None);
+async fn read_flash(visitor: &Visitor, page: &str) -> Option<String> {
+    visitor.app.portal.notes.get(&visitor.visit, page).await.expect("a store")
 }
 
 #[tokio::test]
@@ -34,20 +25,7 @@ async fn oversized_record_is_not_written() {
         .put(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
         .await;
     assert!(matches!(rejected, Err(postern_core::engine::InternalError::TooLarge { .. })), "{rejected:?}");
-    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
-}
-
-#[tokio::test]
-async fn concurrent_reads_return_flash_message_once() {
-    let app = TestApp::open().await;
-    let ada = app.visitor().await;
-    put_flash(&ada, "/totp", "done").await;
-    let taken = concurrently((0..50).map(|_| {
-        let tab = ada.clone();
-        async move { take_flash(&tab, "/totp").await }
-    }))
-    .await;
-    assert_eq!(taken.into_iter().flatten().count(), 1);
+    assert_eq!(read_flash(&ada, "/totp").await.as_deref(), Some("done"));
 }
 
 #[tokio::test]
@@ -55,9 +33,9 @@ async fn flash_message_is_scoped_to_page_and_session() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     put_flash(&ada, "/totp", "done").await;
-    assert_eq!(take_flash(&ada, "/email-code").await, None);
-    assert_eq!(take_flash(&eve, "/totp").await, None);
-    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
+    assert_eq!(read_flash(&ada, "/email-code").await, None);
+    assert_eq!(read_flash(&eve, "/totp").await, None);
+    assert_eq!(read_flash(&ada, "/totp").await.as_deref(), Some("done"));
 }
 
 #[tokio::test]
@@ -66,10 +44,10 @@ async fn flash_message_replaces_unread_one_and_expires() {
     let ada = app.visitor().await;
     put_flash(&ada, "/", "first").await;
     put_flash(&ada, "/", "second").await;
-    assert_eq!(take_flash(&ada, "/").await.as_deref(), Some("second"));
+    assert_eq!(read_flash(&ada, "/").await.as_deref(), Some("second"));
     put_flash(&ada, "/", "third").await;
     app.advance(Duration::from_mins(10));
-    assert_eq!(take_flash(&ada, "/").await, None);
+    assert_eq!(read_flash(&ada, "/").await, None);
 }
 
 #[tokio::test]

@@ -133,7 +133,7 @@ on_each_store! {
                     .collect();
                 let response = owner.browser.post_form(path, &inputs).await;
                 assert_eq!(response.status, 303, "{path} {wrong:?}: {response:?}");
-                assert!(response.cookies().is_empty(), "{path} {wrong:?}");
+                assert!(response.cookies().iter().all(|it| it.starts_with("postern-message=")), "{path} {wrong:?}");
                 let page = owner.browser.follow(response).await;
                 assert!(page.status == 200 && !page.body.contains(XSS_PAYLOAD), "{path} {wrong:?}: {}", page.body);
             }

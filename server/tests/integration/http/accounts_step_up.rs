@@ -14,7 +14,7 @@ use crate::http::accounts::{
 };
 
 /// One second past the step-up window.
-const STALE_SECS: u64 = 601;
+pub const STALE_SECS: u64 = 601;
 
 /// Follows the redirect to `/step-up`, verifies a TOTP code and returns the next page.
 async fn pass_step_up(app: &TestApp, owner: &mut Owner, rejected: TestResponse, action: &str) -> TestResponse {
@@ -122,7 +122,7 @@ on_each_store! {
             ("/account", forms::END_SESSION, vec![("session", handle.as_str())], ["end a session", "End session"]),
             ("/account", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
             ("/account", forms::EXPORT, vec![], ["export your data", "Export data"]),
-            ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Continue"]),
+            ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Set up a hardware token"]),
             ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
         ] {
             app.advance(STALE_SECS);

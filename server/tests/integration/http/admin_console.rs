@@ -11,7 +11,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::add_key;
+use crate::http::accounts_step_up::{STALE_SECS, add_key};
 use crate::http::demo::verify_email;
 use crate::http::helpers::ADDRESS;
 
@@ -62,6 +62,10 @@ async fn portal_with_operator(role: Option<Role>) -> (TestApp, Browser) {
 
 /// Creates Ada's account with a role, and returns a browser that her key has proved.
 pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
+    operator_with_key(app, role).await.0
+}
+
+async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
     let (mut browser, mut key) = (signed_in(app, ADA).await, Authenticator::new(1));
     add_key(&mut browser, &mut key).await;
     let admin = &app.services().admin;
@@ -73,7 +77,7 @@ pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, "/security-keys/authentication", assertion).await.expect(200);
-    browser
+    (browser, key)
 }
 
 pub fn application_fields(name: &str) -> ApplicationFields {
@@ -235,4 +239,56 @@ async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
         let fields = [("account", &**id), ("operation", operation), ("value", value)];
         assert_eq!(may_submit(&mut browser, "account", &fields).await, is_allowed, "{operation}");
     }
+}
+
+/// Posts the form that makes Grace an administrator.
+async fn post_grant_role(browser: &mut Browser) -> TestResponse {
+    let fields = [("account", GRACE), ("operation", "grant-role"), ("value", "administrator")];
+    browser.post_form("/forms/admin/account", &fields).await
+}
+
+#[tokio::test]
+async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
+    // The second number is more than a session keeps side by side.
+    for (thief_posts_before, resumes) in [(0, true), (40, false)] {
+        let app = TestApp::open(Backend::Embedded).await;
+        signed_in(&app, GRACE).await;
+        let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+        app.advance(STALE_SECS);
+        let mut thief = ada.clone();
+        for _ in 0..thief_posts_before {
+            post_grant_role(&mut thief).await;
+        }
+        let fields = [("account", GRACE), ("operation", "add-group"), ("value", "staff")];
+        let interrupted = ada.post_form("/forms/admin/account", &fields).await;
+        thief.cookies = ada.cookies.clone();
+        assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
+
+        let challenge = ada.follow(interrupted).await;
+        let options = ada.api_post("/security-keys/authentication", json!({})).await.expect(200);
+        let answer = key.get(&options, &ada.origin, |_| {}).to_string();
+        let page = ada.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+        assert_eq!(page.has_form("/forms/admin/account"), resumes);
+        if resumes {
+            let expected = ["Add to a group", "grace.hopper@example.org (grace.hopper)", "staff"];
+            assert_eq!(challenge.texts("main dd"), expected);
+            assert_eq!(page.texts("main dd"), expected);
+            ada.submit(&page, "/forms/admin/account", &[]).await;
+        }
+        let grace = app.services().admin.account(&GRACE).await.expect("an account");
+        assert_eq!((grace.role, grace.groups.len()), (None, usize::from(resumes)));
+        assert_eq!(post_grant_role(&mut thief).await.status, 401);
+    }
+}
+
+#[tokio::test]
+async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = operator(&app, Some(Administrator)).await;
+    app.advance(STALE_SECS);
+    let mut thief = ada.clone();
+    let fields = [("address", "eve@example.net"), ("groups", "admins"), ("username", "not valid")];
+    let refused = thief.post_form("/forms/admin/invitations/invite", &fields).await;
+    assert!(thief.follow(refused).await.body.contains("eve@example.net"));
+    assert!(!ada.open("/admin/invitations").await.body.contains("eve@example.net"));
 }

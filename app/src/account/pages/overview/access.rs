@@ -12,8 +12,10 @@ use crate::ui::prelude::*;
 pub fn routes() -> Routes {
     Routes::new()
         .form::<EndSession>(PAGE, &[field!(EndSession.session)])
+        .with_summary(summarize_end_session)
         .form::<RevokeTrust>(PAGE, &[])
         .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
+        .with_summary(summarize_remove_app_password)
 }
 
 /// Ends another session. A malformed handle is treated as an already ended session.
@@ -24,6 +26,15 @@ async fn end_session(session: Input) -> UiResult {
         accounts.end_session(&context.visit, handle).await?;
     }
     Ok(AccountOutcome::SessionEnded.redirect())
+}
+
+async fn summarize_end_session(form: EndSession) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let origin = form.session.text().parse().ok().and_then(|handle| state.holder().session_origin(handle));
+    let SessionOrigin { browser, network, .. } = origin.ok_or(UiError::BadRequest)?;
+    let session = format!("{}, {}", browser_heading(browser), t!("account-from", network = network));
+    let summary = ActionSummary::new(t!("step-up-intro-end-session"), t!("step-up-submit-end-session"));
+    Ok(summary.detail(t!("step-up-session"), session))
 }
 
 /// Revokes one trusted browser, or all of them if `browser` is empty.
@@ -43,6 +54,14 @@ async fn remove_app_password(app_password: Input) -> UiResult {
         accounts.remove_app_password(&context.visit, id).await?;
     }
     Ok(AccountOutcome::AppPasswordRemoved.redirect())
+}
+
+async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let mut passwords = state.account().into_iter().flat_map(|account| &account.app_passwords);
+    let password = passwords.find(|it| it.id.to_string() == form.app_password.text()).ok_or(UiError::BadRequest)?;
+    let summary = ActionSummary::new(t!("step-up-intro-remove-app-password"), t!("step-up-submit-remove-app-password"));
+    Ok(summary.detail(t!("app-password-name"), &password.name))
 }
 
 #[component]

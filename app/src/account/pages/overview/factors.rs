@@ -1,5 +1,6 @@
 //! The account page's sections on factors and recovery codes, and their forms.
 
+use postern_core::factor::security_key;
 use postern_core::model::{FactorRecord, Refusal, Timestamp};
 
 use super::{CodesLeft, FactorItem, PAGE, Section, embed_date, embed_time, enrolled_at, last_used, list_card};
@@ -16,8 +17,11 @@ const LOW_RECOVERY_CODES_THRESHOLD: usize = 3;
 pub fn routes() -> Routes {
     Routes::new()
         .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
+        .with_summary(summarize_rename)
         .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
+        .with_summary(summarize_keep_factor)
         .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
+        .with_summary(summarize_approve_key)
 }
 
 #[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
@@ -28,6 +32,11 @@ async fn rename(factor: Input, name: Input) -> UiResult {
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 
+async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
+    let old_name = request()?.state().await?.factor_name(form.factor.text())?;
+    Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
+}
+
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
 async fn keep_factor(factor: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
@@ -36,11 +45,25 @@ async fn keep_factor(factor: Input) -> UiResult {
     Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
 }
 
+async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
+    let name = request()?.state().await?.factor_name(form.factor.text())?;
+    let summary = ActionSummary::new(t!("step-up-intro-keep-factor"), t!("step-up-submit-keep-factor"));
+    Ok(summary.detail(t!("step-up-factor"), name))
+}
+
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
 async fn approve_key(fingerprint: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.approve_key(&context.visit, fingerprint.text()).await?;
     Ok(AccountOutcome::KeyApproved.redirect())
+}
+
+async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let fingerprint = form.fingerprint.text();
+    let key = security_key::find_by_fingerprint(state.enrolled(), fingerprint).ok_or(Refusal::NotEnrolled)?;
+    let summary = ActionSummary::new(t!("step-up-intro-approve-key"), t!("step-up-submit-approve-key"));
+    Ok(summary.detail(t!("step-up-factor"), &key.name).detail(t!("admin-fingerprint"), fingerprint))
 }
 
 /// Recommends a second factor or, if the account has one, recovery codes.

@@ -37,8 +37,11 @@ pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, load_page)
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
+        .with_summary(summarize_set_name)
         .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
+        .with_summary(summarize_release_address)
         .form::<ExportData>(PAGE, &[])
+        .with_summary(summarize_export)
         .merge(factors::routes())
         .merge(access::routes())
 }
@@ -145,6 +148,11 @@ async fn set_name(display_name: Input) -> UiResult {
     Ok(AccountOutcome::NameChanged.redirect())
 }
 
+async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
+    let summary = ActionSummary::new(t!("step-up-intro-change"), t!("account-update-name"));
+    Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
+}
+
 #[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
 async fn release_address(address: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
@@ -152,10 +160,19 @@ async fn release_address(address: Input) -> UiResult {
     Ok(AccountOutcome::AddressReleased.redirect())
 }
 
+async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
+    let summary = ActionSummary::new(t!("step-up-intro-release-address"), t!("step-up-submit-release-address"));
+    Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
+}
+
 #[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
 pub async fn export_data() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     Ok(Reply::file("postern-account.json", &accounts.export(&context.visit).await?))
+}
+
+async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")))
 }
 
 /// Shown instead of the account page until the user enrols a mandatory second factor.

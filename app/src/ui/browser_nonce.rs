@@ -1,0 +1,58 @@
+//! Random values that bind a session note to the browser that caused it.
+//!
+//! Everybody who has a copy of a session cookie shares its notes. A thief could otherwise leave a form that the owner
+//! then authorises with her key, or values that look like her own. A nonce is new for every note, because a thief may
+//! have copied all cookies that existed before.
+
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use http::HeaderValue;
+use http::request::Parts;
+use leptos::prelude::with_context;
+
+use crate::session::{CurrentSession, cookies};
+
+/// As long as the longest note that a nonce belongs to.
+const MAX_AGE: Duration = Duration::from_mins(10);
+
+/// The cookie that holds a nonce.
+#[derive(Clone, Copy)]
+pub(super) enum NonceCookie {
+    /// For the form that waits for a step-up.
+    StepUp,
+    /// For a flash message with submitted values.
+    Flash,
+}
+
+impl NonceCookie {
+    /// Returns a new nonce, which the response gives to the browser.
+    pub fn issue(self, session: &CurrentSession, random: [u8; 16], https: bool) -> String {
+        let nonce = BASE64URL_NOPAD.encode(&random);
+        session.set_cookie(cookies::build(self.name(https), nonce.clone(), MAX_AGE, https));
+        nonce
+    }
+
+    /// Returns the nonce that the current request presents.
+    pub fn read(self, https: bool) -> Option<String> {
+        let is_nonce = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
+        with_context(|parts: &Parts| {
+            cookies::values(&parts.headers, self.name(https)).find(is_nonce).map(str::to_owned)
+        })?
+    }
+
+    /// Returns whether a `Set-Cookie` header sets one of these cookies.
+    pub fn is_set_by(header: &HeaderValue, https: bool) -> bool {
+        let name = header.to_str().ok().and_then(|text| text.split_once('=')).map(|(name, _)| name);
+        [Self::StepUp, Self::Flash].iter().any(|cookie| name == Some(cookie.name(https)))
+    }
+
+    const fn name(self, https: bool) -> &'static str {
+        match (self, https) {
+            (Self::StepUp, true) => "__Host-postern-step-up",
+            (Self::StepUp, false) => "postern-step-up",
+            (Self::Flash, true) => "__Host-postern-message",
+            (Self::Flash, false) => "postern-message",
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Where a rejected form leads: back to its page, or to a step-up. A form that waits for a step-up belongs to the browser
+//! that submitted it, not to the session.
+
+use postern_core::engine::InternalError;
+use postern_core::model::{FactorKind, Refusal};
+use serde::{Deserialize, Serialize};
+
+use super::browser_nonce::NonceCookie;
+use super::context::RequestContext;
+use super::flash::{FlashContent, FlashMessage, FormRefusal};
+use super::path::Page;
+use super::refused_form::RefusedForm;
+
+const NOTE: &str = "step-up";
+
+/// How many forms of one session are kept side by side. Further ones share a note, and replace each other.
+const MAX_FORMS: u32 = 32;
+
+/// Returns the redirect target for a rejected form. Saves the form if step-up is required; otherwise sets an error
+/// flash message.
+pub(crate) async fn handle_refusal(
+    context: &RequestContext,
+    form: RefusedForm,
+    refusal: FormRefusal,
+) -> Result<Page, InternalError> {
+    let page = form.page;
+    match refusal {
+        FormRefusal::Shared(Refusal::StepUp { with }) => {
+            PendingStepUp::begin(context, form, with).await?;
+            Ok(Page::StepUp)
+        }
+        // The signed-in session has ended; the next request shows the signed-out page.
+        FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
+        // The user signed out in another tab, so this session is now anonymous.
+        FormRefusal::Shared(Refusal::NoSession) => {
+            let flash = FlashMessage::from(Refusal::NoSession);
+            context.set_flash(Page::SignIn, &flash).await?;
+            Ok(Page::SignIn)
+        }
+        refusal => {
+            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
+            flash.form = Some(form.path);
+            context.set_flash(page, &flash).await?;
+            Ok(page)
+        }
+    }
+}
+
+/// A form submission interrupted by a step-up.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PendingStepUp {
+    pub form: RefusedForm,
+    /// Factor kinds that satisfy the step-up.
+    pub accepted_kinds: Vec<FactorKind>,
+    /// Whether the step-up has been completed.
+    pub is_confirmed: bool,
+    nonce: String,
+    /// The name of the note that holds this value.
+    note: String,
+}
+
+impl PendingStepUp {
+    /// Saves a form for this browser, in place of its earlier one.
+    async fn begin(
+        context: &RequestContext,
+        form: RefusedForm,
+        accepted_kinds: Vec<FactorKind>,
+    ) -> Result<(), InternalError> {
+        let nonce = context.issue_nonce(NonceCookie::StepUp);
+        let has_room = context.app.notes.reserve(&context.visit, NOTE, MAX_FORMS).await?;
+        let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
+        Self { form, accepted_kinds, is_confirmed: false, nonce, note }.save(context).await
+    }
+
+    /// Returns the form that this browser submitted last, if it still waits.
+    pub async fn load(context: &RequestContext) -> Result<Option<Self>, InternalError> {
+        let Some(nonce) = NonceCookie::StepUp.read(context.app.is_https()) else { return Ok(None) };
+        for note in [own_note(&nonce), NOTE.to_owned()] {
+            let found: Option<Self> = context.app.notes.get(&context.visit, note).await?;
+            if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
+                return Ok(Some(pending));
+            }
+        }
+        Ok(None)
+    }
+
+    pub async fn save(&self, context: &RequestContext) -> Result<(), InternalError> {
+        context.app.notes.put(&context.visit, &self.note, self).await
+    }
+
+    pub async fn delete(&self, context: &RequestContext) -> Result<(), InternalError> {
+        context.app.notes.delete(&context.visit, &self.note).await
+    }
+}
+
+fn own_note(nonce: &str) -> String {
+    format!("{NOTE}/{nonce}")
+}
