@@ -3,6 +3,7 @@
 use std::marker::PhantomData;
 
 use crate::holders::{Holders, Passed, VisitState, checked_name};
+use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
@@ -134,19 +135,23 @@ impl<S: OathSetting> OathService<S> {
         self.holders.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
 
-    /// Returns the session's pending enrolment, or else the confirmed factors.
+    /// Returns the session's pending enrolment, or else the confirmed factors. An enrolment is hidden while it needs a
+    /// step-up, because a stale cookie must not read the secret that its owner is about to confirm.
     ///
     /// # Errors
     ///
     /// Fails if a stored factor cannot be decoded.
     pub fn status(&self, state: &VisitState) -> Result<Status<S>> {
         let mut confirmed = Vec::new();
+        let may_add = state.account().is_none()
+            || assurance::authorize(AccountAction::AddFactor, state.holder(), state.session.handle, state.now).is_ok();
         for record in state.factors().filter(|factor| factor.kind == S::KIND) {
             let enrolment = self.read(record)?;
-            if record.confirmed_at.is_none() {
+            if record.confirmed_at.is_some() {
+                confirmed.push((record.clone(), enrolment.setting));
+            } else if may_add {
                 return Ok(Status::Pending(enrolment));
             }
-            confirmed.push((record.clone(), enrolment.setting));
         }
         Ok(if confirmed.is_empty() { Status::None } else { Status::Enrolled(confirmed) })
     }

@@ -1,5 +1,6 @@
 //! Account changes require a recent verification (step-up).
 
+use postern_app::factors::totp::TotpStatus;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::factor::totp::{KIND as TOTP, Setting};
 use postern_core::factor::{hotp, security_key};
@@ -195,4 +196,21 @@ async fn copied_cookie_ends_when_its_session_signs_in_again() {
     app.advance(STEP_UP_WINDOW * 2);
     let ada = ada.sign_in_with_passkey(&mut key).await;
     assert!(ada.has_valid_session().await && !thief.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn unconfirmed_secret_is_hidden_while_the_session_needs_a_step_up() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let shows_secret = async || {
+        let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+        matches!(app.portal.totp.status(&state).done(), TotpStatus::Pending(_))
+    };
+    app.advance(MINUTE * 9);
+    ada.start_totp().await;
+    assert!(shows_secret().await);
+    app.advance(MINUTE * 2);
+    assert!(!shows_secret().await);
+    ada.step_up_with(&mut key).await;
+    assert!(shows_secret().await);
 }
