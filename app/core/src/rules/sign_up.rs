@@ -21,7 +21,8 @@ pub enum SignUp {
 pub enum AllowListEntry {
     /// A normalised email address.
     Address(String),
-    /// All addresses of one domain, without its subdomains.
+    /// All addresses of one domain, without its subdomains and without subaddresses such as `ada+x@example.org`
+    /// (RFC 5233). Whoever reads Ada's mailbox could otherwise have a second account there, without her factors.
     Domain(String),
 }
 
@@ -48,7 +49,7 @@ impl AllowListEntry {
     pub fn matches(&self, address: &str) -> bool {
         match self {
             Self::Address(listed) => listed == address,
-            Self::Domain(listed) => listed == domain_of(address),
+            Self::Domain(listed) => listed == domain_of(address) && !address.contains('+'),
         }
     }
 }
@@ -91,6 +92,13 @@ mod tests {
         let allows_change = |address: &str| sign_up.allows_change_to(&address.parse().expect(address));
         assert!(allows_change("bob@b\u{fc}cher.example") && !allows_change("bob@example.org"));
         assert!(AllowListEntry::parse("").is_err() && AllowListEntry::parse("a@b@c").is_err());
+    }
+
+    #[test]
+    fn subaddress_matches_only_an_entry_that_names_it() {
+        let matches = |entry: &str| AllowListEntry::parse(entry).expect(entry).matches("ada+x@example.org");
+        assert!(!matches("@example.org") && !matches("ada@example.org"));
+        assert!(matches("ada+x@example.org"));
     }
 
     #[test]
