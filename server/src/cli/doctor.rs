@@ -1,5 +1,6 @@
 //! `postern doctor`: diagnoses an installation. It changes nothing, and can run next to a running portal.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
@@ -10,13 +11,14 @@ use postern_app::maintenance::seal_canary;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::Clock as _;
 use postern_core::rules::features::Availability;
+use postern_core::rules::gate::Requirement;
 use postern_core::rules::sign_up::SignUp;
 use reqwest::redirect::Policy;
 use rsntp::AsyncSntpClient;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::{check, health};
+use super::{check, health, operator};
 use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION};
 use crate::listener::{Certificate, parse_hop};
 use crate::middleware::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
@@ -96,6 +98,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.push(("public_origin", check_origin(&config.public_origin)));
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
+    findings.extend(check_level_3(config).await.map(|finding| ("level 3", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
     if let Some(files) = config.certificate_files() {
@@ -141,6 +144,32 @@ fn check_public_access(config: &Config) -> Finding {
         return (Good, "can create nothing, and only use vaults, quorum shares and API keys that they hold".into());
     }
     (if is_sign_up_open { Good } else { Advice }, format!("can {}", abilities.join(", ")))
+}
+
+/// Lists the applications in which self-service sign-up makes level 3 no stronger than a mailbox.
+async fn check_level_3(config: &Config) -> Option<Finding> {
+    if config.sign_up == SignUp::Closed {
+        return None;
+    }
+    let mut names = BTreeSet::new();
+    for rule in config.gate.rules.iter() {
+        if rule.requirement().is_some_and(Requirement::has_level_3_without_groups) {
+            names.extend(rule.hosts.iter().map(ToString::to_string));
+        }
+    }
+    // A store that is empty or unavailable has no applications to add, and the store check reports it.
+    let stored = operator::applications(config).await.unwrap_or_default();
+    let stored = stored.iter().filter_map(|fields| fields.validate().ok());
+    for settings in config.apps.applications.iter().map(|it| it.settings.clone()).chain(stored) {
+        if settings.requirement.has_level_3_without_groups() {
+            names.insert(settings.name);
+        }
+    }
+    let names = Vec::from_iter(names).join(", ");
+    let text = format!(
+        "anybody whose mailbox sign_up admits can create an account and add a key; limit `who` to groups for {names}"
+    );
+    (!names.is_empty()).then_some((Advice, text))
 }
 
 fn check_master_keys(keys: &MasterKeys) -> Finding {

@@ -20,6 +20,7 @@ use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
 use postern_app::admin::AccountSummary;
+use postern_app::oidc::ApplicationFields;
 use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
@@ -76,6 +77,12 @@ pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
         ClientsSubcommand::Import(files) => transfer::import(config, files).await.map(|report| report.print(args.json)),
         ClientsSubcommand::Export(credentials) => transfer::export(config, credentials).await,
     }
+}
+
+/// Returns the settings of the applications that sign people in with OpenID Connect.
+pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationFields>> {
+    let output = client::send(config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
+    Ok(serde_json::from_value(output.json)?)
 }
 
 /// Runs a request and prints its result.

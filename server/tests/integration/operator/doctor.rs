@@ -44,6 +44,43 @@ async fn doctor_lists_what_strangers_can_do() {
 }
 
 #[tokio::test]
+async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
+    let postern = Postern::embedded().await.with_account().await;
+    for (name, who) in [("Payroll", &[][..]), ("Treasury", &["--group", "finance"])] {
+        let add = ["apps", "add", name, "--redirect-uri", "https://app.example.org/callback", "--level", "3"];
+        assert_eq!(postern.run(&[&add, who].concat(), &[], &[]).0, 0);
+    }
+    let folder = tempfile::tempdir().expect("a directory");
+    let rules = folder.path().join("rules.toml");
+    let text = r#"
+        [[rule]]
+        hosts = ["vpn.example.org"]
+        level = 3
+        who = ["@example.org", "group:contractors"]
+
+        [[rule]]
+        hosts = ["wiki.example.org"]
+        level = 2
+    "#;
+    std::fs::write(&rules, text).expect("a rules file");
+    let output = |sign_up| {
+        let settings = [
+            ("POSTERN_SIGN_UP", sign_up),
+            ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
+            ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
+            ("POSTERN_MAIL_FROM", "mfa@example.org"),
+            ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
+            ("POSTERN_GATE_RULES_FILE", rules.to_str().expect("a path")),
+        ];
+        postern.run(&["doctor"], &settings, &[]).1
+    };
+    let self_service = output("example.org");
+    assert!(self_service.contains("limit `who` to groups for Payroll, vpn.example.org\n"), "{self_service}");
+    let closed = output("closed");
+    assert!(closed.contains("strangers: ") && !closed.contains("level 3"), "{closed}");
+}
+
+#[tokio::test]
 async fn overdue_scheduled_backup_is_reported() {
     let mut postern = Postern::embedded().await;
     postern.process.set("POSTERN_BACKUP_DIR", "regular");

@@ -119,6 +119,14 @@ impl Requirement {
         std::iter::successors(Some(self), |requirement| requirement.otherwise.as_deref())
     }
 
+    /// Returns whether level 3 is asked of accounts that no operator had to put into a group. Where people sign up by
+    /// themselves, a mailbox is then enough to create such an account and add a key to it.
+    pub fn has_level_3_without_groups(&self) -> bool {
+        let is_by_group =
+            |it: &Self| !it.members.is_empty() && it.members.iter().all(|member| member.group().is_some());
+        self.alternatives().any(|it| it.level == Grade::Key.level() && !is_by_group(it))
+    }
+
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
     pub fn for_account(&self, address: &EmailAddress, groups: &[GroupName]) -> Option<&Self> {
         self.alternatives().find(|it| it.members.is_empty() || it.matches(address, groups).next().is_some())
