@@ -10,7 +10,7 @@ use postern_core::model::{Network, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
-use postern_core::rules::sign_up::SignUp;
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_core::seal::LookupKey;
 
 /// Maximum concurrent writes during a full scan. The embedded store batches them into one commit.
@@ -53,6 +53,8 @@ pub struct Settings {
     /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
     pub is_store_shared: bool,
     pub sign_up: SignUp,
+    /// The organisation's email domains, besides those in `sign_up`.
+    pub domains: Vec<AllowListEntry>,
     pub features: Features,
     pub branding: Branding,
     /// Whether owners may change their address themselves.
@@ -87,6 +89,7 @@ impl Default for Settings {
             is_demo: false,
             is_store_shared: false,
             sign_up: SignUp::Open,
+            domains: Vec::new(),
             features: Features::default(),
             branding: Branding::default(),
             allow_address_change: true,

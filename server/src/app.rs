@@ -333,6 +333,7 @@ async fn open_services(
         origin: config.public_origin.as_str().to_owned(),
         support: config.support_contact.clone(),
         sign_up: config.sign_up.clone(),
+        domains: config.account_domains.clone(),
         features: config.features,
         branding: config.branding.clone(),
         allow_address_change: config.allow_address_change,

@@ -2278,7 +2278,7 @@ admin-lifetime = Gültigkeitsdauer
 admin-days = { $count } Tage
 admin-scope-read = Konten, Einladungen und Hardware-Tokens lesen
 admin-scope-support = Personen einladen, Konten entsperren, wiederherstellen, deaktivieren und aktivieren sowie Hardware-Tokens zuweisen
-admin-scope-manage = Gruppen und Adressen ändern, Konten löschen und Hardware-Tokens importieren
+admin-scope-manage = Benutzernamen wählen, Gruppen und Adressen ändern, Konten löschen und Hardware-Tokens importieren
 admin-scope-roles = Rollen vergeben und entziehen sowie Konten mit einer Rolle ändern
 admin-scope-audit = Audit-Protokoll lesen, exportieren und prüfen
 
@@ -2289,6 +2289,7 @@ admin-refusal-own-account = Mit Ihrem eigenen Konto können Sie das hier nicht t
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwenden Sie einen Benutzernamen oder eine ID.
 admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
+admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
 admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.
 admin-refusal-last-administrator = Das ist der letzte Administrator. Vergeben Sie die Rolle zuerst an eine andere Person und bestätigen Sie deren Schlüssel.
 admin-refusal-too-many = Ein Konto kann höchstens 32 Gruppen, 5 Hardware-Tokens und 10 API-Tokens haben.

@@ -2295,7 +2295,7 @@ admin-lifetime = Lifetime
 admin-days = { $count } days
 admin-scope-read = Read accounts, invitations and hardware tokens
 admin-scope-support = Invite, unlock, recover, disable and enable people, and assign hardware tokens
-admin-scope-manage = Change groups and addresses, delete accounts, and import hardware tokens
+admin-scope-manage = Choose user names, change groups and addresses, delete accounts, and import hardware tokens
 admin-scope-roles = Grant and revoke roles, and change accounts that have one
 admin-scope-audit = Read, export and verify the audit log
 
@@ -2306,6 +2306,7 @@ admin-refusal-own-account = You cannot do this to your own account here. Use you
 admin-refusal-no-account = There is no such account.
 admin-refusal-ambiguous = Several accounts have or had this address. Use a user name or an ID.
 admin-refusal-no-invitation = This address has no invitation.
+admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
 admin-refusal-no-hardware-token = No hardware token has this serial number.
 admin-refusal-last-administrator = This is the last administrator. Grant the role to somebody else and confirm their key first.
 admin-refusal-too-many = An account can have at most 32 groups, 5 hardware tokens and 10 API tokens.

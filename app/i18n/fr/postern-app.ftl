@@ -2290,7 +2290,7 @@ admin-lifetime = Durée de validité
 admin-days = { $count } jours
 admin-scope-read = Consulter les comptes, les invitations et les jetons matériels
 admin-scope-support = Inviter des personnes, débloquer, récupérer, désactiver et activer des comptes, et attribuer des jetons matériels
-admin-scope-manage = Modifier les groupes et les adresses, supprimer des comptes et importer des jetons matériels
+admin-scope-manage = Choisir des noms d’utilisateur, modifier les groupes et les adresses, supprimer des comptes et importer des jetons matériels
 admin-scope-roles = Attribuer et révoquer des rôles, et modifier les comptes qui en ont un
 admin-scope-audit = Consulter, exporter et vérifier le journal d’audit
 
@@ -2301,6 +2301,7 @@ admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur vo
 admin-refusal-no-account = Ce compte n’existe pas.
 admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.
 admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
+admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
 admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.
 admin-refusal-last-administrator = C’est le dernier administrateur. Attribuez d’abord le rôle à une autre personne et confirmez sa clé.
 admin-refusal-too-many = Un compte peut avoir au plus 32 groupes, 5 jetons matériels et 10 jetons d’API.

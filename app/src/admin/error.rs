@@ -30,6 +30,8 @@ pub enum AdminRefusal {
     /// Several accounts have or had the address.
     Ambiguous,
     NoInvitation,
+    /// The operator may send this invitation again, but not change or revoke it.
+    AdministratorsInvitation,
     NoHardwareToken,
     NoApplication,
     /// The application is defined in the configuration file or by the demo.
@@ -70,6 +72,7 @@ impl AdminRefusal {
             Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => t!("admin-refusal-no-account"),
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
+            Self::AdministratorsInvitation => t!("admin-refusal-administrators-invitation"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
             Self::NoApplication => t!("admin-refusal-no-application"),
             Self::ApplicationReadOnly => t!("admin-application-read-only"),
@@ -138,7 +141,9 @@ impl ToProblem for AdminRefusal {
                 return Problem::from(problem_kind::TOO_MANY_REFUSALS).retry_at(*until);
             }
             Self::InvalidToken => problem_kind::INVALID_TOKEN,
-            Self::Forbidden | Self::KeyNotConfirmed | Self::OwnAccount => problem_kind::FORBIDDEN,
+            Self::Forbidden | Self::KeyNotConfirmed | Self::OwnAccount | Self::AdministratorsInvitation => {
+                problem_kind::FORBIDDEN
+            }
             Self::NoAccount
             | Self::NoInvitation
             | Self::NoHardwareToken

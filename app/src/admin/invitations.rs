@@ -35,7 +35,7 @@ pub(super) struct InviteeFields {
     /// The name of the person, up to 64 characters.
     #[schema(example = "Ada Lovelace")]
     pub name: Option<String>,
-    /// The user name, up to 20 characters. By default it is derived from the address.
+    /// The user name, up to 20 characters. Needs `accounts:manage`.
     #[schema(example = "ada")]
     pub username: Option<String>,
     /// The groups of the new account, separated by spaces.
@@ -65,16 +65,12 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// Fails if the address or the user name is in use or reserved, or if the operator may not give groups.
+    /// Fails if the address or the user name is in use or reserved. Giving a user name or groups, and changing an
+    /// administrator's invitation, need `accounts:manage`.
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
-        if self.has_account(&invitee.address).await? {
-            return Err(Refusal::AddressTaken.into());
-        }
-        if self.holders.index.is_protected(&invitee.address).await? {
-            return Err(Refusal::AddressReserved.into());
-        }
-        self.send_invitation(invitee).await
+        self.check_is_free(&invitee.address).await?;
+        self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await
     }
 
     /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default.
@@ -110,11 +106,13 @@ impl AdminService {
             {
                 problems.push(FileProblem::new(&place, t!("import-name-taken")));
             } else {
-                let existing = self.holders.invitations.find_valid(address).await?;
-                if existing.is_some_and(|it| it.is_sent && self.merge(invitee.clone(), &it.invitee) == it.invitee) {
-                    report.already_invited += 1;
-                } else {
-                    invitees.push(invitee);
+                let earlier = self.holders.invitations.load(address).await?;
+                match self.merge(invitee.clone(), earlier.clone()) {
+                    Err(refusal) => problems.push(FileProblem::new(&place, refusal.message())),
+                    Ok(new) if earlier.is_some_and(|it| it.is_same_as(&new, self.backend.now())) => {
+                        report.already_invited += 1;
+                    }
+                    Ok(_) => invitees.push(invitee),
                 }
             }
         }
@@ -122,35 +120,37 @@ impl AdminService {
             return Err(AdminRefusal::from(problems).into());
         }
         for invitee in invitees {
-            self.send_invitation(invitee).await?;
+            self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await?;
             report.invited += 1;
         }
         Ok(report)
     }
 
-    /// Sends an invitation again, even an expired one, and extends it.
+    /// Sends an invitation again, even an expired one, and extends it. Nothing else changes, not even who vouches for it.
     ///
     /// # Errors
     ///
     /// `NoInvitation`, or as [`Self::invite`].
     pub async fn resend_invitation(&self, address: &EmailAddress) -> Result<Invitation> {
         self.require(SupportAccounts)?;
-        let record = self.holders.invitations.load(address).await?.ok_or(AdminRefusal::NoInvitation)?;
-        let groups = if self.has(ManageAccounts) { record.invitee.groups } else { Vec::new() };
-        self.invite(Invitee { groups, ..Invitee::new(record.invitee.address, record.invitee.language) }).await
+        self.check_is_free(address).await?;
+        self.send_invitation(address, |earlier| earlier.ok_or(AdminRefusal::NoInvitation)).await
     }
 
     /// Revokes an invitation.
     ///
     /// # Errors
     ///
-    /// `NoInvitation` if the address has none.
+    /// `NoInvitation` if the address has none. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke_invitation(&self, address: &EmailAddress) -> Result<()> {
         self.require(SupportAccounts)?;
         let (key, now) = (self.holders.invitations.key(address), self.backend.now());
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut record: InvitationRecord = update.load().await?.ok_or(AdminRefusal::NoInvitation)?;
+            if record.is_from_administrator() && !self.has(ManageAccounts) {
+                return Err(AdminRefusal::AdministratorsInvitation.into());
+            }
             // A deletion cannot have side effects, so this writes a record that has already expired.
             record.expires_at = now - limits::CLOCK_SKEW;
             let event = self.event(Action::InvitationRevoked).address(address);
@@ -175,33 +175,56 @@ impl AdminService {
         Ok(page.map(|record| Invitation::new(record, self.backend.now())))
     }
 
-    /// Fills in what a new invitation leaves open from an earlier one.
-    fn merge(&self, new: Invitee, earlier: &Invitee) -> Invitee {
-        Invitee {
-            display_name: new.display_name.or_else(|| earlier.display_name.clone()),
-            user_name: new.user_name.or_else(|| earlier.user_name.clone()),
-            groups: if self.has(ManageAccounts) { new.groups } else { earlier.groups.clone() },
-            ..new
-        }
+    /// Returns the record for a new invitation, with what it leaves open filled in from an earlier one.
+    fn merge(&self, new: Invitee, earlier: Option<InvitationRecord>) -> Result<InvitationRecord, AdminRefusal> {
+        let is_administrator = self.has(ManageAccounts);
+        let invitee = match earlier {
+            Some(earlier) if earlier.is_from_administrator() && !is_administrator => {
+                let is_unchanged = new.display_name.is_none() || new.display_name == earlier.invitee.display_name;
+                return if is_unchanged { Ok(earlier) } else { Err(AdminRefusal::AdministratorsInvitation) };
+            }
+            Some(InvitationRecord { invitee: earlier, .. }) => Invitee {
+                display_name: new.display_name.or(earlier.display_name),
+                user_name: new.user_name.or(earlier.user_name),
+                ..new
+            },
+            None => new,
+        };
+        let expires_at = self.backend.now() + limits::INVITATION_LIFETIME;
+        Ok(InvitationRecord { invitee, expires_at, is_sent: false, was_sent_by_administrator: is_administrator })
     }
 
     fn require_for(&self, invitee: &Invitee) -> Result<(), AdminRefusal> {
         self.require(SupportAccounts)?;
-        if invitee.groups.is_empty() { Ok(()) } else { self.require(ManageAccounts) }
+        if invitee.needs_administrator() { self.require(ManageAccounts) } else { Ok(()) }
+    }
+
+    async fn check_is_free(&self, address: &EmailAddress) -> Result<()> {
+        if self.has_account(address).await? {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if self.holders.index.is_protected(address).await? {
+            return Err(Refusal::AddressReserved.into());
+        }
+        Ok(())
     }
 
     async fn has_account(&self, address: &EmailAddress) -> Result<bool> {
         Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.is_some())
     }
 
-    async fn send_invitation(&self, invitee: Invitee) -> Result<Invitation> {
-        let (key, now) = (self.holders.invitations.key(&invitee.address), self.backend.now());
+    /// Stores and emails the invitation that `prepare` makes of the address's earlier one.
+    async fn send_invitation(
+        &self,
+        address: &EmailAddress,
+        prepare: impl Fn(Option<InvitationRecord>) -> Result<InvitationRecord, AdminRefusal>,
+    ) -> Result<Invitation> {
+        let key = self.holders.invitations.key(address);
+        let now = self.backend.now();
+        let expires_at = now + limits::INVITATION_LIFETIME;
         let mut update = self.backend.records.update(&key, now);
         let mut record = loop {
-            let earlier: Option<InvitationRecord> = update.load().await?;
-            let invitee =
-                earlier.map_or_else(|| invitee.clone(), |earlier| self.merge(invitee.clone(), &earlier.invitee));
-            let record = InvitationRecord { invitee, expires_at: now + limits::INVITATION_LIFETIME, is_sent: false };
+            let record = InvitationRecord { expires_at, is_sent: false, ..prepare(update.load().await?)? };
             let Invitee { address, user_name, groups, .. } = &record.invitee;
             if let Some(name) = user_name
                 && !self.holders.user_names.reserve(name, address, record.kept_until()).await?

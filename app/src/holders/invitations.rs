@@ -24,7 +24,7 @@ const RETENTION: Duration = Duration::from_hours(30 * 24);
 pub struct Invitee {
     pub address: EmailAddress,
     pub display_name: Option<String>,
-    /// `None` derives the name from the address at sign-up.
+    /// `None` leaves the name to the sign-up.
     pub user_name: Option<UserName>,
     /// Sorted, without duplicates.
     pub groups: Vec<GroupName>,
@@ -36,6 +36,11 @@ impl Invitee {
     pub const fn new(address: EmailAddress, language: Language) -> Self {
         Self { address, display_name: None, user_name: None, groups: Vec::new(), language }
     }
+
+    /// Returns whether the invitation gives something that applications trust: a user name or groups.
+    pub const fn needs_administrator(&self) -> bool {
+        self.user_name.is_some() || !self.groups.is_empty()
+    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,9 +49,26 @@ pub(crate) struct InvitationRecord {
     pub expires_at: Timestamp,
     /// Whether the email was queued. Repeating an interrupted import sends only the missing ones.
     pub is_sent: bool,
+    /// Whether the inviter had `accounts:manage`.
+    #[serde(default)]
+    pub was_sent_by_administrator: bool,
 }
 
 impl InvitationRecord {
+    /// Returns whether an administrator vouches for the person. Version 0.1.0 did not record that, so what only an
+    /// administrator can give counts too.
+    pub fn is_from_administrator(&self) -> bool {
+        self.was_sent_by_administrator || self.invitee.needs_administrator()
+    }
+
+    /// Returns whether this invitation was sent, is still valid, and gives what `other` gives.
+    pub fn is_same_as(&self, other: &Self, now: Timestamp) -> bool {
+        self.is_sent
+            && now < self.expires_at
+            && self.invitee == other.invitee
+            && self.is_from_administrator() == other.is_from_administrator()
+    }
+
     pub fn kept_until(&self) -> Timestamp {
         self.expires_at + RETENTION
     }

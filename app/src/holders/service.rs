@@ -118,12 +118,12 @@ impl Holders {
         language: Language,
         now: Timestamp,
     ) -> Result<Account> {
-        let invitee = self.invitations.find_valid(address).await?.map(|invitation| invitation.invitee);
-        if invitee.is_none() && !self.backend.settings.sign_up.allows(address) {
+        let invitation = self.invitations.find_valid(address).await?;
+        if invitation.is_none() && !self.backend.settings.sign_up.allows(address) {
             return Err(Refusal::SignUpClosed.into());
         }
         // A subaddress reaches the same mailbox.
-        if invitee.is_none()
+        if invitation.is_none()
             && address.without_subaddress() != address.normalized()
             && let Ok(mailbox) = address.without_subaddress().parse()
             && self.index.is_disabled(&mailbox, now).await?
@@ -131,10 +131,12 @@ impl Holders {
             return Err(Refusal::AccountDisabled.into());
         }
         self.index.reserve(UniqueKey::Address(address), id, now).await?;
-        let (display_name, user_name, groups) =
-            invitee.map(|invitee| (invitee.display_name, invitee.user_name, invitee.groups)).unwrap_or_default();
-        let mut account = Account::new(self.user_names.claim(id, address, user_name).await?, language, now);
-        (account.display_name, account.groups) = (display_name, groups);
+        let user_name = self.user_names.claim(id, address, invitation.as_ref()).await?;
+        let mut account = Account::new(user_name, language, now);
+        if let Some(invitation) = invitation {
+            account.display_name = invitation.invitee.display_name;
+            account.groups = invitation.invitee.groups;
+        }
         Ok(account)
     }
 

@@ -7,6 +7,7 @@ use postern_core::model::{EmailAddress, HolderId, Timestamp, UserName};
 use postern_core::port::{Key, SideEffects};
 use serde::{Deserialize, Serialize};
 
+use super::invitations::InvitationRecord;
 use crate::backend::Backend;
 
 /// The highest suffix that is tried in order. Further ones are random.
@@ -57,14 +58,40 @@ impl UserNames {
         self.take(name, address, &Owner::Invitee(address.normalized()), Some(until)).await
     }
 
-    /// Gives a new account the `preferred` name, or else one that is derived from its address.
+    /// Gives a new account a name. Applications trust user names, so it is the one in the invitation, or one derived
+    /// from the address, only if the organisation vouches for the person. Otherwise it is random.
     pub async fn claim(
         &self,
         id: HolderId,
         address: &EmailAddress,
-        preferred: Option<UserName>,
+        invitation: Option<&InvitationRecord>,
     ) -> Result<UserName, InternalError> {
-        let suffix = |attempt: u32| match attempt {
+        let is_vouched_for =
+            invitation.is_some_and(InvitationRecord::is_from_administrator) || self.is_at_own_domain(address);
+        let chosen = invitation.and_then(|invitation| invitation.invitee.user_name.clone());
+        let generate = |attempt| if is_vouched_for { self.derive(address, attempt) } else { self.random() };
+        for name in chosen.into_iter().chain((1..MAX_WRITE_ATTEMPTS).map(generate)) {
+            if self.take(&name, address, &Owner::Account(id), None).await? {
+                return Ok(name);
+            }
+        }
+        Err(InternalError::Contended)
+    }
+
+    fn is_at_own_domain(&self, address: &EmailAddress) -> bool {
+        let settings = &self.backend.settings;
+        settings.sign_up.domains().chain(&settings.domains).any(|domain| domain.matches(&address.normalized()))
+    }
+
+    fn random(&self) -> UserName {
+        let mut bytes = [0; 6];
+        self.backend.entropy.fill(&mut bytes);
+        UserName::random(bytes)
+    }
+
+    /// Derives a name from an address. From the second `attempt` on, it ends in a number.
+    fn derive(&self, address: &EmailAddress, attempt: u32) -> UserName {
+        let suffix = match attempt {
             1 => None,
             ..=MAX_COUNTED_SUFFIX => Some(attempt),
             _ => {
@@ -72,13 +99,7 @@ impl UserNames {
                 Some(u32::from_be_bytes([a, b, c, d]) % 1_000_000)
             }
         };
-        let derived = (1..MAX_WRITE_ATTEMPTS).map(|attempt| UserName::derive(address, suffix(attempt)));
-        for name in preferred.into_iter().chain(derived) {
-            if self.take(&name, address, &Owner::Account(id), None).await? {
-                return Ok(name);
-            }
-        }
-        Err(InternalError::Contended)
+        UserName::derive(address, suffix)
     }
 
     /// Makes `new` the owner of a name that is free or reserved for `address`.

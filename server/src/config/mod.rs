@@ -36,7 +36,7 @@ use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
-use postern_core::rules::sign_up::SignUp;
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_core::seal::{MasterBytes, PasswordHash};
 
 pub use apps::ConfiguredApps;
@@ -118,6 +118,9 @@ settings! {
         /// `postern accounts invite`.
         pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
         pub features: Features = features::section(),
+        /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
+        /// address. Others get a random one, unless an administrator invites them.
+        pub account_domains: Vec<AllowListEntry> = list("accounts.domains", parse::email_domain),
         /// Whether people may change their own email address. Default: true with open sign-up, otherwise false.
         pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),
         /// Whether people may delete their own account. Default: true with open sign-up, otherwise false.

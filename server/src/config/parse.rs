@@ -141,6 +141,11 @@ pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
     }
 }
 
+pub(super) fn email_domain(text: &str) -> ParseResult<AllowListEntry> {
+    let domain = AllowListEntry::parse(text).ok().filter(|entry| matches!(entry, AllowListEntry::Domain(_)));
+    domain.ok_or_else(|| expected("a domain such as example.org", text))
+}
+
 /// Parses a secret that is sent in a request header.
 pub(super) fn header_secret(text: &str) -> ParseResult<Secret<String>> {
     if text.len() < MIN_SECRET_LEN || !text.bytes().all(|byte| byte.is_ascii_graphic()) {

@@ -145,6 +145,7 @@ impl TestApp {
             ("POSTERN_SMTP_URL".to_owned(), mail.url()),
             ("POSTERN_MAIL_FROM".to_owned(), "Postern <mfa@example.org>".to_owned()),
             ("POSTERN_REDIS_URL".to_owned(), backend.redis_url()),
+            ("POSTERN_ACCOUNTS_DOMAINS".to_owned(), "example.org".to_owned()),
             ("POSTERN_PORTAL_FRONT".to_owned(), "walkthrough".to_owned()),
         ];
         for (name, value) in settings {

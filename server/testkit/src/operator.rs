@@ -16,6 +16,7 @@ use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, Timestamp, Visit};
 use postern_core::port::{Clock, Lane, Store};
+use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::testing::InlinePool;
 
 use crate::process::Process;
@@ -66,10 +67,11 @@ impl Postern {
             blocking_pool: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let services =
-            Services::open(adapters, &[Secret::new(MASTER)], Settings::default(), factors::built_in(1).methods())
-                .await
-                .expect("the services start");
+        let settings =
+            Settings { domains: vec![AllowListEntry::parse("example.org").expect("a domain")], ..Settings::default() };
+        let services = Services::open(adapters, &[Secret::new(MASTER)], settings, factors::built_in(1).methods())
+            .await
+            .expect("the services start");
         (services, store)
     }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 
 use super::EmailAddress;
@@ -33,6 +34,11 @@ impl UserName {
         name.truncate(MAX_CHARS - suffix.len());
         let name = name.trim_end_matches(is_separator);
         Self(format!("{}{suffix}", if name.is_empty() || PRIVILEGED.contains(&name) { "user" } else { name }))
+    }
+
+    /// Returns a name that nobody can choose or predict, such as `user-3fa91c0b77e2`.
+    pub fn random(bytes: [u8; 6]) -> Self {
+        Self(format!("user-{}", HEXLOWER.encode(&bytes)))
     }
 
     /// Returns the name.

@@ -55,6 +55,12 @@ impl AllowListEntry {
 }
 
 impl SignUp {
+    /// Returns the entries of the allow list that are whole domains.
+    pub fn domains(&self) -> impl Iterator<Item = &AllowListEntry> {
+        let list = if let Self::Listed(list) = self { list.as_slice() } else { &[] };
+        list.iter().filter(|entry| matches!(entry, AllowListEntry::Domain(_)))
+    }
+
     /// Returns whether an account may be created for an address without an invitation.
     pub fn allows(&self, address: &EmailAddress) -> bool {
         match self {
@@ -63,9 +69,7 @@ impl SignUp {
             Self::Listed(list) => list.iter().any(|listed| listed.matches(&address.normalized())),
         }
     }
-}
 
-impl SignUp {
     /// Returns whether an account may change its address to this one. An allow list applies to changes too, because it
     /// defines which mailboxes belong to the portal. [`Closed`](Self::Closed) concerns new accounts only.
     pub fn allows_change_to(&self, address: &EmailAddress) -> bool {

@@ -106,7 +106,9 @@ fn forms(frame: &Frame) -> AnyView {
     let person = (
         field(field!(Invite.address), t!("admin-address"), None),
         field(field!(Invite.name), t!("admin-name-optional"), None),
-        field(field!(Invite.username), t!("admin-user-name-optional"), Some(t!("admin-user-name-hint"))),
+        frame
+            .has(ManageAccounts)
+            .then(|| field(field!(Invite.username), t!("admin-user-name-optional"), Some(t!("admin-user-name-hint")))),
         groups("groups", Invite::PATH, t!("admin-groups-optional")),
     );
     let file = (

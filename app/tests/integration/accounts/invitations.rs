@@ -2,12 +2,13 @@
 
 use std::net::IpAddr;
 
-use postern_app::admin::{self, AccountQuery, AdminRefusal, InvitationReport};
+use postern_app::admin::{self, AccountQuery, InvitationReport};
 use postern_app::backend::Settings;
 use postern_core::model::{Language, Refusal};
 use postern_core::rules::sign_up::SignUp;
 
 use super::setup::{BOB, HOUR, email_account, with_totp};
+use super::user_names::portal_with_domains;
 use crate::harness::{ADA, ResultExt, TestApp};
 
 async fn closed_portal() -> TestApp {
@@ -109,7 +110,7 @@ async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_
 
 #[tokio::test]
 async fn accounts_are_found_by_name_status_and_former_address() {
-    let app = TestApp::open().await;
+    let app = portal_with_domains(&["example.org", "example.net"]).await;
     let (ada, _) = with_totp(&app).await;
     app.visitor().await.sign_in(BOB).await;
     ada.change_address("private@example.net").await;
@@ -122,15 +123,4 @@ async fn accounts_are_found_by_name_status_and_former_address() {
     assert_eq!(find(&app, "tab rob", "", "").await, ["bob"]);
     assert_eq!(find(&app, "", "", "not-enrolled").await, ["bob"]);
     assert!(!app.store.contains_bytes(b"robert") && !app.store.contains_bytes(b"ada.byron"));
-}
-
-#[tokio::test]
-async fn user_name_is_never_reused() {
-    let app = TestApp::open().await;
-    app.visitor().await.sign_in(BOB).await;
-    app.portal.admin.delete_account(&"bob").await.done();
-    app.visitor().await.sign_in("bob@example.com").await;
-    assert_eq!(app.portal.admin.account(&"bob").await.refusal(), AdminRefusal::NoAccount);
-    let details = import(&app, "address,username\nrobert@example.org,bob").await.refusal().details();
-    assert!(details[0].contains("taken"), "{details:?}");
 }

@@ -38,3 +38,4 @@ mod store_failures;
 mod submissions;
 mod trusted_browsers;
 mod unused;
+mod user_names;

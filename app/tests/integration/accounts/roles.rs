@@ -18,7 +18,7 @@ impl Visitor {
 }
 
 /// Creates an account with a role and a confirmed key, in a session that this key has proved.
-async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
+pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
     let (browser, mut key) = (app.visitor().await.sign_in(address).await, Authenticator::new(address.as_bytes()[0]));
     let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
     app.portal.admin.grant_role(&address, role, Some(&fingerprint)).await.done();

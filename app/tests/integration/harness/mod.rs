@@ -19,6 +19,7 @@ use postern_app::factors;
 use postern_app::maintenance::OpenError;
 use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
+use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
@@ -54,7 +55,9 @@ impl TestApp {
     }
 
     pub async fn with_skew(skew: u64) -> Self {
-        Self::start_with(Arc::default(), Arc::default(), &[1], 1, (skew, Settings::default())).await.expect("a portal")
+        let settings =
+            Settings { domains: vec![AllowListEntry::parse("example.org").expect("a domain")], ..Settings::default() };
+        Self::start_with(Arc::default(), Arc::default(), &[1], 1, (skew, settings)).await.expect("a portal")
     }
 
     /// Starts an instance with `settings`, overriding the origin with [`ORIGIN`].

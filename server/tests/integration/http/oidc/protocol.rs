@@ -97,7 +97,7 @@ async fn user_names_are_unique_and_claims_are_current() {
     let first = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
     let namesake = client.sign_in(&mut signed_in(&app, "ada.byron@example.net").await, &[ALL_SCOPES]).await;
     assert_ne!(text(&first.claims["preferred_username"]), text(&namesake.claims["preferred_username"]));
-    let root = client.sign_in(&mut signed_in(&app, "root@example.net").await, &[ALL_SCOPES]).await;
+    let root = client.sign_in(&mut signed_in(&app, "root@example.org").await, &[ALL_SCOPES]).await;
     assert_eq!(root.claims["preferred_username"], "user", "applications give rights to some names");
     assert_eq!(first.claims["groups"], json!([]));
     app.services().admin.set_group(&ADA, &"staff".parse().expect("a group name"), true).await.expect("an account");
