@@ -7,8 +7,8 @@
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Proof, Refusal, SessionHandle,
-    Timestamp,
+    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Proof, Refusal,
+    SessionHandle, Timestamp,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -268,7 +268,7 @@ pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
         account.end_sign_ins();
         account.trusted_browsers.clear();
         account.app_passwords.clear();
-        account.role.iter_mut().for_each(|grant| grant.tokens.clear());
+        account.revoke_admin_tokens();
     }
 }
 
@@ -286,6 +286,11 @@ pub fn is_confirmed_for_role(holder: &Holder, key: FactorId) -> bool {
     !holder.is_disabled()
         && holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
         && holder.factor(key).is_some_and(|factor| grade(factor) == Grade::Key)
+}
+
+/// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised them.
+pub fn valid_admin_tokens(holder: &Holder, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
+    holder.admin_tokens().iter().filter(move |token| now < token.expires_at && is_confirmed_for_role(holder, token.key))
 }
 
 /// Returns the session's latest proof that lets it use the account's role.

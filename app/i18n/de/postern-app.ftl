@@ -809,6 +809,7 @@ step-up-intro-recovery-codes = Sie möchten neue Wiederherstellungscodes abrufen
 step-up-intro-change-address = Sie möchten Ihre E-Mail-Adresse ändern. { step-up-reason }
 step-up-intro-end-session = Sie möchten eine Sitzung beenden. { step-up-reason }
 step-up-intro-end-other-sessions = Sie möchten Ihre anderen Sitzungen beenden. { step-up-reason }
+step-up-revoked-tokens = Zu widerrufende API-Tokens
 step-up-intro-keep-factor = Sie möchten diesen Faktor behalten. { step-up-reason }
 step-up-intro-approve-key = Sie möchten diesen Schlüssel freigeben. { step-up-reason }
 step-up-intro-release-address = Sie möchten diese Adresse freigeben. { step-up-reason }
@@ -931,6 +932,9 @@ account-codes-left =
 account-few-codes = Rufen Sie neue Codes ab, bevor Sie keine mehr haben.
 account-sessions = Sitzungen
 account-sessions-text = Hier sind Sie angemeldet. Eine Sitzung endet nach { $idle } ohne Nutzung, spätestens nach { $lifetime }.
+account-admin-tokens = Tokens für die Verwaltungs-API
+    .text = Mit diesen Tokens können Programme Ihre Rolle verwenden.
+    .manage = Tokens verwalten
 account-this-session = diese Sitzung
 account-started = begonnen: { $time }
 account-last-active = zuletzt aktiv: { $time }
@@ -1027,6 +1031,7 @@ activity-failed-attempts = Fünf falsche Versuche in Folge: { $name }
 activity-factor-locked = Nach zu vielen falschen Versuchen gesperrt: { $name }
 activity-app-password-created = App-Passwort erstellt
 activity-app-password-removed = App-Passwort entfernt
+activity-admin-token-created = Token für die Verwaltungs-API erstellt
 
 ## App password
 
@@ -1124,6 +1129,7 @@ end-sessions-consequence = Wer diese Browser benutzt, muss sich neu anmelden. Si
 end-sessions-end = Andere Sitzungen beenden
 end-sessions-back = Abbrechen
 end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an. Anwendungen können eine neue Anmeldung verlangen, auch in diesem Browser.
+end-sessions-admin-tokens = Auch Ihre Tokens für die Verwaltungs-API werden widerrufen. Programme, die sie verwenden, brauchen neue.
 
 ## Remove factor
 
@@ -1162,6 +1168,11 @@ report-app-passwords-removed =
     { $count ->
         [one] Ihr App-Passwort wurde entfernt.
        *[other] Ihre { $count } App-Passwörter wurden entfernt.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Ihr Token für die Verwaltungs-API wurde widerrufen.
+       *[other] Ihre { $count } Tokens für die Verwaltungs-API wurden widerrufen.
     }
 report-next-title = Das sollten Sie jetzt tun
 report-secure-mailbox = Sichern Sie zuerst Ihr Postfach und ändern Sie sein Passwort. Wer es lesen kann, kann Ihre Codes verwenden.
@@ -1982,6 +1993,8 @@ notification-unblocked = Ein Betreiber hat Ihr Konto entsperrt
     .text = Frühere Fehlversuche zählen nicht mehr.
 notification-app-password-created = Für Ihr Konto wurde ein App-Passwort erstellt
     .text = Programme können mit „{ $name }“ jetzt Anwendungen in Ihrem Namen öffnen.
+notification-admin-token-created = Für Ihr Konto wurde ein Token für die Verwaltungs-API erstellt
+    .text = Programme können mit „{ $name }“ jetzt Ihre Rolle verwenden.
 notification-app-password-removed = Ein App-Passwort Ihres Kontos wurde entfernt
     .text = Programme, die „{ $name }“ verwenden, brauchen ein neues.
 notification-used = Ihr Konto wurde verwendet
@@ -2170,6 +2183,7 @@ admin-browser = Browser
 admin-started = Begonnen
 admin-no-sessions = Das Konto hat keine aktive Sitzung.
 admin-end-sessions = Alle Sitzungen beenden
+    .and-tokens = Alle Sitzungen beenden und die API-Tokens widerrufen
 admin-no-groups = Das Konto gehört zu keiner Gruppe.
 admin-add-group = Zu einer Gruppe hinzufügen
 admin-remove-group = Aus einer Gruppe entfernen
@@ -2258,6 +2272,7 @@ admin-details = Details
 admin-since = Erster Tag (UTC)
 admin-until = Letzter Tag (UTC)
 admin-event-count = { $count }-mal
+admin-event-token = mit dem API-Token „{ $name }“
 admin-no-events = Es gibt keine Ereignisse zum Anzeigen.
 admin-export-csv = Als CSV exportieren
 admin-export-json = Als JSON Lines exportieren
@@ -2279,12 +2294,13 @@ admin-days = { $count } Tage
 admin-scope-read = Konten, Einladungen und Hardware-Tokens lesen
 admin-scope-support = Personen einladen, Konten entsperren, wiederherstellen, deaktivieren und aktivieren sowie Hardware-Tokens zuweisen
 admin-scope-manage = Benutzernamen wählen, Gruppen und Adressen ändern, Konten löschen und Hardware-Tokens importieren
-admin-scope-roles = Rollen vergeben und entziehen sowie Konten mit einer Rolle ändern
+admin-scope-roles = Rollen entziehen und Konten mit einer Rolle ändern. Ein Token kann keine Rolle vergeben.
 admin-scope-audit = Audit-Protokoll lesen, exportieren und prüfen
 
 admin-refusal-forbidden = Dafür haben Sie keine Berechtigung.
 admin-refusal-key-not-confirmed = Für Ihre Rolle ist kein Sicherheitsschlüssel bestätigt.
 admin-refusal-invalid-token = Das Verwaltungs-Token fehlt, ist falsch, ist abgelaufen oder wurde widerrufen.
+admin-refusal-not-with-token = Ein Admin-Token kann keine Rolle vergeben, keinen Schlüssel dafür bestätigen und kein Konto mit einer Rolle aktivieren. Verwenden Sie die Konsole oder die Kommandozeile.
 admin-refusal-own-account = Mit Ihrem eigenen Konto können Sie das hier nicht tun. Verwenden Sie Ihre Kontoseite oder fragen Sie einen anderen Administrator.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwenden Sie einen Benutzernamen oder eine ID.

@@ -817,6 +817,7 @@ step-up-intro-recovery-codes = You are about to get new recovery codes. { step-u
 step-up-intro-change-address = You are about to change your email address. { step-up-reason }
 step-up-intro-end-session = You are about to end a session. { step-up-reason }
 step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
+step-up-revoked-tokens = API tokens to revoke
 step-up-intro-keep-factor = You are about to keep this factor. { step-up-reason }
 step-up-intro-approve-key = You are about to approve this key. { step-up-reason }
 step-up-intro-release-address = You are about to release this address. { step-up-reason }
@@ -939,6 +940,9 @@ account-codes-left =
 account-few-codes = Get new codes before you run out.
 account-sessions = Sessions
 account-sessions-text = Where you are signed in. A session ends after { $idle } without use, and after { $lifetime } in any case.
+account-admin-tokens = Admin API tokens
+    .text = Programs can use your role with these tokens.
+    .manage = Manage tokens
 account-this-session = this session
 account-started = started { $time }
 account-last-active = last active { $time }
@@ -1035,6 +1039,7 @@ activity-failed-attempts = Five wrong attempts in a row: { $name }
 activity-factor-locked = Locked after too many wrong attempts: { $name }
 activity-app-password-created = App password created
 activity-app-password-removed = App password removed
+activity-admin-token-created = Admin API token created
 
 ## App password
 
@@ -1132,6 +1137,7 @@ end-sessions-consequence = Anyone using those browsers has to sign in again. We 
 end-sessions-end = End other sessions
 end-sessions-back = Cancel
 end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page. Applications may ask you to sign in again, also in this browser.
+end-sessions-admin-tokens = Your admin API tokens are revoked too. Programs that use them need new ones.
 
 ## Remove factor
 
@@ -1170,6 +1176,11 @@ report-app-passwords-removed =
     { $count ->
         [one] Your app password was removed.
        *[other] Your { $count } app passwords were removed.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Your admin API token was revoked.
+       *[other] Your { $count } admin API tokens were revoked.
     }
 report-next-title = What to do now
 report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
@@ -1995,6 +2006,8 @@ notification-unblocked = An operator unlocked your account
     .text = Earlier failed attempts no longer count.
 notification-app-password-created = An app password was created for your account
     .text = Programs can now open applications in your name with “{ $name }”.
+notification-admin-token-created = An admin API token was created for your account
+    .text = Programs can now use your role with “{ $name }”.
 notification-app-password-removed = An app password of your account was removed
     .text = Programs that use “{ $name }” need a new one.
 notification-used = Your account was used
@@ -2187,6 +2200,7 @@ admin-browser = Browser
 admin-started = Started
 admin-no-sessions = The account has no active session.
 admin-end-sessions = End all sessions
+    .and-tokens = End all sessions and revoke the API tokens
 admin-no-groups = The account is in no group.
 admin-add-group = Add to a group
 admin-remove-group = Remove from a group
@@ -2275,6 +2289,7 @@ admin-details = Details
 admin-since = First day (UTC)
 admin-until = Last day (UTC)
 admin-event-count = { $count } times
+admin-event-token = with the API token “{ $name }”
 admin-no-events = There are no events to show.
 admin-export-csv = Export as CSV
 admin-export-json = Export as JSON Lines
@@ -2296,12 +2311,13 @@ admin-days = { $count } days
 admin-scope-read = Read accounts, invitations and hardware tokens
 admin-scope-support = Invite, unlock, recover, disable and enable people, and assign hardware tokens
 admin-scope-manage = Choose user names, change groups and addresses, delete accounts, and import hardware tokens
-admin-scope-roles = Grant and revoke roles, and change accounts that have one
+admin-scope-roles = Revoke roles, and change accounts that have one. A token cannot grant a role.
 admin-scope-audit = Read, export and verify the audit log
 
 admin-refusal-forbidden = You do not have permission to do this.
 admin-refusal-key-not-confirmed = No security key is confirmed for your role.
 admin-refusal-invalid-token = The admin token is missing, wrong, expired or revoked.
+admin-refusal-not-with-token = An admin token cannot grant a role, confirm a key for one, or enable an account that has one. Use the console or the command line.
 admin-refusal-own-account = You cannot do this to your own account here. Use your account page, or ask another administrator.
 admin-refusal-no-account = There is no such account.
 admin-refusal-ambiguous = Several accounts have or had this address. Use a user name or an ID.

@@ -813,6 +813,7 @@ step-up-intro-recovery-codes = Vous allez générer de nouveaux codes de récup�
 step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
 step-up-intro-end-session = Vous allez fermer une session. { step-up-reason }
 step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
+step-up-revoked-tokens = Jetons d’API à révoquer
 step-up-intro-keep-factor = Vous allez conserver ce facteur. { step-up-reason }
 step-up-intro-approve-key = Vous allez approuver cette clé. { step-up-reason }
 step-up-intro-release-address = Vous allez libérer cette adresse. { step-up-reason }
@@ -935,6 +936,9 @@ account-codes-left =
 account-few-codes = Générez de nouveaux codes avant d’en manquer.
 account-sessions = Sessions
 account-sessions-text = Vos connexions en cours. Une session prend fin après { $idle } d’inactivité, et au plus tard après { $lifetime }.
+account-admin-tokens = Jetons d’API d’administration
+    .text = Ces jetons permettent à des programmes d’utiliser votre rôle.
+    .manage = Gérer les jetons
 account-this-session = cette session
 account-started = ouverture : { $time }
 account-last-active = dernière activité : { $time }
@@ -1031,6 +1035,7 @@ activity-failed-attempts = Cinq échecs consécutifs : { $name }
 activity-factor-locked = Blocage après trop d’échecs : { $name }
 activity-app-password-created = Mot de passe d’application créé
 activity-app-password-removed = Mot de passe d’application supprimé
+activity-admin-token-created = Jeton d’API d’administration créé
 
 ## App password
 
@@ -1128,6 +1133,7 @@ end-sessions-consequence = Il faudra se reconnecter dans ces navigateurs. Nous v
 end-sessions-end = Fermer les autres sessions
 end-sessions-back = Annuler
 end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion. Les applications peuvent vous demander de vous reconnecter, y compris dans ce navigateur.
+end-sessions-admin-tokens = Vos jetons d’API d’administration sont également révoqués. Les programmes qui les utilisent en auront besoin de nouveaux.
 
 ## Remove factor
 
@@ -1166,6 +1172,11 @@ report-app-passwords-removed =
     { $count ->
         [one] Votre mot de passe d’application a été supprimé.
        *[other] Vos { $count } mots de passe d’application ont été supprimés.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Votre jeton d’API d’administration a été révoqué.
+       *[other] Vos { $count } jetons d’API d’administration ont été révoqués.
     }
 report-next-title = Ce qu’il vous reste à faire
 report-secure-mailbox = Sécurisez d’abord votre messagerie en changeant son mot de passe. Quiconque y a accès peut utiliser vos codes.
@@ -1990,6 +2001,8 @@ notification-unblocked = Un administrateur a débloqué votre compte
     .text = Les échecs précédents ne comptent plus.
 notification-app-password-created = Un mot de passe d’application a été créé pour votre compte
     .text = Des programmes peuvent désormais ouvrir des applications en votre nom avec « { $name } ».
+notification-admin-token-created = Un jeton d’API d’administration a été créé pour votre compte
+    .text = Des programmes peuvent désormais utiliser votre rôle avec « { $name } ».
 notification-app-password-removed = Un mot de passe d’application de votre compte a été supprimé
     .text = Il en faudra un nouveau aux programmes qui utilisaient « { $name } ».
 notification-used = Votre compte a été utilisé
@@ -2182,6 +2195,7 @@ admin-browser = Navigateur
 admin-started = Ouverture
 admin-no-sessions = Le compte n’a aucune session active.
 admin-end-sessions = Fermer toutes les sessions
+    .and-tokens = Fermer toutes les sessions et révoquer les jetons d’API
 admin-no-groups = Le compte n’appartient à aucun groupe.
 admin-add-group = Ajouter à un groupe
 admin-remove-group = Retirer d’un groupe
@@ -2270,6 +2284,7 @@ admin-details = Détails
 admin-since = Premier jour (UTC)
 admin-until = Dernier jour (UTC)
 admin-event-count = { $count } fois
+admin-event-token = avec le jeton d’API « { $name } »
 admin-no-events = Aucun événement à afficher.
 admin-export-csv = Exporter au format CSV
 admin-export-json = Exporter au format JSON Lines
@@ -2291,12 +2306,13 @@ admin-days = { $count } jours
 admin-scope-read = Consulter les comptes, les invitations et les jetons matériels
 admin-scope-support = Inviter des personnes, débloquer, récupérer, désactiver et activer des comptes, et attribuer des jetons matériels
 admin-scope-manage = Choisir des noms d’utilisateur, modifier les groupes et les adresses, supprimer des comptes et importer des jetons matériels
-admin-scope-roles = Attribuer et révoquer des rôles, et modifier les comptes qui en ont un
+admin-scope-roles = Révoquer des rôles et modifier les comptes qui en ont un. Un jeton ne peut pas attribuer de rôle.
 admin-scope-audit = Consulter, exporter et vérifier le journal d’audit
 
 admin-refusal-forbidden = Vous n’avez pas l’autorisation d’effectuer cette action.
 admin-refusal-key-not-confirmed = Aucune clé de sécurité n’est confirmée pour votre rôle.
 admin-refusal-invalid-token = Le jeton d’administration est manquant, incorrect, expiré ou révoqué.
+admin-refusal-not-with-token = Un jeton d’administration ne peut ni attribuer un rôle, ni confirmer une clé pour un rôle, ni réactiver un compte qui en a un. Utilisez la console ou la ligne de commande.
 admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur votre propre compte. Utilisez la page de votre compte ou adressez-vous à un autre administrateur.
 admin-refusal-no-account = Ce compte n’existe pas.
 admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.

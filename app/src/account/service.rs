@@ -53,7 +53,7 @@ impl Accounts {
     }
 
     /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
-    /// sign-in triggers a new-browser notification, and ends all OpenID Connect grants.
+    /// sign-in triggers a new-browser notification, and ends all OpenID Connect grants and admin tokens.
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
@@ -69,13 +69,15 @@ impl Accounts {
         self.holders
             .update(visit, |holder, tx| {
                 self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
+                let ends_tokens = all && !holder.admin_tokens().is_empty();
                 if let Some(account) = holder.account.as_mut().filter(|_| all) {
                     account.forget_devices_except(&visit.browser.devices);
                     account.end_sign_ins();
+                    account.revoke_admin_tokens();
                 }
                 let before = holder.sessions.len();
                 holder.sessions.retain(|session| session.handle == current || !should_end(session.handle));
-                if holder.sessions.len() == before {
+                if holder.sessions.len() == before && !ends_tokens {
                     // No other session was left, but the grants of this one have ended.
                     tx.audit.extend(all.then(|| self.holders.session_event(Action::SessionsEnded, holder, visit)));
                     return Ok(());

@@ -4,17 +4,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::assurance;
-use postern_core::factor::security_key;
+use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Holder, HolderId, Network,
-    Permission, Refusal, Secret, SessionHandle, Visit,
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Holder, Network, Permission,
+    Refusal, Secret, Visit,
 };
 use postern_core::port::Count;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 use super::error::{AdminRefusal, Result};
 use super::service::AdminService;
-use crate::audit::{Action, Actor, ActorKind, AuditEvent};
+use crate::audit::{Action, Actor, ActorKind, ActorToken, AuditEvent};
+use crate::email::AccountChange;
 use crate::holders::{VisitState, checked_name};
 use crate::session::Notes;
 
@@ -34,13 +35,13 @@ pub(super) struct Operator {
     is_stale: bool,
     /// The confirmed key that proved the session.
     key: Option<FactorId>,
-    session: Option<SessionHandle>,
+    session: Option<Visit>,
 }
 
 impl Operator {
     /// Returns an operator who may do everything.
     pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
-        let actor = Actor { kind, id: None, name };
+        let actor = Actor { kind, name, ..Actor::ANONYMOUS };
         Self { actor, permissions: Permission::ALL.to_vec(), network: None, is_stale: false, key: None, session: None }
     }
 }
@@ -72,7 +73,7 @@ impl Authorizer {
             network: Some(visit.network),
             is_stale: state.now > proof.at + MAX_PROOF_AGE,
             key: Some(proof.factor),
-            session: Some(visit.session.handle),
+            session: Some(visit.clone()),
         }))
     }
 
@@ -86,13 +87,15 @@ impl Authorizer {
         if let Some(value) = &value
             && let Some((holder, _)) = self.0.holders.repository.load(value.0.holder, backend.now()).await?
             && let Some(grant) = holder.role()
-            && let Some(token) = grant.tokens.iter().find(|token| token.matches(value))
-            && backend.now() < token.expires_at
-            && assurance::is_confirmed_for_role(&holder, token.key)
+            && let Some(token) =
+                assurance::valid_admin_tokens(&holder, backend.now()).find(|token| token.matches(value))
         {
             let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
             return Ok(self.0.acting_as(Operator {
-                actor: Actor::account(ActorKind::AdminToken, value.0.holder, &holder),
+                actor: Actor {
+                    token: Some(ActorToken { id: token.id, name: token.name.clone() }),
+                    ..Actor::account(ActorKind::AdminToken, value.0.holder, &holder)
+                },
                 permissions: permissions.collect(),
                 network: Some(network),
                 is_stale: false,
@@ -168,25 +171,32 @@ impl AdminService {
         if holder.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
     }
 
+    /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.
+    pub(super) fn require_person(&self) -> Result<(), AdminRefusal> {
+        if self.operator.actor.kind == ActorKind::AdminToken { Err(AdminRefusal::NotWithToken) } else { Ok(()) }
+    }
+
     /// Returns an audit event by this operator.
     pub fn event(&self, action: Action) -> AuditEvent {
         let event = self.holders.audit.event(action, self.operator.actor.clone(), self.operator.network);
         AuditEvent { level: self.operator.key.map(|_| Grade::Key.level()), ..event }
     }
 
-    /// Returns the operator's account and key. Only a session with a fresh key manages tokens, never another token.
-    fn token_owner(&self) -> Result<(HolderId, FactorId), AdminRefusal> {
-        let owner = self.operator.actor.id.zip(self.operator.key).ok_or(AdminRefusal::Forbidden)?;
+    /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
+    fn token_owner(&self) -> Result<(&Visit, FactorId), AdminRefusal> {
+        let owner = self.operator.session.as_ref().zip(self.operator.key).ok_or(AdminRefusal::Forbidden)?;
         if self.operator.is_stale { Err(step_up()) } else { Ok(owner) }
     }
 
-    /// Creates an admin token for the operator, and returns its value, which is not stored.
+    /// Creates an admin token for the operator, notifies them, and returns its value, which is not stored.
     ///
     /// # Errors
     ///
     /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
     pub async fn create_token(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
-        let ((id, key), name) = (self.token_owner()?, checked_name(new.name)?);
+        let (visit, key) = self.token_owner()?;
+        let id = visit.session.holder;
+        let name = checked_name(new.name)?;
         if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.has(*scope)) {
             return Err(AdminRefusal::invalid("scope").into());
         }
@@ -198,7 +208,7 @@ impl AdminService {
         let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
         let created = self.holders.update_account_with(id, |holder, tx| {
             // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = self.operator.session.is_some_and(|it| assurance::role_proof(holder, it).is_some());
+            let is_current = assurance::role_proof(holder, visit.session.handle).is_some();
             let grant = holder.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
             let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
             tokens.retain(|token| tx.now < token.expires_at);
@@ -207,8 +217,8 @@ impl AdminService {
             }
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
-            tx.audit.push(self.event(Action::AdminTokenCreated).about(id, holder).detail(&name));
-            Ok(())
+            let change = AccountChange::AdminTokenCreated(name.clone());
+            Ok(tx.record(holder, visit, &email_code::KIND, &change)?)
         });
         created.await.map(|()| value.to_text())
     }
@@ -219,7 +229,8 @@ impl AdminService {
     ///
     /// Fails unless the operator is a session with a fresh key.
     pub async fn revoke_token(&self, token: AppPasswordId) -> Result<()> {
-        let (id, _) = self.token_owner()?;
+        let (visit, _) = self.token_owner()?;
+        let id = visit.session.holder;
         self.holders
             .update_account_with(id, |holder, tx| {
                 let grant = holder.account.as_mut().and_then(|account| account.role.as_mut());

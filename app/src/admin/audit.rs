@@ -70,7 +70,10 @@ impl ExportFormat {
         let mut writer = csv::WriterBuilder::new().has_headers(is_first).from_writer(Vec::new());
         for mut record in records {
             // People choose these texts, and a spreadsheet would run one that begins like a formula.
-            for text in [&mut record.address, &mut record.detail, &mut record.application].into_iter().flatten() {
+            for text in [&mut record.actor_token, &mut record.address, &mut record.detail, &mut record.application]
+                .into_iter()
+                .flatten()
+            {
                 if text.starts_with(['=', '+', '-', '@']) {
                     text.insert(0, '\'');
                 }

@@ -24,6 +24,8 @@ pub enum AdminRefusal {
     TooManyInvalidTokens {
         until: Timestamp,
     },
+    /// An admin token tried to grant a role, confirm a key for one, or enable an account that has one.
+    NotWithToken,
     /// Operators change their own factors and address on their account page, which asks for the right proof.
     OwnAccount,
     NoAccount,
@@ -68,6 +70,7 @@ impl AdminRefusal {
             Self::Forbidden => t!("admin-refusal-forbidden"),
             Self::KeyNotConfirmed => t!("admin-refusal-key-not-confirmed"),
             Self::InvalidToken | Self::TooManyInvalidTokens { .. } => t!("admin-refusal-invalid-token"),
+            Self::NotWithToken => t!("admin-refusal-not-with-token"),
             Self::OwnAccount => t!("admin-refusal-own-account"),
             Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => t!("admin-refusal-no-account"),
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
@@ -141,9 +144,11 @@ impl ToProblem for AdminRefusal {
                 return Problem::from(problem_kind::TOO_MANY_REFUSALS).retry_at(*until);
             }
             Self::InvalidToken => problem_kind::INVALID_TOKEN,
-            Self::Forbidden | Self::KeyNotConfirmed | Self::OwnAccount | Self::AdministratorsInvitation => {
-                problem_kind::FORBIDDEN
-            }
+            Self::Forbidden
+            | Self::NotWithToken
+            | Self::KeyNotConfirmed
+            | Self::OwnAccount
+            | Self::AdministratorsInvitation => problem_kind::FORBIDDEN,
             Self::NoAccount
             | Self::NoInvitation
             | Self::NoHardwareToken

@@ -117,6 +117,7 @@ impl AdminService {
             unconfirmed_tokens: HardwareTokens::unconfirmed(holder).map(|token| token.serial.clone()).collect(),
             sessions: sessions(holder, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
             app_passwords: summary.app_passwords,
+            admin_tokens: assurance::valid_admin_tokens(holder, now).map(Into::into).collect(),
             older_events: activity.len().saturating_sub(MAX_EVENTS),
             activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
         })

@@ -41,8 +41,8 @@ pub use log_filter::LogFilter;
 pub use operation::{AccountOperation, OperationKind};
 pub use service::{AccountRef, AdminService};
 pub use views::{
-    AccountSummary, AccountView, Diagnosis, EventView, FactorView, HardwareTokenView, Invitation, InvitationReport,
-    IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
+    AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView, HardwareTokenView, Invitation,
+    InvitationReport, IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
 };
 
 use crate::ui::Routes;

@@ -21,6 +21,7 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
         let mut found = self.find_target(ManageRoles, account).await?;
+        self.require_person()?;
         let grant = |holder: &mut Holder| -> Result<Change> {
             // The help desk may have issued it.
             account_mut(holder)?.recovery_link = None;

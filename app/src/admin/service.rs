@@ -150,6 +150,9 @@ impl AdminService {
 
     /// Approves the key with this fingerprint, confirms it for the account's role if it has one, and returns its name.
     pub(super) fn confirm_key(&self, holder: &mut Holder, fingerprint: &str) -> Result<String> {
+        if holder.role().is_some() {
+            self.require_person()?;
+        }
         let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
         let key = key.ok_or_else(|| AdminRefusal::invalid("fingerprint"))?.clone();
         assurance::keep_factor(holder, key.id, self.backend.now());
@@ -226,7 +229,7 @@ impl AdminService {
         Ok(self.holders.audit.record(self.event(Action::AddressReleased).address(address)).await?)
     }
 
-    /// Revokes the account's sessions, pending sign-ins and trusted browsers.
+    /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.
     ///
     /// # Errors
     ///
@@ -237,6 +240,7 @@ impl AdminService {
             let account = account_mut(holder)?;
             account.end_sign_ins();
             account.trusted_browsers.clear();
+            account.revoke_admin_tokens();
             Ok(self.notify(AccountChange::SessionsEnded))
         })
         .await
@@ -307,8 +311,15 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_target(SupportAccounts, account).await?;
-        self.list_administrator(found.id, found.holder.role().map(|grant| grant.role)).await?;
+        if let Some(grant) = found.holder.role() {
+            self.require_person()?;
+            self.list_administrator(found.id, Some(grant.role)).await?;
+        }
         self.update_account(&found, |holder| {
+            // The account may have been given a role since it was found.
+            if holder.role().is_some() {
+                self.require_person()?;
+            }
             account_mut(holder)?.disabled_at = None;
             Ok(self.event(Action::AccountEnabled).into())
         })

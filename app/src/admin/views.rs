@@ -7,7 +7,7 @@ use crate::gate::ApplicationVerdict;
 use crate::hardware_tokens::InventoryRecord;
 use crate::holders::{FoundAccount, InvitationRecord};
 use crate::import::FileProblem;
-use postern_core::model::{DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, UserName};
+use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, UserName};
 
 /// The schema of [`DisplayAddress`].
 #[derive(ToSchema)]
@@ -85,6 +85,8 @@ pub struct AccountView {
     pub sessions: Vec<SessionView>,
     /// The number of app passwords.
     pub app_passwords: usize,
+    /// The account's tokens for the admin API that work, oldest first.
+    pub admin_tokens: Vec<AdminTokenView>,
     /// The most recent events that the owner sees, newest first.
     pub activity: Vec<EventView>,
     /// How many older events `activity` leaves out. The audit log has all of them.
@@ -127,6 +129,30 @@ pub struct SessionView {
     pub begun_at: String,
     /// When the session was last used.
     pub last_seen_at: String,
+}
+
+/// A token for the admin API. Its value is never shown again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AdminTokenView {
+    /// The id, which audit events give as `actor_token_id`.
+    pub id: String,
+    /// The name that the owner chose.
+    pub name: String,
+    /// The scopes, such as `accounts:read`.
+    pub scopes: Vec<String>,
+    /// When the token expires.
+    pub expires_at: String,
+}
+
+impl From<&AdminToken> for AdminTokenView {
+    fn from(token: &AdminToken) -> Self {
+        Self {
+            id: token.id.to_string(),
+            name: token.name.clone(),
+            scopes: token.scopes.iter().map(|scope| scope.scope().to_owned()).collect(),
+            expires_at: token.expires_at.rfc3339(),
+        }
+    }
 }
 
 /// An entry of an account's activity.

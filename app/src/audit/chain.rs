@@ -292,6 +292,7 @@ fn log(event: &AuditEvent, partition: &str, sequence: u64, hash: &[u8; 32]) {
         action = event.action.name(),
         actor_type = event.actor.kind.name(),
         actor_id = event.actor.id.map(String::from),
+        actor_token_id = event.actor.token.as_ref().map(|token| token.id.to_string()),
         subject_id = event.subject_id().map(String::from),
         application = event.application,
         factor = event.factor.as_ref().map(FactorKind::as_str),

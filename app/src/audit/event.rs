@@ -1,6 +1,6 @@
 //! Audit events and their exported form.
 
-use postern_core::model::{EmailAddress, EventKind, FactorKind, Holder, HolderId, Timestamp};
+use postern_core::model::{AppPasswordId, EmailAddress, EventKind, FactorKind, Holder, HolderId, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -141,6 +141,7 @@ impl From<EventKind> for Action {
             EventKind::AppPasswordRemoved => Self::AppPasswordRemoved,
             EventKind::RoleChanged => Self::RoleGranted,
             EventKind::TokenAssigned => Self::HardwareTokenAssigned,
+            EventKind::AdminTokenCreated => Self::AdminTokenCreated,
         }
     }
 }
@@ -192,14 +193,24 @@ pub struct Actor {
     pub id: Option<HolderId>,
     /// The user name of the account, or the Unix user of a command.
     pub name: Option<String>,
+    /// The admin token that was presented.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub token: Option<ActorToken>,
+}
+
+/// Identifies an admin token. Its name alone need not be unique.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ActorToken {
+    pub id: AppPasswordId,
+    pub name: String,
 }
 
 impl Actor {
-    pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None };
+    pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None, token: None };
 
     pub fn account(kind: ActorKind, id: HolderId, holder: &Holder) -> Self {
         let name = holder.account.as_ref().map(|account| account.user_name.to_string());
-        Self { kind, id: Some(id), name }
+        Self { kind, id: Some(id), name, token: None }
     }
 }
 
@@ -274,6 +285,10 @@ pub struct AuditRecord {
     pub actor: Option<String>,
     /// The id of the acting account.
     pub actor_id: Option<String>,
+    /// The name of the admin token that the actor presented.
+    pub actor_token: Option<String>,
+    /// The id of that token.
+    pub actor_token_id: Option<String>,
     /// The user name of the account that the event is about.
     pub subject: Option<String>,
     /// The id of that account.
@@ -306,6 +321,8 @@ impl From<AuditEvent> for AuditRecord {
             actor_type: event.actor.kind.name().to_owned(),
             actor: event.actor.name,
             actor_id: event.actor.id.map(String::from),
+            actor_token_id: event.actor.token.as_ref().map(|token| token.id.to_string()),
+            actor_token: event.actor.token.map(|token| token.name),
             subject: event.subject.map(|subject| subject.user_name),
             application: event.application,
             factor: event.factor.map(|kind| kind.to_string()),

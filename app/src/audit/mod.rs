@@ -16,7 +16,7 @@ mod verify;
 
 pub use chain::DailyCounts;
 pub(crate) use chain::{AuditSnapshot, epoch_day};
-pub use event::{Action, Actor, ActorKind, AuditEvent, AuditRecord, Subject, with_request_id};
+pub use event::{Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, Subject, with_request_id};
 pub use outbox::AuditLog;
 pub(crate) use outbox::StagedEvent;
 pub use query::AuditFilter;

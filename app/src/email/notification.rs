@@ -47,6 +47,7 @@ pub enum AccountChange {
     RoleChanged(Option<Role>),
     /// Holds the serial number.
     TokenAssigned(String),
+    AdminTokenCreated(String),
 }
 
 impl AccountChange {
@@ -80,6 +81,7 @@ impl AccountChange {
             Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
             Self::RoleChanged(_) => EventKind::RoleChanged,
             Self::TokenAssigned(_) => EventKind::TokenAssigned,
+            Self::AdminTokenCreated(_) => EventKind::AdminTokenCreated,
         }
     }
 
@@ -95,6 +97,7 @@ impl AccountChange {
             | Self::AddressReleased(name)
             | Self::AppPasswordCreated(name)
             | Self::AppPasswordRemoved(name)
+            | Self::AdminTokenCreated(name)
             | Self::TokenAssigned(name) => Some(name),
             Self::RoleChanged(role) => role.map(Role::name),
             _ => None,
@@ -135,6 +138,7 @@ impl AccountChange {
             Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
             Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
             Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
+            Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = name),
             Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
         }
     }
@@ -170,6 +174,7 @@ fn title(kind: EventKind) -> String {
         EventKind::AppPasswordRemoved => t!("notification-app-password-removed"),
         EventKind::RoleChanged => t!("notification-role-changed"),
         EventKind::TokenAssigned => t!("notification-token-assigned"),
+        EventKind::AdminTokenCreated => t!("notification-admin-token-created"),
         EventKind::Passed | EventKind::SignedOut | EventKind::CountNotRisen => t!("notification-used"),
     }
 }
@@ -183,6 +188,9 @@ pub struct ReportEffects {
     pub suspended: Vec<String>,
     /// The number of app passwords that are revoked.
     pub app_passwords: usize,
+    /// The number of admin tokens that are revoked.
+    #[serde(default)]
+    pub admin_tokens: usize,
     /// Whether no usable second factor is left, so that signing in needs a recovery link.
     pub needs_recovery: bool,
 }
@@ -193,6 +201,7 @@ impl ReportEffects {
         let mut lines = vec![t!("report-sessions-ended", count = self.sessions_ended)];
         lines.extend(self.suspended.iter().map(|name| t!("report-factor-suspended", name = name)));
         lines.extend((self.app_passwords > 0).then(|| t!("report-app-passwords-removed", count = self.app_passwords)));
+        lines.extend((self.admin_tokens > 0).then(|| t!("report-admin-tokens-revoked", count = self.admin_tokens)));
         lines
     }
 

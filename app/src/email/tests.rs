@@ -35,9 +35,15 @@ fn envelope(ttl: Duration) -> Envelope {
     Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
-fn changes() -> [AccountChange; 26] {
+fn changes() -> [AccountChange; 27] {
     let (name, address) = (|| "<i>Old phone</i>".to_owned(), || "b\u{2026}@example.org".to_owned());
-    let effects = ReportEffects { sessions_ended: 2, suspended: vec![name()], app_passwords: 1, needs_recovery: false };
+    let effects = ReportEffects {
+        sessions_ended: 2,
+        suspended: vec![name()],
+        app_passwords: 1,
+        admin_tokens: 1,
+        needs_recovery: false,
+    };
     [
         AccountChange::FactorAdded(name()),
         AccountChange::FactorRenamed(name()),
@@ -65,6 +71,7 @@ fn changes() -> [AccountChange; 26] {
         AccountChange::Unblocked,
         AccountChange::AppPasswordCreated(name()),
         AccountChange::AppPasswordRemoved(name()),
+        AccountChange::AdminTokenCreated(name()),
     ]
 }
 

@@ -76,6 +76,7 @@ impl ReportTicket {
             sessions_ended: sessions.filter(|origin| timeouts.is_listed(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
+            admin_tokens: assurance::valid_admin_tokens(holder, now).count(),
             needs_recovery: assurance::requires_second_factor(holder) && !has_older_factor,
         })
     }

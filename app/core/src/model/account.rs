@@ -192,6 +192,13 @@ impl Account {
         self.sign_in_epoch += 1;
     }
 
+    /// Revokes all tokens for the admin API.
+    pub fn revoke_admin_tokens(&mut self) {
+        if let Some(grant) = &mut self.role {
+            grant.tokens.clear();
+        }
+    }
+
     /// Records a replaced email address. Returns the dropped entries: expired addresses, and `record` if the list is
     /// full.
     pub fn remember_address(

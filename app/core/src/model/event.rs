@@ -109,6 +109,8 @@ pub enum EventKind {
     RoleChanged,
     /// An operator assigned a hardware token.
     TokenAssigned,
+    /// A token for the admin API was created.
+    AdminTokenCreated,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -185,6 +187,7 @@ impl EventKind {
             | Self::AddressReleased
             | Self::RoleChanged
             | Self::TokenAssigned
+            | Self::AdminTokenCreated
             | Self::Reset
             | Self::Unblocked => ActivityCategory::Account,
             Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {

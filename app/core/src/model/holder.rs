@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications, RoleGrant, Session,
-    SessionHandle, SessionKind, SubjectId, Timestamp,
+    Account, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications,
+    RoleGrant, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
 /// A successful factor verification in a session. Used to compute access levels and step-up requirements.
@@ -125,6 +125,11 @@ impl Holder {
     /// Returns the account's role.
     pub fn role(&self) -> Option<&RoleGrant> {
         self.account.as_ref()?.role.as_ref()
+    }
+
+    /// Returns the account's tokens for the admin API, including expired ones.
+    pub fn admin_tokens(&self) -> &[AdminToken] {
+        self.role().map_or(&[], |grant| &grant.tokens)
     }
 
     /// Returns the factor with this id.

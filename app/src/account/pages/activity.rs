@@ -33,6 +33,7 @@ pub(super) fn describe_event(kind: EventKind, name: &str) -> String {
         EventKind::FactorLocked => t!("activity-factor-locked", name = name),
         EventKind::AppPasswordCreated => t!("activity-app-password-created"),
         EventKind::AppPasswordRemoved => t!("activity-app-password-removed"),
+        EventKind::AdminTokenCreated => t!("activity-admin-token-created"),
         EventKind::RoleChanged => t!("activity-role-changed"),
         EventKind::TokenAssigned => t!("activity-token-assigned"),
     }

@@ -3,6 +3,7 @@
 use super::flash::AccountOutcome;
 use crate::account::service::Accounts;
 use crate::ui::prelude::*;
+use postern_core::assurance;
 use postern_core::model::Refusal;
 
 pub fn routes() -> Routes {
@@ -13,7 +14,8 @@ async fn load_page() -> UiResult {
     let state = request()?.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let others = state.sessions().len().saturating_sub(1);
-    Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others /> }))
+    let has_admin_tokens = assurance::valid_admin_tokens(state.holder(), state.now).next().is_some();
+    Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
@@ -24,11 +26,14 @@ async fn end_others() -> UiResult {
 }
 
 async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions")))
+    let state = request()?.state().await?;
+    let tokens: Vec<_> = assurance::valid_admin_tokens(state.holder(), state.now).map(|it| it.name.as_str()).collect();
+    let summary = ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"));
+    Ok(summary.detail(t!("step-up-revoked-tokens"), tokens.join(", ")))
 }
 
 #[component]
-pub(super) fn EndSessionsPage(others: usize) -> impl IntoView {
+pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens: bool) -> impl IntoView {
     view! {
         <SingleColumn class="act">
             <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
@@ -36,6 +41,7 @@ pub(super) fn EndSessionsPage(others: usize) -> impl IntoView {
                 {(others > 0).then(|| view! { <p>{t!("end-sessions-consequence")}</p> })}
                 // This also concerns browsers that have signed out, so it is offered without other sessions too.
                 <p>{t!("end-sessions-forgets")}</p>
+                {has_admin_tokens.then(|| view! { <p><strong>{t!("end-sessions-admin-tokens")}</strong></p> })}
                 <div class="actions">
                     <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
                     <ButtonLink label=t!("end-sessions-back") href=Page::Account.path() kind=Kind::Quiet />

@@ -21,8 +21,9 @@ use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
-    AddressError, AppPassword, AppPasswordValue, BrowserName, Event, EventKind, EventSource, FactorKind, FactorRecord,
-    LastUse, NextAttempt, Refusal, Secret, SendLimit, SessionOrigin, Timestamp, TrustedBrowser,
+    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
+    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit, SessionOrigin,
+    Timestamp, TrustedBrowser,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -77,6 +78,12 @@ fn app_password(name: &str, hosts: &[&str], expired: Option<i64>, used: Option<i
     password.expires_at = expired.map(ago);
     password.last_use = used.map(|used| LastUse { at: ago(used), network: "192.0.2.7".to_owned() });
     password
+}
+
+fn admin_token() -> AdminToken {
+    let value = AdminTokenValue(AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default()));
+    let scopes = vec![Permission::ReadAccounts, Permission::SupportAccounts];
+    AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(-2_000_000))
 }
 
 fn full_account(flash: impl Into<FlashMessage>) -> Overview {
@@ -141,6 +148,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
             app_password("Backup script", &["wiki.example.org", "*.apps.example.org"], None, None),
             app_password("Old tablet", &["calendar.example.org"], Some(9_000), Some(10_000)),
         ]),
+        admin_tokens: Vec::new(),
         events: events(),
         passkeys: Some(PasskeyDetails {
             user: "p9Qmdm3yT0mXcJ9mUuVZ1g".to_owned(),
@@ -178,6 +186,7 @@ fn overview(samples: &mut Samples) {
         ("made-for-application", Overview { application, ..new_account(Outcome::AccountCreated) }),
         ("first-factor", Overview { level: 2, factors, ..new_account(added) }),
         ("usual", default_account()),
+        ("admin-token", Overview { admin_tokens: vec![admin_token()], ..default_account() }),
         ("few-codes", with_codes(3, FlashMessage::default())),
         ("one-code", with_codes(1, Outcome::RecoveryUsed.into())),
         ("no-codes", with_codes(0, Outcome::RecoveryUsed.into())),
@@ -288,8 +297,13 @@ fn save_visit(samples: &mut Samples) {
 
 fn report(samples: &mut Samples) {
     let suspended = || vec!["The blue key".to_owned(), "Recovery codes".to_owned()];
-    let effects =
-        |needs_recovery| ReportEffects { sessions_ended: 3, suspended: suspended(), app_passwords: 1, needs_recovery };
+    let effects = |needs_recovery| ReportEffects {
+        sessions_ended: 3,
+        suspended: suspended(),
+        app_passwords: 1,
+        admin_tokens: 1,
+        needs_recovery,
+    };
     let details =
         |kind| ReportLinkDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
     for (name, stage, restore) in [

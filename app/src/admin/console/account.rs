@@ -13,8 +13,8 @@ use super::components::{
 use super::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{
-    AccountOperation, AccountView, AdminRefusal, AdminService, Diagnosis, FactorView, OperationKind, Reason, Result,
-    UseCaseError,
+    AccountOperation, AccountView, AdminRefusal, AdminService, AdminTokenView, Diagnosis, FactorView, OperationKind,
+    Reason, Result, UseCaseError,
 };
 use crate::audit::AuditRecord;
 use crate::gate::AccessVerdict;
@@ -90,7 +90,8 @@ async fn summarize(form: Change) -> UiResult<ActionSummary> {
     let summary = |action| action_summary(action).detail(t!("admin-account"), describe_account(&account));
     Ok(match parse_operation(&form.operation)? {
         OperationKind::Unblock => summary(t!("admin-unblock")),
-        OperationKind::EndSessions => summary(t!("admin-end-sessions")),
+        OperationKind::EndSessions if account.admin_tokens.is_empty() => summary(t!("admin-end-sessions")),
+        OperationKind::EndSessions => summary(t!("admin-end-sessions", "and-tokens")),
         OperationKind::ResetFactors => summary(t!("admin-reset-factors")).destructive(),
         OperationKind::RemoveFactor => {
             let factor = account.factors.iter().find(|factor| factor.id == value).ok_or(UiError::BadRequest)?;
@@ -259,10 +260,19 @@ fn sessions(forms: &Forms<'_>) -> AnyView {
             time(&session.last_seen_at, now),
         ]
     });
-    let end = (forms.may(SupportAccounts) && !sessions.is_empty())
-        .then(|| forms.button("end-sessions", None, t!("admin-end-sessions"), Kind::Outlined));
-    (table([t!("admin-browser"), t!("admin-started"), t!("admin-last-used")], rows, t!("admin-no-sessions")), end)
-        .into_any()
+    let tokens = &forms.account.admin_tokens;
+    let end = (forms.may(SupportAccounts) && !(sessions.is_empty() && tokens.is_empty())).then(|| {
+        let label = if tokens.is_empty() { t!("admin-end-sessions") } else { t!("admin-end-sessions", "and-tokens") };
+        forms.button("end-sessions", None, label, Kind::Outlined)
+    });
+    let headings = [t!("admin-browser"), t!("admin-started"), t!("admin-last-used")];
+    (table(headings, rows, t!("admin-no-sessions")), admin_tokens(tokens), end).into_any()
+}
+
+fn admin_tokens(tokens: &[AdminTokenView]) -> Option<AnyView> {
+    let rows = tokens.iter().map(|token| [token.name.clone().into_any(), names(&token.scopes), day(&token.expires_at)]);
+    let headings = [t!("admin-api-token"), t!("admin-scopes"), t!("admin-valid-until")];
+    (!tokens.is_empty()).then(|| table(headings, rows, String::new()))
 }
 
 fn groups(forms: &Forms<'_>) -> AnyView {

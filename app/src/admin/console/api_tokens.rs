@@ -58,7 +58,7 @@ async fn revoke(token: Input) -> UiResult {
 
 async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
-    let mut tokens = state.holder().role().into_iter().flat_map(|grant| &grant.tokens);
+    let mut tokens = state.holder().admin_tokens().iter();
     let token = tokens.find(|token| token.id.to_string() == form.token.text()).ok_or(UiError::BadRequest)?;
     Ok(action_summary(t!("admin-revoke")).detail(t!("admin-api-token"), &token.name))
 }

@@ -229,7 +229,8 @@ pub fn events(events: Vec<AuditRecord>) -> AnyView {
     let rows = events.into_iter().map(|event| {
         let level = event.level.map(|level| t!("admin-level", level = level));
         let count = (event.count > 1).then(|| t!("admin-event-count", count = event.count));
-        let details = [event.application, event.detail, event.address, event.factor, level, count];
+        let token = event.actor_token.map(|name| t!("admin-event-token", name = name));
+        let details = [event.application, event.detail, event.address, event.factor, level, token, count];
         let at = event.time.parse::<Timestamp>().map(crate::i18n::time::day_and_time).unwrap_or_default();
         [
             view! { <time datetime=event.time data-local="">{at}</time> }.into_any(),

@@ -10,8 +10,8 @@ use super::{
 };
 use crate::admin::audit::Statistics;
 use crate::admin::{
-    AccountQuery, AccountSummary, AccountView, AdminRefusal, ApplicationCredentials, ApplicationView, AuditQuery,
-    Diagnosis, FactorView, HardwareTokenView, Invitation, Reason, SessionView,
+    AccountQuery, AccountSummary, AccountView, AdminRefusal, AdminTokenView, ApplicationCredentials, ApplicationView,
+    AuditQuery, Diagnosis, FactorView, HardwareTokenView, Invitation, Reason, SessionView,
 };
 use crate::audit::{AuditRecord, DailyCounts};
 use crate::gate::{AccessVerdict, ApplicationVerdict};
@@ -171,6 +171,12 @@ fn person() -> Person {
             last_seen_at: now(),
         }],
         app_passwords: 0,
+        admin_tokens: vec![AdminTokenView {
+            id: summary().id,
+            name: "Reports".into(),
+            scopes: vec!["audit:read".into()],
+            expires_at: now(),
+        }],
         activity: Vec::new(),
         older_events: 0,
     };

@@ -1,10 +1,11 @@
 //! When a role works, the last administrator, and admin tokens.
 
-use postern_app::admin::{AdminRefusal, AdminService, Authorizer, NewAdminToken};
+use postern_app::admin::{AdminRefusal, AdminService, AuditQuery, Authorizer, NewAdminToken};
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_core::testing::Authenticator;
 
+use super::reports::report_latest;
 use super::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, with_key};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
@@ -114,4 +115,65 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     admin.disable(&ADA).await.done();
     admin.enable(&ADA).await.done();
     assert_eq!(permissions(long.expose()).await, None);
+}
+
+/// Creates an admin token with all scopes.
+async fn create_token(browser: &Visitor) -> String {
+    let new = NewAdminToken { name: "Personnel", scopes: &Permission::ALL, days: 30 };
+    browser.as_operator().await.expect("an operator").create_token(new).await.done().expose().clone()
+}
+
+async fn with_token(app: &TestApp, token: &str) -> Option<AdminService> {
+    Authorizer::new(&app.portal.admin).for_token(token, Network::LOCAL).await.ok()
+}
+
+#[tokio::test]
+async fn admin_token_is_announced_listed_and_named_in_its_events() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    app.visitor().await.sign_in(BOB).await;
+    let token = create_token(&ada).await;
+    let email = app.notifications().await.pop().expect("a notification");
+    assert!(email.to.to_string() == ADA && email.text.expose().contains("Personnel"), "{email:?}");
+    let listed = app.portal.admin.account(&ADA).await.done().admin_tokens.pop().expect("a token");
+
+    let service = with_token(&app, &token).await.expect("a valid token");
+    service.set_display_name(&BOB, "Bob").await.done();
+    let query = AuditQuery { action: Some("account.renamed".to_owned()), ..AuditQuery::default() };
+    let event = service.audit_events(&query, None).await.done().items.pop().expect("an event");
+    assert_eq!((event.actor_token.as_deref(), event.actor_token_id), (Some("Personnel"), Some(listed.id)));
+
+    let effects = report_latest(&app).await;
+    assert_eq!((effects.admin_tokens, effects.suspended.len()), (1, 0));
+    assert!(with_token(&app, &token).await.is_none());
+}
+
+#[tokio::test]
+async fn ending_sessions_revokes_admin_tokens() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let token = create_token(&ada).await;
+    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+    assert!(with_token(&app, &token).await.is_none());
+
+    let token = create_token(&ada).await;
+    app.portal.admin.end_all_sessions(&ADA).await.done();
+    assert!(with_token(&app, &token).await.is_none());
+}
+
+#[tokio::test]
+async fn admin_token_cannot_make_a_role_work() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let (bob, _) = operator(&app, BOB, Role::Auditor).await;
+    let fingerprint = bob.fingerprint(bob.register(&mut Authenticator::new(2)).await).await;
+    let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
+
+    assert_eq!(service.grant_role(&BOB, Role::Administrator, None).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(service.approve_key(&BOB, &fingerprint).await.refusal(), AdminRefusal::NotWithToken);
+    service.disable(&BOB).await.done();
+    assert_eq!(service.enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
+    service.revoke_role(&BOB).await.done();
+    service.enable(&BOB).await.done();
+    service.approve_key(&BOB, &fingerprint).await.done();
 }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountSummary, AccountView, ApplicationCredentials, ApplicationView, Diagnosis, FactorView, HardwareTokenView,
-    Invitation, IssuedRecoveryLink, Reason,
+    AccountSummary, AccountView, AdminTokenView, ApplicationCredentials, ApplicationView, Diagnosis, FactorView,
+    HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
@@ -198,6 +198,13 @@ pub fn account(account: &AccountView) -> String {
     });
     lines.extend(or_placeholder(sessions.collect()));
     lines.push(format!("App passwords: {}", account.app_passwords));
+    if !account.admin_tokens.is_empty() {
+        lines.push("Admin tokens".to_owned());
+        lines.extend(account.admin_tokens.iter().map(|token| {
+            let AdminTokenView { id, name, scopes, expires_at } = token;
+            format!("  {}: {}, expires {expires_at}\n    id {id}", sanitize(name), scopes.join(" "))
+        }));
+    }
     lines.push("Activity".to_owned());
     let activity = account.activity.iter().map(|event| {
         format!(
@@ -396,6 +403,7 @@ mod tests {
             role: None,
             groups: Vec::new(),
             unconfirmed_tokens: Vec::new(),
+            admin_tokens: Vec::new(),
             older_events: 8,
             address: display_address("ada@example.org"),
             created_at: String::new(),

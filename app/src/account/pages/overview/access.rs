@@ -1,6 +1,8 @@
-//! The account page's sections on sessions, trusted browsers and app passwords, and their forms.
+//! The account page's sections on sessions, trusted browsers, app passwords and admin tokens, and their forms.
 
-use postern_core::model::{AppPassword, BrowserName, LastUse, SessionHandle, SessionOrigin, Timestamp, TrustedBrowser};
+use postern_core::model::{
+    AdminToken, AppPassword, BrowserName, LastUse, SessionHandle, SessionOrigin, Timestamp, TrustedBrowser,
+};
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use super::{PAGE, Section, embed_date, embed_time, last_used, list_card};
@@ -172,5 +174,27 @@ fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
                 described=t!("app-password-remove-label", name = &password.name)
             />
         </li>
+    }
+}
+
+#[component]
+pub fn AdminTokens(tokens: Vec<AdminToken>) -> impl IntoView {
+    let list = list_card(tokens.into_iter().map(|token| {
+        let scopes: Vec<_> = token.scopes.iter().map(|scope| scope.scope()).collect();
+        view! {
+            <li class="row">
+                <div class="row-words">
+                    <h3>{token.name}</h3>
+                    <p class="quiet small">{scopes.join(", ")}</p>
+                    <p class="quiet small">{embed_date(&t!("app-password-valid-until", time = SLOT), token.expires_at)}</p>
+                </div>
+            </li>
+        }
+    }));
+    view! {
+        <Section id="admin-tokens" title=t!("account-admin-tokens") text=t!("account-admin-tokens", "text")>
+            {list}
+            <p><ButtonLink label=t!("account-admin-tokens", "manage") href=Page::AdminApiTokens.path() kind=Kind::Outlined /></p>
+        </Section>
     }
 }

@@ -3,7 +3,7 @@
 mod access;
 mod factors;
 
-use self::access::{AppPasswords, Sessions, TrustedBrowsers};
+use self::access::{AdminTokens, AppPasswords, Sessions, TrustedBrowsers};
 use self::factors::{Factors, RecoveryCodes, SuspendedFactors, advice};
 use super::activity::describe_event;
 use super::flash::{AccountOutcome, flash_note};
@@ -16,11 +16,11 @@ use crate::oidc::Provider;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::{enrolment_cards, last_verified_at, return_application, session_view};
-use postern_core::assurance::AccountAction;
+use postern_core::assurance::{self, AccountAction};
 use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
 use postern_core::model::{
-    AppPassword, Event, EventKind, FactorRecord, Refusal, SessionHandle, SessionOrigin, Timestamp, TrustedBrowser,
-    summarize,
+    AdminToken, AppPassword, Event, EventKind, FactorRecord, Refusal, SessionHandle, SessionOrigin, Timestamp,
+    TrustedBrowser, summarize,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -72,6 +72,8 @@ pub struct Overview {
     pub trusted: Vec<TrustedBrowser>,
     /// `None` hides the section.
     pub app_passwords: Option<Vec<AppPassword>>,
+    /// The admin tokens that work.
+    pub admin_tokens: Vec<AdminToken>,
     pub events: Vec<Event>,
     pub passkeys: Option<PasskeyDetails>,
 }
@@ -135,6 +137,7 @@ async fn load_page() -> UiResult {
         timeouts: state.timeouts,
         trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
         app_passwords: gate.has_applications().then(|| account.app_passwords.clone()),
+        admin_tokens: assurance::valid_admin_tokens(state.holder(), state.now).cloned().collect(),
         events: summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect(),
         passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
     };
@@ -199,7 +202,7 @@ pub(super) fn EnrolmentRequiredPage(
 
 #[component]
 pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
-    let Overview { flash, suspended, factors, codes, trusted, app_passwords, .. } = account;
+    let Overview { flash, suspended, factors, codes, trusted, app_passwords, admin_tokens, .. } = account;
     let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
     let application = account.application.map(|(name, page)| {
         view! { <p><ButtonLink label=t!("gate-open", host = name) href=page.path() kind=Kind::Outlined /></p> }
@@ -208,7 +211,7 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
     let advice = (suspended.is_empty() && (!has_factor || codes.is_none())).then(|| advice(has_factor, &catalog));
     view! {
         <div class="beside account">
-            <Contents has_trusted=!trusted.is_empty() has_app_passwords=app_passwords.is_some() />
+            <Contents has_trusted=!trusted.is_empty() has_app_passwords=app_passwords.is_some() has_admin_tokens=!admin_tokens.is_empty() />
             <main id="page" tabindex="-1">
                 <Heading title=t!("account-heading") />
                 {note.map(|note| view! { <Note note /> })}
@@ -223,6 +226,7 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
                 <Sessions sessions=account.sessions current=account.current_session timeouts=account.timeouts now />
                 {(!trusted.is_empty()).then(|| view! { <TrustedBrowsers browsers=trusted now /> })}
                 {app_passwords.map(|passwords| view! { <AppPasswords passwords now /> })}
+                {(!admin_tokens.is_empty()).then(|| view! { <AdminTokens tokens=admin_tokens /> })}
                 <Activity events=account.events catalog now />
                 <AccountData display_name=account.display_name may_change_address=account.may_change_address may_delete=account.may_delete />
                 <Passkeys details=account.passkeys />
@@ -232,13 +236,14 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
 }
 
 #[component]
-fn Contents(has_trusted: bool, has_app_passwords: bool) -> impl IntoView {
+fn Contents(has_trusted: bool, has_app_passwords: bool, has_admin_tokens: bool) -> impl IntoView {
     let items = [
         Some(("factors", t!("account-factors"))),
         Some(("codes", t!("account-codes"))),
         Some(("sessions", t!("account-sessions"))),
         has_trusted.then_some(("trusted", t!("account-trusted"))),
         has_app_passwords.then(|| ("app-passwords", t!("app-password-section"))),
+        has_admin_tokens.then(|| ("admin-tokens", t!("account-admin-tokens"))),
         Some(("activity", t!("account-activity"))),
         Some(("data", t!("account-data"))),
     ];
