@@ -66,12 +66,13 @@ export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
   await securityKeys.register("New key");
   const fingerprint = await page.locator("#factors code").innerText();
   await checkpoint("account-unapproved-key");
+  await page.locator("input[name=fingerprint]").fill(fingerprint);
   await submit(visitor, "/forms/account/approve-key");
   await expect(page).toHaveURL("/step-up");
   await checkpoint("step-up-approved-key");
   portal.accounts("approve-key", ADA, fingerprint);
   await account.open();
-  await expect(page.locator("#factors code")).toHaveCount(0);
+  await expect(page.locator("input[name=fingerprint]")).toHaveCount(0);
 };
 
 export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {

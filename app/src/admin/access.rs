@@ -152,6 +152,11 @@ impl AdminService {
         &self.operator.actor
     }
 
+    /// Returns whether the operator has access to the store itself.
+    pub(super) fn is_command_line(&self) -> bool {
+        self.operator.actor.kind == ActorKind::CommandLine
+    }
+
     /// Returns whether the operator has a permission, even if using it needs a step-up.
     pub fn has(&self, permission: Permission) -> bool {
         self.operator.permissions.contains(&permission)

@@ -98,7 +98,9 @@ impl AdminService {
         self.require(ReadAccounts)?;
         let (found, now) = (self.find_account(account).await?, self.backend.now());
         let (summary, holder) = (self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?, &found.holder);
-        let factors = second_factors(holder).chain(holder.suspended()).map(|record| factor(holder, record));
+        let factors = second_factors(holder)
+            .chain(holder.suspended())
+            .map(|record| factor(holder, record, self.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
         let activity = self.holders.activity.list(found.id, now).await?;
         let history = holder.account.iter().flat_map(Account::address_history);
@@ -249,7 +251,7 @@ fn sessions(holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&
     listed
 }
 
-fn factor(holder: &Holder, record: &FactorRecord) -> Result<FactorView, InternalError> {
+fn factor(holder: &Holder, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
@@ -259,7 +261,7 @@ fn factor(holder: &Holder, record: &FactorRecord) -> Result<FactorView, Internal
         added_at: record.added_at.rfc3339(),
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         left: left.map(|codes| codes.remaining()),
-        fingerprint: security_key::fingerprint(record),
+        fingerprint: security_key::fingerprint(record).filter(|_| shows_fingerprint),
         needs_approval: record.provenance.needs_approval,
         confirmed_for_role: holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&record.id)),
         suspended: holder.factor(record.id).is_none(),

@@ -108,7 +108,7 @@ pub struct FactorView {
     pub last_used_at: Option<String>,
     /// Number of unused recovery codes. Null for other factors.
     pub left: Option<usize>,
-    /// Security key fingerprint. Null for other factors.
+    /// The fingerprint of a security key. Only the command line gets it: whoever approves a key asks its owner.
     pub fingerprint: Option<String>,
     /// Whether the key gives only level 2 until it is approved.
     pub needs_approval: bool,

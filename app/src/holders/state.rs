@@ -3,7 +3,7 @@
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND, State};
-use postern_core::factor::{Unreadable, recovery_codes};
+use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
     Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Holder, Refusal, Session, SessionEntry,
     SessionHandle, SessionOrigin, Timestamp, Visit,
@@ -95,6 +95,12 @@ impl VisitState {
     pub fn verified_at(&self, factor: FactorId) -> Option<Timestamp> {
         let proofs = self.holder.proofs(self.session.handle).iter();
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
+    }
+
+    /// Returns the fingerprint of a security key, if this session has registered or verified it. People read a
+    /// fingerprint to an operator, so they must never see that of a key which somebody else has added.
+    pub fn fingerprint(&self, key: &FactorRecord) -> Option<String> {
+        self.verified_at(key.id).and_then(|_| security_key::fingerprint(key))
     }
 
     /// Returns whether this is the only second factor that the session has verified.

@@ -7,13 +7,15 @@ use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::model::{Refusal, Timestamp};
 
-/// Success results of the account forms. Other features use [`Outcome`].
+/// Results of the account forms. Other features use [`Outcome`].
 #[derive(Serialize, Deserialize)]
 pub(super) enum AccountOutcome {
     NameChanged,
     FactorRenamed,
     FactorRemoved(String),
     KeyApproved,
+    /// No key that waits for approval has the fingerprint that was entered.
+    UnknownFingerprint,
     SessionEnded,
     OtherSessionsEnded,
     TrustRevoked,
@@ -28,8 +30,9 @@ impl AccountOutcome {
         Reply::flash(FlashMessage::custom(&self), Page::Account)
     }
 
-    fn message(self) -> Message {
-        match self {
+    fn note(self) -> NoteView {
+        NoteView::done(match self {
+            Self::UnknownFingerprint => return NoteView::refused(message!("recovery-unknown-fingerprint")),
             Self::NameChanged => message!("account-name-changed"),
             Self::FactorRenamed => message!("account-renamed"),
             Self::FactorRemoved(name) => {
@@ -44,7 +47,7 @@ impl AccountOutcome {
                 Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
             }
             Self::AddressReleased => message!("recovery-address-released"),
-        }
+        })
     }
 }
 
@@ -66,7 +69,7 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
             let text = t!("account-recovery-used", "text", count = codes_left);
             return Some(NoteView::wait(Message::new(t!("account-recovery-used"), text)));
         }
-        _ => flash.get::<AccountOutcome>()?.message(),
+        _ => return flash.get().map(AccountOutcome::note),
     }))
 }
 

@@ -53,9 +53,10 @@ fn record(id: u8, kind: FactorKind, name: &str) -> FactorRecord {
 
 fn factor(id: u8, kind: FactorKind, name: &str, used: Option<i64>) -> FactorItem {
     let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
-    record.provenance.needs_approval = used.is_none();
-    let fingerprint = (record.kind == security_key::KIND).then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-    FactorItem { kind_name: built_in(1).label(&record.kind).name, record, fingerprint, is_used_here: true }
+    record.provenance.needs_approval = record.kind == security_key::KIND && used.is_none();
+    let is_used_here = record.kind == security_key::KIND && used.is_some();
+    let fingerprint = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+    FactorItem { kind_name: built_in(1).label(&record.kind).name, record, fingerprint }
 }
 
 fn events() -> Vec<Event> {
@@ -187,6 +188,10 @@ fn overview(samples: &mut Samples) {
         ("first-factor", Overview { level: 2, factors, ..new_account(added) }),
         ("usual", default_account()),
         ("admin-token", Overview { admin_tokens: vec![admin_token()], ..default_account() }),
+        (
+            "unapproved-key",
+            Overview { factors: vec![factor(4, security_key::KIND, "New key", None)], ..default_account() },
+        ),
         ("few-codes", with_codes(3, FlashMessage::default())),
         ("one-code", with_codes(1, Outcome::RecoveryUsed.into())),
         ("no-codes", with_codes(0, Outcome::RecoveryUsed.into())),

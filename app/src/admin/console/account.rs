@@ -1,5 +1,6 @@
 //! `/admin/account`: everything about one person, and what an operator can do for them.
 
+use postern_core::factor::security_key;
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, ReadAuditLog, SupportAccounts};
 use postern_core::model::{Permission, Refusal, Role};
 use serde::Deserialize as _;
@@ -218,7 +219,8 @@ fn access(forms: &Forms<'_>, diagnosis: Diagnosis, checked: Option<(String, Acce
 fn factors(forms: &Forms<'_>) -> AnyView {
     let (account, may_support) = (forms.account, forms.may(SupportAccounts));
     let row = |factor: &FactorView| {
-        let is_unconfirmed = account.role.is_some() && factor.fingerprint.is_some() && !factor.confirmed_for_role;
+        let is_unconfirmed =
+            account.role.is_some() && factor.kind == security_key::KIND.as_str() && !factor.confirmed_for_role;
         let states = [
             factor.suspended.then(|| t!("admin-factor-suspended")),
             factor.needs_approval.then(|| t!("admin-factor-not-approved")),
@@ -229,7 +231,7 @@ fn factors(forms: &Forms<'_>) -> AnyView {
         let remove = may_support
             .then(|| forms.button("remove-factor", Some((&factor.id, &factor.name)), t!("admin-remove"), Kind::Quiet));
         [
-            two_lines(factor.name.clone(), factor.fingerprint.clone()),
+            factor.name.clone().into_any(),
             names(states.into_iter().flatten()),
             factor.last_used_at.as_ref().map_or_else(|| names(None::<&str>), |at| time(at, forms.frame.now)),
             remove.into_any(),

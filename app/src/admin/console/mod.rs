@@ -13,7 +13,6 @@ mod overview;
 pub mod samples;
 
 use http::StatusCode;
-use postern_core::factor::security_key;
 use postern_core::model::{Permission, Refusal, Timestamp, Visit};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
@@ -117,7 +116,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
         Err(UseCaseError::Refused(_)) => {
             let state = context.state().await?;
             let needs_key = state.holder().role().is_some() && !has_confirmed_key(state.holder());
-            let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), security_key::fingerprint(key)?)));
+            let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
             let keys = needs_key.then(|| keys.collect());
             let status =
                 if site.demo && !context.visit.is_signed_in() { StatusCode::OK } else { StatusCode::FORBIDDEN };
@@ -150,7 +149,8 @@ async fn enter_demo() -> UiResult {
     Ok(Reply::redirect(Page::Admin))
 }
 
-/// `keys` are the names and fingerprints of the account's keys, if it has a role and none is confirmed for it.
+/// `keys` are the names and fingerprints of the keys that this session has used, if the account has a role and no key is
+/// confirmed for it.
 #[component]
 fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl IntoView {
     let Message { title, text } = match (&keys, is_demo) {
@@ -159,11 +159,12 @@ fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl Into
         (None, false) => message!("admin-no-access"),
     };
     let keys = keys.map(|keys| {
+        let has_keys = !keys.is_empty();
         let facts = keys.into_iter().map(|(name, fingerprint)| view! { <Fact name><code>{fingerprint}</code></Fact> });
         view! {
             <Card>
-                <Facts>{facts.collect_view()}</Facts>
-                <p><ButtonLink label=t!("gate-add-key") href=Page::SecurityKeys.path() kind=Kind::Outlined /></p>
+                {has_keys.then(|| view! { <Facts>{facts.collect_view()}</Facts> })}
+                <p><ButtonLink label=t!("admin-key-needed", "button") href=Page::SecurityKeys.path() kind=Kind::Outlined /></p>
             </Card>
         }
     });

@@ -146,7 +146,7 @@ fn person() -> Person {
         added_at: now(),
         last_used_at: None,
         left: None,
-        fingerprint: Some("1A2B-3C4D".into()),
+        fingerprint: None,
         needs_approval: true,
         confirmed_for_role: false,
         suspended: false,

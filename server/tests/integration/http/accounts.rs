@@ -151,7 +151,7 @@ impl Owner {
     /// Signs in with a new browser.
     pub async fn sign_in_again(&self, app: &TestApp, address: &str) -> Browser {
         let mut browser = pending_sign_in(app, address).await;
-        let page = browser.open("/sign-in").await;
+        let page = browser.open("/sign-in?with=totp").await;
         let code = self.next_code(app);
         pass_totp_step(&mut browser, &page, &code).await.page(200, "Your account");
         browser

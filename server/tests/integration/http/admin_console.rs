@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, signed_in};
 use crate::http::accounts_step_up::{STALE_SECS, add_key};
 use crate::http::demo::verify_email;
 use crate::http::helpers::ADDRESS;
@@ -291,4 +291,28 @@ async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
     let refused = thief.post_form("/forms/admin/invitations/invite", &fields).await;
     assert!(thief.follow(refused).await.body.contains("eve@example.net"));
     assert!(!ada.open("/admin/invitations").await.body.contains("eve@example.net"));
+}
+
+#[tokio::test]
+async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = operator(&app, Some(Administrator)).await;
+    let token = create_token(&mut ada, Administrator).await;
+    let mut grace = Owner::sign_up(&app, GRACE).await;
+    add_key(&mut grace.browser, &mut Authenticator::new(2)).await;
+    let mut phisher = grace.sign_in_again(&app, GRACE).await;
+    add_key(&mut phisher, &mut Authenticator::new(3)).await;
+    let factors = app.services().admin.account(&GRACE).await.expect("an account").factors;
+    let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    let shown = |response: TestResponse| -> Vec<bool> {
+        assert!(response.body.contains("ecurity"), "{response:?}");
+        fingerprints.iter().map(|fingerprint| response.body.contains(fingerprint)).collect()
+    };
+
+    assert_eq!(shown(grace.browser.open("/account").await), [true, false]);
+    assert_eq!(shown(phisher.open("/account").await), [false, true]);
+    assert_eq!(shown(ada.open("/admin/account?id=grace.hopper").await), [false, false]);
+    assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
+    app.services().admin.grant_role(&GRACE, Auditor, None).await.expect("a role");
+    assert_eq!(shown(grace.browser.open("/admin").await), [true, false]);
 }

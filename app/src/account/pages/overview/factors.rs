@@ -1,5 +1,6 @@
 //! The account page's sections on factors and recovery codes, and their forms.
 
+use postern_core::engine::UseCaseError;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorRecord, Refusal, Timestamp};
 
@@ -54,8 +55,11 @@ async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
 async fn approve_key(fingerprint: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
-    accounts.approve_key(&context.visit, fingerprint.text()).await?;
-    Ok(AccountOutcome::KeyApproved.redirect())
+    match accounts.approve_key(&context.visit, fingerprint.text()).await {
+        Ok(_) => Ok(AccountOutcome::KeyApproved.redirect()),
+        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => Ok(AccountOutcome::UnknownFingerprint.redirect()),
+        Err(error) => Err(error.into()),
+    }
 }
 
 async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
@@ -124,22 +128,9 @@ pub fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCat
 
 #[component]
 fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -> impl IntoView {
-    let FactorItem { record, kind_name, fingerprint, is_used_here } = factor;
-    let approval = fingerprint.filter(|_| record.provenance.needs_approval).map(|fingerprint| {
-        view! {
-            <p>{t!("recovery-needs-approval")}</p>
-            {fingerprint_line(fingerprint.clone())}
-            {is_used_here.then(|| view! { <p class="small"><strong>{t!("recovery-used-here")}</strong></p> })}
-            <ButtonForm
-                once=true
-                action=ApproveKey::PATH
-                label=t!("recovery-approve")
-                described=format!("{}: {}", t!("recovery-approve"), record.name)
-                kind=Kind::Outlined
-                hidden=vec![(field!(ApproveKey.fingerprint), fingerprint)]
-            />
-        }
-    });
+    let FactorItem { record, kind_name, fingerprint } = factor;
+    let fingerprint = (record.kind == security_key::KIND).then(|| fingerprint_line(fingerprint));
+    let approval = record.provenance.needs_approval.then(|| approval_form(&record));
     let kind = (record.name != kind_name).then(|| view! { {kind_name}", " });
     let added = embed_date(&t!("account-added", time = SLOT), enrolled_at(&record));
     let (id, refused, remove) = (record.id, refused_name.is_some(), remove_link(&record));
@@ -151,6 +142,7 @@ fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -
             <div class="row-words">
                 <h3>{record.name}</h3>
                 <p class="quiet small">{kind}{added}", "{last_used(record.last_used_at, now)}</p>
+                {fingerprint}
                 {approval}
                 <Disclosure summary=t!("account-change") open=refused>
                     <PostForm once=true action=Rename::PATH>
@@ -177,7 +169,7 @@ fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -
 
 #[component]
 pub fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoView {
-    let list = list_card(factors.into_iter().map(|FactorItem { record, kind_name, fingerprint, .. }| {
+    let list = list_card(factors.into_iter().map(|FactorItem { record, kind_name, .. }| {
         let added = embed_time(&t!("account-added", time = SLOT), enrolled_at(&record), now);
         view! {
             <li class="row">
@@ -185,7 +177,6 @@ pub fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoVi
                 <div class="row-words">
                     <h3>{record.name.clone()}</h3>
                     <p class="quiet small">{kind_name}", "{added}</p>
-                    {fingerprint.map(fingerprint_line)}
                     <div class="actions">
                         <ButtonForm
                             once=true
@@ -239,6 +230,26 @@ fn remove_link(record: &FactorRecord) -> AnyView {
     view! { <ButtonLink label=t!("account-remove") href kind=Kind::Danger described /> }.into_any()
 }
 
-fn fingerprint_line(fingerprint: String) -> impl IntoView {
-    view! { <p class="small">{t!("recovery-fingerprint")}" "<code>{fingerprint}</code></p> }
+/// Shows a key's fingerprint, or says how to see it.
+fn fingerprint_line(fingerprint: Option<String>) -> AnyView {
+    let Some(fingerprint) = fingerprint else {
+        let href = with_return_address(Page::SecurityKeys.path());
+        return view! { <p class="small"><a href=href>{t!("recovery-fingerprint-hidden")}</a></p> }.into_any();
+    };
+    view! { <p class="small">{t!("recovery-fingerprint")}" "<code>{fingerprint}</code></p> }.into_any()
+}
+
+/// The fingerprint is typed, so that nobody approves a key that they have never held.
+fn approval_form(key: &FactorRecord) -> AnyView {
+    let id = format!("fingerprint-{}", key.id);
+    let described = format!("{}: {}", t!("recovery-approve"), key.name);
+    view! {
+        <p>{t!("recovery-needs-approval")}</p>
+        <PostForm once=true action=ApproveKey::PATH>
+            <TextField label=t!("recovery-enter-fingerprint") name=field!(ApproveKey.fingerprint) id autocomplete="off" mono=true>
+                <Submit label=t!("recovery-approve") kind=Kind::Outlined described />
+            </TextField>
+        </PostForm>
+    }
+    .into_any()
 }

@@ -17,7 +17,7 @@ use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::{enrolment_cards, last_verified_at, return_application, session_view};
 use postern_core::assurance::{self, AccountAction};
-use postern_core::factor::{email_code, is_second_factor, recovery_codes, security_key};
+use postern_core::factor::{email_code, is_second_factor, recovery_codes};
 use postern_core::model::{
     AdminToken, AppPassword, Event, EventKind, FactorRecord, Refusal, SessionHandle, SessionOrigin, Timestamp,
     TrustedBrowser, summarize,
@@ -81,9 +81,8 @@ pub struct Overview {
 pub struct FactorItem {
     pub record: FactorRecord,
     pub kind_name: String,
+    /// Present for a security key that this session has registered or verified.
     pub fingerprint: Option<String>,
-    /// Whether this session verified the factor. Helps users recognise their own security key.
-    pub is_used_here: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -113,8 +112,7 @@ async fn load_page() -> UiResult {
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
         kind_name: catalog.label(&record.kind).name,
-        fingerprint: security_key::fingerprint(record),
-        is_used_here: state.verified_at(record.id).is_some(),
+        fingerprint: state.fingerprint(record),
     };
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
     let account = Overview {
