@@ -2308,6 +2308,7 @@ admin-refusal-not-with-token = Ein Admin-Token kann keine Rolle vergeben, keinen
 admin-refusal-own-account = Mit Ihrem eigenen Konto können Sie das hier nicht tun. Verwenden Sie Ihre Kontoseite oder fragen Sie einen anderen Administrator.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwenden Sie einen Benutzernamen oder eine ID.
+admin-refusal-former-address = Derzeit hat kein Konto diese Adresse. Um das Konto zu ändern, das sie hatte, verwenden Sie seinen Benutzernamen oder seine aktuelle Adresse.
 admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
 admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
 admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.

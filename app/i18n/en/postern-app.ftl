@@ -2325,6 +2325,7 @@ admin-refusal-not-with-token = An admin token cannot grant a role, confirm a key
 admin-refusal-own-account = You cannot do this to your own account here. Use your account page, or ask another administrator.
 admin-refusal-no-account = There is no such account.
 admin-refusal-ambiguous = Several accounts have or had this address. Use a user name or an ID.
+admin-refusal-former-address = No account has this address now. To change the account that had it, use its user name or current address.
 admin-refusal-no-invitation = This address has no invitation.
 admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
 admin-refusal-no-hardware-token = No hardware token has this serial number.

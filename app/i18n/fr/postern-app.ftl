@@ -2320,6 +2320,7 @@ admin-refusal-not-with-token = Un jeton d’administration ne peut ni attribuer 
 admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur votre propre compte. Utilisez la page de votre compte ou adressez-vous à un autre administrateur.
 admin-refusal-no-account = Ce compte n’existe pas.
 admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.
+admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Pour modifier le compte qui l’avait, utilisez son nom d’utilisateur ou son adresse actuelle.
 admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
 admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
 admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.

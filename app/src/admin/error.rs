@@ -31,6 +31,8 @@ pub enum AdminRefusal {
     NoAccount,
     /// Several accounts have or had the address.
     Ambiguous,
+    /// No account has the address now, and the change is not one for which a former address finds an account.
+    FormerAddress,
     NoInvitation,
     /// The operator may send this invitation again, but not change or revoke it.
     AdministratorsInvitation,
@@ -74,6 +76,7 @@ impl AdminRefusal {
             Self::OwnAccount => t!("admin-refusal-own-account"),
             Self::NoAccount | Self::Shared(Refusal::NotEnrolled) => t!("admin-refusal-no-account"),
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
+            Self::FormerAddress => t!("admin-refusal-former-address"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
             Self::AdministratorsInvitation => t!("admin-refusal-administrators-invitation"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
@@ -150,6 +153,7 @@ impl ToProblem for AdminRefusal {
             | Self::OwnAccount
             | Self::AdministratorsInvitation => problem_kind::FORBIDDEN,
             Self::NoAccount
+            | Self::FormerAddress
             | Self::NoInvitation
             | Self::NoHardwareToken
             | Self::NoApplication

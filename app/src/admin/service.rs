@@ -32,7 +32,7 @@ use postern_core::{assurance, metrics};
 /// Maximum groups per account. Forward auth sends them all in one header.
 pub(super) const MAX_GROUPS: usize = 32;
 
-/// Names an account: by its id, its user name, or its current or a former address.
+/// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete it.
 pub type AccountRef<'a> = &'a (dyn Display + Sync);
 
 /// The admin use cases, for one operator. Each checks that operator's permissions.
@@ -288,7 +288,7 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
-        let mut found = self.find_target(SupportAccounts, account).await?;
+        let mut found = self.find_leaver(SupportAccounts, account).await?;
         self.step_down(&found).await?;
         // API keys are other records. They are suspended first, so that an interruption cannot leave a disabled account
         // with working keys, and again afterwards for those that were activated meanwhile.
@@ -355,7 +355,8 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn delete_account(&self, account: AccountRef<'_>) -> Result<()> {
-        let (found, now) = (self.find_target(ManageAccounts, account).await?, self.backend.now());
+        let found = self.find_leaver(ManageAccounts, account).await?;
+        let now = self.backend.now();
         self.step_down(&found).await?;
         self.take_back_tokens(&found).await?;
         let (id, key) = (found.id, keys::holder(found.id));
@@ -407,8 +408,29 @@ impl AdminService {
         Ok(FoundAccount { id, holder })
     }
 
-    /// Finds an account that the operator may change with this permission.
+    /// Finds an account that the operator may change with this permission. An address names only the account that has it
+    /// now: what is meant for the next `cfo@example.org` must not go to the last one.
     pub(super) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        self.require(permission)?;
+        let found = match account.to_string().parse::<EmailAddress>() {
+            Ok(address) => self.find_by_current_address(&address).await?,
+            Err(_) => self.find_account(account).await?,
+        };
+        self.check_target(&found.holder)?;
+        Ok(found)
+    }
+
+    async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
+        if let Some(found) = self.holders.index.find_by_address(address, self.backend.now()).await? {
+            return Ok(found);
+        }
+        // This fails with `NoAccount` unless somebody had the address.
+        self.find_id(address).await?;
+        Err(AdminRefusal::FormerAddress.into())
+    }
+
+    /// Like [`Self::find_target`], but also finds an account by a former address.
+    async fn find_leaver(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
         self.require(permission)?;
         let found = self.find_account(account).await?;
         self.check_target(&found.holder)?;

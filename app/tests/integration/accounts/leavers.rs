@@ -1,5 +1,6 @@
 //! Disabling accounts, and what owners may change themselves.
 
+use postern_app::admin::AdminRefusal;
 use postern_app::admin::Reason;
 use postern_app::backend::Settings;
 use postern_core::model::{Network, Refusal};
@@ -84,4 +85,25 @@ async fn operator_can_forbid_address_changes_and_deletion() {
     app.advance(MINUTE);
     assert_eq!(accounts.begin_address_change(&ada.visit, BOB).await.refusal(), Refusal::OperatorOnly);
     assert_eq!(accounts.delete(&ada.visit, ADA, false).await.refusal(), Refusal::OperatorOnly);
+}
+
+#[tokio::test]
+async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anything() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let role_address = "cfo@example.org";
+    let group = "finance".parse().expect("a group");
+    app.visitor().await.sign_in(role_address).await;
+    admin.set_address(&role_address, &ADA.parse().expect("an address")).await.done();
+
+    assert_eq!(admin.set_group(&role_address, &group, true).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.issue_recovery_link(&role_address).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.account(&role_address).await.done().address.address, ADA);
+    admin.disable(&role_address).await.done();
+    assert_eq!(admin.enable(&role_address).await.refusal(), AdminRefusal::FormerAddress);
+
+    admin.release_address(&role_address.parse().expect("an address")).await.done();
+    app.visitor().await.sign_in(role_address).await;
+    admin.set_group(&role_address, &group, true).await.done();
+    assert_eq!(admin.account(&ADA).await.done().groups, [], "the successor got the group");
 }
