@@ -75,7 +75,8 @@ impl AdminService {
         Ok(())
     }
 
-    /// Takes an administrator off the list, before their role ends. Fails unless another one remains who could take over.
+    /// Takes an administrator off the list, before their role ends. Fails unless another one remains who could take over,
+    /// or the operator is the command line, which can appoint one at any time.
     ///
     /// Accounts are separate records, so the list is what stops two administrators from removing each other at once.
     pub(super) async fn step_down(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<()> {
@@ -84,7 +85,7 @@ impl AdminService {
         while is_administrator(holder) {
             let mut ids: Vec<HolderId> = update.load().await?.unwrap_or_default();
             ids.retain(|other| other != id);
-            let mut has_successor = false;
+            let mut has_successor = self.is_command_line();
             for other in &ids {
                 let other = self.holders.repository.load(*other, now).await?.map(|(other, _)| other);
                 has_successor |= other.is_some_and(|other| {

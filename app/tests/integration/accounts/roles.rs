@@ -77,8 +77,7 @@ async fn changes_need_a_fresh_key_and_reading_does_not() {
 #[tokio::test]
 async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     let app = TestApp::open().await;
-    let admin = &app.portal.admin;
-    operator(&app, ADA, Role::Administrator).await;
+    let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
     for result in [
         admin.revoke_role(&ADA).await,
         admin.grant_role(&ADA, Role::Auditor, None).await,
@@ -90,6 +89,14 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     operator(&app, BOB, Role::Administrator).await;
     let (first, second) = tokio::join!(admin.revoke_role(&ADA), admin.disable(&BOB));
     assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
+}
+
+#[tokio::test]
+async fn command_line_can_disable_the_last_administrator() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    app.portal.admin.disable(&ADA).await.done();
+    assert!(!ada.has_valid_session().await);
 }
 
 #[tokio::test]

@@ -53,7 +53,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect("accounts list --status disabled", 0, ADA);
     expect("accounts enable ada", 0, "Done.");
     expect("accounts role grant ada administrator", 0, "Done.");
-    expect("accounts role revoke ada", 1, "last administrator");
+    expect("accounts role revoke ada", 0, "Done.");
 
     let export = postern.process.command(&["audit", "export", "--account", "ada", "--action", "account"]).output();
     let export = String::from_utf8(export.expect("the binary is built").stdout).expect("UTF-8");
