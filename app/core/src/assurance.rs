@@ -189,8 +189,15 @@ pub fn keep_factor(holder: &mut Holder, id: FactorId, now: Timestamp) {
     record_addition(holder, &[id], now);
 }
 
-/// Approves a usable security key.
+/// Returns whether the factor is a usable, approved security key.
+pub fn is_approved_key(holder: &Holder, id: FactorId) -> bool {
+    holder.factor(id).is_some_and(|factor| grade(factor) == Grade::Key)
+}
+
+/// Approves a usable security key. That counts as adding it, unless it was approved already: then it gains nothing, and
+/// a "This wasn't me" link that is younger than the key must not reach it.
 pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
+    let was_approved = is_approved_key(holder, id);
     for key in holder.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
         key.provenance.authorized_by = Grade::Key;
@@ -200,7 +207,9 @@ pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
     for key in suspended.filter(|factor| grade(factor) == Grade::Key) {
         key.provenance.authorized_by = Grade::Key;
     }
-    record_addition(holder, &[id], now);
+    if !was_approved {
+        record_addition(holder, &[id], now);
+    }
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
@@ -285,7 +294,7 @@ pub fn disable(holder: &mut Holder, now: Timestamp) {
 pub fn is_confirmed_for_role(holder: &Holder, key: FactorId) -> bool {
     !holder.is_disabled()
         && holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
-        && holder.factor(key).is_some_and(|factor| grade(factor) == Grade::Key)
+        && is_approved_key(holder, key)
 }
 
 /// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised them.

@@ -1984,6 +1984,7 @@ notification-reported = Alle wurden von Ihrem Konto abgemeldet
     .text = Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet.
 notification-key-approved = Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben
     .text = „{ $name }“ erreicht jetzt Stufe 3.
+    .confirmed = Ein Betreiber hat bestätigt, dass „{ $name }“ Ihnen gehört. Falls Sie eine Rolle haben, funktioniert sie jetzt mit diesem Schlüssel.
 notification-recovery-link-issued = Ein Betreiber hat einen Link zur Wiederherstellung erstellt
     .text = Sie erhalten ihn vom Betreiber. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
 notification-recovery-link-redeemed = Jemand hat einen Link zur Wiederherstellung verwendet

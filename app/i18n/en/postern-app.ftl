@@ -1997,6 +1997,7 @@ notification-reported = Everyone was signed out of your account
     .text = Someone used the “This wasn’t me” link in one of our emails.
 notification-key-approved = A security key of your account was approved
     .text = “{ $name }” now gives level 3.
+    .confirmed = An operator confirmed that “{ $name }” is yours. If you have a role, it now works with this key.
 notification-recovery-link-issued = An operator created a recovery link for your account
     .text = The operator will give it to you. We never send it by email. It works once, for 24 hours.
 notification-recovery-link-redeemed = Someone signed in with a recovery link

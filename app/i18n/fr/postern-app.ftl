@@ -1992,6 +1992,7 @@ notification-reported = Toutes les sessions de votre compte ont été fermées
     .text = Quelqu’un a utilisé le lien « Ce n’était pas moi » de l’un de nos e-mails.
 notification-key-approved = Une clé de sécurité de votre compte a été approuvée
     .text = « { $name } » donne désormais le niveau 3.
+    .confirmed = Un administrateur a confirmé que « { $name } » vous appartient. Si vous avez un rôle, il fonctionne désormais avec cette clé.
 notification-recovery-link-issued = Un administrateur a créé un lien de récupération pour votre compte
     .text = L’administrateur vous le remettra. Nous ne l’envoyons jamais par e-mail. Il ne sert qu’une fois et reste valable 24 heures.
 notification-recovery-link-redeemed = Quelqu’un s’est connecté avec un lien de récupération

@@ -143,18 +143,19 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
         self.update_account(&self.find_target(SupportAccounts, account).await?, |holder| {
-            Ok(self.notify(AccountChange::KeyApproved(self.confirm_key(holder, fingerprint)?)))
+            Ok(self.notify(self.confirm_key(holder, fingerprint)?))
         })
         .await
     }
 
-    /// Approves the key with this fingerprint, confirms it for the account's role if it has one, and returns its name.
-    pub(super) fn confirm_key(&self, holder: &mut Holder, fingerprint: &str) -> Result<String> {
+    /// Approves the key with this fingerprint, and confirms it for the account's role if it has one.
+    pub(super) fn confirm_key(&self, holder: &mut Holder, fingerprint: &str) -> Result<AccountChange> {
         if holder.role().is_some() {
             self.require_person()?;
         }
         let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
         let key = key.ok_or_else(|| AdminRefusal::invalid("fingerprint"))?.clone();
+        let was_approved = assurance::is_approved_key(holder, key.id);
         assurance::keep_factor(holder, key.id, self.backend.now());
         assurance::approve_key(holder, key.id, self.backend.now());
         let others: Vec<FactorId> = holder.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
@@ -162,7 +163,7 @@ impl AdminService {
             grant.confirmed_keys.retain(|id| others.contains(id));
             grant.confirmed_keys.push(key.id);
         }
-        Ok(key.name)
+        Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
     }
 
     /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,

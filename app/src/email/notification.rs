@@ -36,6 +36,8 @@ pub enum AccountChange {
     Deleted,
     Reported(ReportEffects),
     KeyApproved(String),
+    /// An operator confirmed a key that was approved already, so there is nothing to report.
+    KeyConfirmed(String),
     RecoveryLinkIssued,
     RecoveryLinkRedeemed,
     AddressReleased(String),
@@ -71,7 +73,7 @@ impl AccountChange {
             Self::Exported => EventKind::Exported,
             Self::Deleted => EventKind::Deleted,
             Self::Reported(_) => EventKind::Disowned,
-            Self::KeyApproved(_) => EventKind::KeyApproved,
+            Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
             Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
             Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
@@ -94,6 +96,7 @@ impl AccountChange {
             | Self::KeyCloned(name)
             | Self::KeySynced(name)
             | Self::KeyApproved(name)
+            | Self::KeyConfirmed(name)
             | Self::AddressReleased(name)
             | Self::AppPasswordCreated(name)
             | Self::AppPasswordRemoved(name)
@@ -129,6 +132,7 @@ impl AccountChange {
                     .join(" ")
             }
             Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
+            Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
             Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
             Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),

@@ -6,7 +6,7 @@ use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_core::testing::Authenticator;
 
 use super::reports::report_latest;
-use super::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, with_key};
+use super::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, with_key};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 impl Visitor {
@@ -59,6 +59,25 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
         Some(AdminRefusal::KeyNotConfirmed),
         "a promotion needs a new confirmation"
     );
+}
+
+#[tokio::test]
+async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let fingerprint = ada.fingerprint(ada.factor(&security_key::KIND).await.expect("a key")).await;
+    app.advance(HOUR * 24 * 8);
+    let emails = app.notifications_sent_by(async {
+        app.visitor().await.sign_in_with_passkey(&mut key).await;
+        app.portal.admin.grant_role(&ADA, Role::Administrator, Some(&fingerprint)).await.done();
+        app.portal.admin.approve_key(&ADA, &fingerprint).await.done();
+    });
+    let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
+    assert_eq!(links.len(), 1, "only the sign-in can be reported");
+
+    let effects = app.portal.reports.report(&app.visitor().await.visit, &links[0]).await.done();
+    assert_eq!(effects.suspended, [""; 0]);
+    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_operator().await.is_ok());
 }
 
 #[tokio::test]

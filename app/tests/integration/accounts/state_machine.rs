@@ -619,7 +619,11 @@ impl Model {
 
     fn record_approval(&mut self, at: usize) {
         let key = &mut self.credentials[at];
-        (key.is_approved_key, key.status, key.step) = (true, Status::Usable, self.step);
+        if !key.is_approved_key || key.status != Status::Usable {
+            key.step = self.step;
+        }
+        key.is_approved_key = true;
+        key.status = Status::Usable;
         self.first_key.get_or_insert(key.holder);
     }
 
