@@ -21,7 +21,8 @@ const SECRET: &str = "0123456789abcdef0123456789abcdef";
 pub struct Client {
     pub id: &'static str,
     pub level: u8,
-    pub group: Option<&'static str>,
+    /// The one entry of its allow list, if it has one.
+    pub who: Option<&'static str>,
 }
 
 /// Returns the result of a use case, or `None` if it was rejected.
@@ -53,7 +54,7 @@ impl Client {
             redirect_uris: vec![REDIRECT_URI.to_owned()],
             backchannel_logout_uri: "https://app.example.org/logout".to_owned(),
             level: self.level.to_string(),
-            who: Vec::from_iter(self.group.map(|name| format!("group:{name}"))),
+            who: Vec::from_iter(self.who.map(str::to_owned)),
             algorithm: "ES256".to_owned(),
             ..ApplicationFields::default()
         };

@@ -3,6 +3,7 @@
 mod answer;
 mod concurrency;
 mod interleaved;
+mod pages;
 mod phone;
 pub mod restore;
 mod token;
@@ -26,6 +27,7 @@ use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy}
 pub use answer::ResultExt;
 pub use concurrency::{after, concurrently};
 pub use interleaved::Interleaved;
+pub use pages::{CookieJar, Page, Pages};
 pub use phone::Phone;
 pub use token::Token;
 pub use visitor::{ADA, Visitor, code};

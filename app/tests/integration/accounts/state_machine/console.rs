@@ -1,0 +1,138 @@
+//! Changes in the admin console, through its forms and the step-up page.
+
+use postern_app::holders::Invitee;
+use postern_core::model::Language;
+use proptest::sample::Index;
+use serde_json::json;
+
+use super::event::{Abuse, Actor};
+use super::model::{ACCOMPLICE, Device, Model, Status};
+use crate::accounts::applications::accepted;
+use crate::harness::{CookieJar, ORIGIN, Page, ResultExt, Visitor};
+
+const CHANGE_ACCOUNT: &str = "/forms/admin/account";
+const INVITE: &str = "/forms/admin/invitations/invite";
+const STEP_UP: &str = "/step-up";
+
+impl Model {
+    async fn post(&mut self, actor: Actor, path: &str, fields: &[(&str, &str)]) -> Page {
+        self.pages.post(&self.browsers[actor as usize], &mut self.cookies[actor as usize], path, fields).await
+    }
+
+    async fn get(&mut self, actor: Actor, path: &str) -> Page {
+        self.pages.get(&self.browsers[actor as usize], &mut self.cookies[actor as usize], path).await
+    }
+
+    /// Returns the name that the owner gives to the attacker's account in this step.
+    fn new_name(&self) -> String {
+        format!("Guest {}", self.step)
+    }
+
+    /// The owner renames the attacker's account. The attacker makes it an administrator.
+    async fn submit_change(&mut self, actor: Actor) -> Page {
+        let name = self.new_name();
+        let (operation, value) = match actor {
+            Actor::Owner => ("set-name", name.as_str()),
+            Actor::Attacker => ("grant-role", "administrator"),
+        };
+        self.post(actor, CHANGE_ACCOUNT, &[("account", ACCOMPLICE), ("operation", operation), ("value", value)]).await
+    }
+
+    /// Verifies a key on the step-up page, and selects the button that follows without reading it.
+    async fn finish_step_up(&mut self, actor: Actor, index: Index) -> Option<()> {
+        let is_own_key = |holder, device: &Device| holder == actor && matches!(device, Device::Key(_));
+        let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.holder, &it.device))?;
+        let visit = self.browsers[actor as usize].visit.clone();
+        let options = json!(accepted(self.app.portal.security_keys.begin_authentication(&visit).await)?);
+        let Device::Key(key) = &mut self.credentials[at].device else { return None };
+        let answer = key.get(&options, ORIGIN, |_| {}).to_string();
+        let generation = visit.generation();
+        self.post(actor, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+        if visit.generation() == generation {
+            return None;
+        }
+        self.record_proof(visit.session.handle, at);
+        let fields = self.get(actor, STEP_UP).await.form(CHANGE_ACCOUNT)?;
+        let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        self.post(actor, CHANGE_ACCOUNT, &fields).await;
+        Some(())
+    }
+
+    /// Succeeds if the owner's change of this step was made. The invariants check that the attacker's was not.
+    async fn was_renamed(&self) -> Option<()> {
+        let accomplice = self.app.portal.admin.account(&ACCOMPLICE).await.done();
+        (accomplice.display_name == Some(self.new_name())).then_some(())
+    }
+
+    pub async fn change_in_console(&mut self, actor: Actor, index: Index) -> Option<()> {
+        if self.submit_change(actor).await.redirects_to(STEP_UP) {
+            self.finish_step_up(actor, index).await?;
+        }
+        self.was_renamed().await?;
+        assert!(self.role_keys.as_ref().is_some_and(|keys| !keys.is_empty()), "G7: a change without a confirmed key");
+        Some(())
+    }
+
+    pub async fn interfere_with_step_up(&mut self, index: Index) -> Option<()> {
+        assert!(self.submit_change(Actor::Owner).await.redirects_to(STEP_UP), "G7: a change without a recent proof");
+        assert!(self.submit_change(Actor::Attacker).await.redirects_to(STEP_UP), "the stolen cookie works");
+        self.finish_step_up(Actor::Owner, index).await;
+        // This stands for a request that was under way when the owner's proof was recorded.
+        self.submit_change(Actor::Attacker).await;
+        self.was_renamed().await
+    }
+
+    pub async fn abuse_help_desk(&mut self, abuse: Abuse, index: Index) -> Option<()> {
+        let browser = self.app.visitor().await.sign_in_with_passkey(&mut self.accomplice_key).await;
+        match abuse {
+            Abuse::ChangeAccount => self.change_owners_account(&browser, index).await,
+            Abuse::InviteOwnMailbox => self.invite_own_mailbox(&browser, index).await,
+            Abuse::AlterInvitation => self.alter_invitation(&browser, index).await,
+        }
+    }
+
+    async fn post_as_help_desk(&self, browser: &Visitor, path: &str, fields: &[(&str, &str)]) {
+        self.pages.post(browser, &mut CookieJar::default(), path, fields).await;
+    }
+
+    async fn change_owners_account(&self, browser: &Visitor, index: Index) -> Option<()> {
+        let name = self.new_name();
+        let attacks = [("recovery-link", ""), ("reset-factors", ""), ("disable", ""), ("set-name", &name)];
+        let (operation, value) = if self.role_keys.is_some() { *index.get(&attacks) } else { ("set-name", &*name) };
+        let before = self.account().await;
+        let fields = [("account", &*before.id), ("operation", operation), ("value", value)];
+        self.post_as_help_desk(browser, CHANGE_ACCOUNT, &fields).await;
+        let is_changed = self.account().await != before;
+        assert_eq!(
+            is_changed,
+            self.role_keys.is_none(),
+            "G7: the help desk changes exactly the accounts without a role"
+        );
+        self.role_keys.as_ref().map(drop)
+    }
+
+    async fn invite_own_mailbox(&self, browser: &Visitor, index: Index) -> Option<()> {
+        let wanted = format!("admin{}", self.step);
+        let address = format!("{wanted}@elsewhere.test");
+        let user_name = *index.get(&["", &wanted]);
+        self.post_as_help_desk(browser, INVITE, &[("address", &address), ("username", user_name)]).await;
+        let invitations = self.app.portal.admin.invitations(None).await.done().items;
+        invitations.iter().find(|invitation| invitation.address.address == address)?;
+        self.app.visitor().await.sign_in(&address).await;
+        let account = self.app.portal.admin.account(&address).await.done();
+        assert_ne!(account.user_name, wanted, "the help desk chose a user name");
+        Some(())
+    }
+
+    async fn alter_invitation(&self, browser: &Visitor, index: Index) -> Option<()> {
+        let admin = &self.app.portal.admin;
+        let address = format!("colleague{}@elsewhere.test", self.step);
+        let invitation =
+            admin.invite(Invitee::new(address.parse().expect("an address"), Language::English)).await.done();
+        let path = *index.get(&[INVITE, "/forms/admin/invitations/revoke"]);
+        self.post_as_help_desk(browser, path, &[("address", &address), ("name", "The director")]).await;
+        let invitations = admin.invitations(None).await.done().items;
+        assert!(invitations.contains(&invitation), "the help desk altered an administrator's invitation");
+        Some(())
+    }
+}

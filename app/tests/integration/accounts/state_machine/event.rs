@@ -1,0 +1,197 @@
+//! What can happen, and how often.
+
+use std::time::Duration;
+
+use postern_core::model::Role;
+use proptest::prelude::Strategy;
+use proptest::sample::select;
+
+/// The attacker's capabilities, in addition to reading all email sent to the account.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Threat {
+    MailboxOnly,
+    /// The attacker can phish any of the owner's TOTP, HOTP and recovery codes.
+    RelayedCodes,
+    /// The attacker can steal cookies for sessions last verified more than 10 minutes ago.
+    StaleCookie,
+    /// The attacker's own account has the help desk role.
+    HelpDesk,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Actor {
+    Owner,
+    Attacker,
+}
+
+/// An operation attempted by the owner or attacker. An [`Index`] selects the factor, address or link.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Action {
+    SignIn,
+    SignInAndTrust,
+    SignInWithPasskey,
+    SignUpWithFormerAddress,
+    SignUpWithSubaddress,
+    SignOut,
+    OpenApplications,
+    StepUp,
+    BeginTotp,
+    AddTotp,
+    AddHotp,
+    AddKey,
+    RenewRecoveryCodes,
+    Remove,
+    Keep,
+    Approve,
+    CreateAppPassword,
+    CreateAdminToken,
+    /// Submits a form of the console, and goes through the step-up that it leads to.
+    ChangeInConsole,
+    ChangeAddress,
+    RestoreAddress,
+    Report,
+    DeleteAccount,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Event {
+    Act(Actor, Action),
+    /// An action of the owner, after the steps that make it possible.
+    Scenario(Action),
+    Wait(Duration),
+    StealCookie,
+    /// The thief keeps posting a form of their own while the owner confirms a change in the console.
+    ThiefPostsDuringStepUp,
+    HelpDesk(Abuse),
+    StrangerFloods,
+    OperatorResets,
+    OperatorRemoves,
+    OperatorApproves,
+    OperatorSetsAddress,
+    /// Disables the account, lets both actors try to get in, and enables it again.
+    OperatorDisables,
+    OperatorGrantsRole,
+    OperatorRevokesRole,
+    /// Removes the account from its group, or adds it again.
+    OperatorChangesGroup,
+    /// Redeems a code or a refresh token.
+    ApplicationGetsTokens,
+    CodeIsReplayed,
+    OwnerRecovers,
+    BackUp,
+    RestoreBackup,
+}
+
+/// What an attacker with the help desk role tries in the console.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Abuse {
+    /// Changes the owner's account, which is allowed only while it has no role.
+    ChangeAccount,
+    /// Invites a mailbox of their own, with or without a user name, and signs up with it.
+    InviteOwnMailbox,
+    /// Changes or revokes an administrator's invitation.
+    AlterInvitation,
+}
+
+impl Threat {
+    /// Returns the role of the attacker's own account.
+    pub fn attackers_role(self) -> Option<Role> {
+        (self == Self::HelpDesk).then_some(Role::HelpDesk)
+    }
+
+    /// Returns the events with their weights, and whether each must succeed often enough for the test to mean something.
+    fn events(self) -> Vec<(Event, u32, bool)> {
+        let mut events = Vec::new();
+        for (action, weight) in ACTIONS {
+            let is_attack = matches!(action, Action::SignUpWithFormerAddress | Action::SignUpWithSubaddress);
+            if !is_attack {
+                events.push((Event::Act(Actor::Owner, action), weight, !SCENARIOS.contains(&action)));
+            }
+            events.push((Event::Act(Actor::Attacker, action), weight, self.allows(action)));
+        }
+        events.extend(SCENARIOS.map(|action| (Event::Scenario(action), 3, true)));
+        events.extend(ENVIRONMENT.map(|(event, weight)| (event, weight, true)));
+        let own_events: &[Event] = match self {
+            Self::MailboxOnly | Self::RelayedCodes => &[],
+            Self::StaleCookie => &[Event::StealCookie, Event::ThiefPostsDuringStepUp],
+            Self::HelpDesk => {
+                &[Abuse::ChangeAccount, Abuse::InviteOwnMailbox, Abuse::AlterInvitation].map(Event::HelpDesk)
+            }
+        };
+        events.extend(own_events.iter().map(|event| (*event, 12, true)));
+        events
+    }
+
+    /// Returns whether the attacker is expected to succeed with an action, at least in some states.
+    fn allows(self, action: Action) -> bool {
+        use Action::{
+            AddKey, AddTotp, OpenApplications, Remove, Report, SignIn, SignOut, SignUpWithSubaddress, StepUp,
+        };
+        match action {
+            Report | SignUpWithSubaddress => true,
+            SignIn | StepUp | AddKey | AddTotp | Remove | OpenApplications => self == Self::RelayedCodes,
+            SignOut => self == Self::StaleCookie,
+            _ => false,
+        }
+    }
+
+    pub fn any_event(self) -> impl Strategy<Value = Event> {
+        let weighted = self.events().into_iter().flat_map(|(event, weight, _)| (0..weight).map(move |_| event));
+        select(weighted.collect::<Vec<_>>())
+    }
+
+    /// Returns the events that would hide a broken guarantee if they were always refused.
+    pub fn required_events(self) -> impl Iterator<Item = Event> {
+        self.events().into_iter().filter_map(|(event, _, is_required)| is_required.then_some(event))
+    }
+}
+
+const ACTIONS: [(Action, u32); 23] = [
+    (Action::SignIn, 5),
+    (Action::SignInAndTrust, 3),
+    (Action::SignInWithPasskey, 3),
+    (Action::SignUpWithFormerAddress, 3),
+    (Action::SignUpWithSubaddress, 2),
+    (Action::SignOut, 3),
+    (Action::OpenApplications, 8),
+    (Action::StepUp, 5),
+    (Action::BeginTotp, 4),
+    (Action::AddTotp, 3),
+    (Action::AddHotp, 3),
+    (Action::AddKey, 5),
+    (Action::RenewRecoveryCodes, 1),
+    (Action::Remove, 3),
+    (Action::Keep, 5),
+    (Action::Approve, 4),
+    (Action::CreateAppPassword, 3),
+    (Action::CreateAdminToken, 3),
+    (Action::ChangeInConsole, 4),
+    (Action::ChangeAddress, 3),
+    (Action::RestoreAddress, 4),
+    (Action::Report, 5),
+    (Action::DeleteAccount, 2),
+];
+
+const SCENARIOS: [Action; 5] =
+    [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
+
+const ENVIRONMENT: [(Event, u32); 18] = [
+    (Event::Wait(Duration::from_mins(11)), 3),
+    (Event::Wait(Duration::from_mins(65)), 3),
+    (Event::Wait(Duration::from_hours(6 * 24)), 3),
+    (Event::Wait(Duration::from_hours(8 * 24)), 3),
+    (Event::StrangerFloods, 3),
+    (Event::OperatorResets, 2),
+    (Event::OperatorRemoves, 3),
+    (Event::OperatorApproves, 3),
+    (Event::OperatorSetsAddress, 3),
+    (Event::OperatorDisables, 3),
+    (Event::OperatorGrantsRole, 8),
+    (Event::OperatorRevokesRole, 3),
+    (Event::OperatorChangesGroup, 5),
+    (Event::ApplicationGetsTokens, 5),
+    (Event::CodeIsReplayed, 5),
+    (Event::OwnerRecovers, 6),
+    (Event::BackUp, 4),
+    (Event::RestoreBackup, 4),
+];

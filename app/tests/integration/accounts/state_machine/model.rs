@@ -1,0 +1,301 @@
+//! What the test knows: who owns each credential, and what has been revoked.
+
+use std::collections::BTreeSet;
+
+use postern_app::admin::AccountView;
+use postern_app::holders::{FactorAnswer, SignedIn};
+use postern_app::maintenance::Snapshot;
+use postern_app::oidc::TokenResponse;
+use postern_core::factor::security_key;
+use postern_core::model::{EmailAddress, FactorId, SessionHandle, Timestamp};
+use postern_core::testing::Authenticator;
+use proptest::sample::Index;
+use serde_json::json;
+
+use super::event::{Actor, Threat};
+use crate::accounts::applications::{Client, accepted, register};
+use crate::accounts::setup::{HOUR, MINUTE, email_account, hotp, link_token_in, recovery, totp};
+use crate::harness::{ADA, CookieJar, ORIGIN, Pages, Phone, ResultExt, TestApp, Token, Visitor};
+
+/// The address of the attacker's own account.
+pub const ACCOMPLICE: &str = "eve@elsewhere.test";
+
+pub const GROUP: &str = "staff";
+pub const PAYROLL: Client = Client { id: "payroll", level: 3, who: None };
+pub const CLIENTS: [Client; 3] = [
+    Client { id: "wiki", level: 2, who: None },
+    PAYROLL,
+    Client { id: "intranet", level: 2, who: Some("group:staff") },
+];
+pub const BOARD: Client = Client { id: "board", level: 3, who: Some("@example.org") };
+
+pub enum Device {
+    Totp(Phone),
+    Hotp(Token),
+    Key(Authenticator),
+    RecoveryCodes(Vec<String>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Status {
+    Usable,
+    Suspended,
+    Removed,
+}
+
+pub struct Credential {
+    pub id: FactorId,
+    pub device: Device,
+    pub holder: Actor,
+    /// The model step at which the credential was added, reinstated or approved.
+    pub step: usize,
+    pub status: Status,
+    pub is_approved_key: bool,
+}
+
+pub struct Link {
+    pub ticket: String,
+    pub step: usize,
+    /// The link must stay valid until this time. `None` if it may already have been invalidated.
+    pub valid_until: Option<Timestamp>,
+}
+
+/// An authorization code, and the last tokens that were issued for it.
+pub struct Grant {
+    pub client: Client,
+    pub holder: Actor,
+    pub session: SessionHandle,
+    /// The second factors that the session had verified.
+    pub factors: Vec<FactorId>,
+    pub issued_at: Timestamp,
+    pub code: String,
+    pub tokens: Option<TokenResponse>,
+    pub is_revoked: bool,
+}
+
+pub struct Model {
+    pub app: TestApp,
+    pub threat: Threat,
+    pub step: usize,
+    /// The current browser of each [`Actor`].
+    pub browsers: [Visitor; 2],
+    /// Their cookies other than the session's.
+    pub cookies: [CookieJar; 2],
+    pub pages: Pages,
+    /// The key of the attacker's own account.
+    pub accomplice_key: Authenticator,
+    pub address: String,
+    /// Previous email addresses, each with the model step at which it was replaced.
+    pub former_addresses: Vec<(String, usize)>,
+    pub credentials: Vec<Credential>,
+    pub links: Vec<Link>,
+    pub emails_read: usize,
+    pub sessions: Vec<Visitor>,
+    pub app_passwords: Vec<String>,
+    /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
+    pub revoked: (usize, usize),
+    /// The keys that the operator has confirmed for the account's role. `None` without a role.
+    pub role_keys: Option<Vec<FactorId>>,
+    /// The admin tokens, each with whether it must have stopped working.
+    pub admin_tokens: Vec<(String, bool)>,
+    /// The second factors that each session has verified.
+    pub proofs: Vec<(SessionHandle, FactorId)>,
+    pub is_in_group: bool,
+    pub grants: Vec<Grant>,
+    /// The client ids and sessions of the back-channel logouts that must have arrived, and of those that have.
+    pub expected_logouts: BTreeSet<(String, String)>,
+    pub logouts: BTreeSet<(String, String)>,
+    /// The session that began the last TOTP enrolment.
+    pub enrolling: Option<SessionHandle>,
+    /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
+    pub recovery: Option<(SessionHandle, Timestamp, usize)>,
+    pub backup: Option<Snapshot>,
+    /// Who registered the first security key, which is trusted on first use. Reset when no approved key remains.
+    pub first_key: Option<Actor>,
+    /// Whether the run has ended because the account or its last second factor was deliberately removed.
+    pub is_finished: bool,
+}
+
+impl Model {
+    pub async fn new(threat: Threat) -> Self {
+        let app = TestApp::open().await;
+        let browsers = [email_account(&app).await, app.visitor().await];
+        register(&app, &[&CLIENTS[..], &[BOARD]].concat()).await;
+        let accomplice = app.visitor().await.sign_in(ACCOMPLICE).await;
+        let mut accomplice_key = Authenticator::new(99);
+        let fingerprint = accomplice.fingerprint(accomplice.register(&mut accomplice_key).await).await;
+        if let Some(role) = threat.attackers_role() {
+            app.portal.admin.grant_role(&ACCOMPLICE, role, Some(&fingerprint)).await.done();
+        }
+        Self {
+            cookies: Default::default(),
+            pages: Pages::new(&app),
+            accomplice_key,
+            threat,
+            step: 0,
+            sessions: vec![browsers[0].clone()],
+            browsers,
+            app,
+            address: ADA.to_owned(),
+            former_addresses: Vec::new(),
+            credentials: Vec::new(),
+            links: Vec::new(),
+            emails_read: 0,
+            app_passwords: Vec::new(),
+            revoked: (0, 0),
+            role_keys: None,
+            admin_tokens: Vec::new(),
+            proofs: Vec::new(),
+            is_in_group: false,
+            grants: Vec::new(),
+            expected_logouts: BTreeSet::new(),
+            logouts: BTreeSet::new(),
+            enrolling: None,
+            recovery: None,
+            backup: None,
+            first_key: None,
+            is_finished: false,
+        }
+    }
+
+    pub fn mail_address(&self) -> EmailAddress {
+        self.address.parse().expect("an address")
+    }
+
+    pub async fn account(&self) -> AccountView {
+        self.app.portal.admin.account(&self.mail_address()).await.done()
+    }
+
+    pub fn choose(&self, index: Index, filter: impl Fn(&Credential) -> bool) -> Option<usize> {
+        let matching: Vec<_> = (0..self.credentials.len()).filter(|at| filter(&self.credentials[*at])).collect();
+        (!matching.is_empty()).then(|| *index.get(&matching))
+    }
+
+    pub fn choose_grant(&self, index: Index, filter: impl Fn(&Grant) -> bool) -> Option<usize> {
+        let matching = (0..self.grants.len()).filter(|at| !self.grants[*at].is_revoked && filter(&self.grants[*at]));
+        let matching: Vec<_> = matching.collect();
+        (!matching.is_empty()).then(|| *index.get(&matching))
+    }
+
+    /// Picks a credential available to `actor`. The attacker also tries revoked credentials.
+    pub fn choose_credential(&self, actor: Actor, index: Index) -> Option<usize> {
+        self.choose(index, |it| match actor {
+            Actor::Owner => it.holder == actor && it.status == Status::Usable,
+            Actor::Attacker => {
+                it.holder == actor || self.threat == Threat::RelayedCodes && !matches!(it.device, Device::Key(_))
+            }
+        })
+    }
+
+    pub async fn answer(&mut self, at: usize, browser: &Visitor) -> Option<FactorAnswer> {
+        let portal = &self.app.portal;
+        let visit = &browser.visit;
+        Some(match &mut self.credentials[at].device {
+            Device::Totp(phone) => totp(&phone.code(self.app.now())),
+            Device::Hotp(token) => hotp(&token.press()),
+            Device::RecoveryCodes(codes) => recovery(&codes.pop()?),
+            Device::Key(key) => {
+                let options = if visit.is_signed_in() {
+                    portal.security_keys.begin_authentication(visit).await
+                } else {
+                    portal.security_keys.begin_sign_in_authentication(visit).await
+                };
+                FactorAnswer::new(security_key::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
+            }
+        })
+    }
+
+    pub fn record_proof(&mut self, session: SessionHandle, at: usize) {
+        assert_eq!(self.credentials[at].status, Status::Usable, "G3, G4: a revoked factor was accepted");
+        self.proofs.push((session, self.credentials[at].id));
+    }
+
+    pub fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
+        assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "G1: a mailbox reader signed in");
+        assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
+        self.browsers[actor as usize] = browser.with_session(signed_in);
+        self.sessions.push(self.browsers[actor as usize].clone());
+    }
+
+    pub fn revoke_access(&mut self) {
+        self.revoked = (self.sessions.len(), self.app_passwords.len());
+        self.revoke_admin_tokens();
+        self.revoke_grants(|_| true);
+    }
+
+    /// Expects the matching grants to end, with a logout for those that were redeemed and are not about to expire.
+    pub fn revoke_grants(&mut self, filter: impl Fn(&Grant) -> bool) {
+        for grant in self.grants.iter_mut().filter(|it| !it.is_revoked && filter(it)) {
+            grant.is_revoked = true;
+            if grant.tokens.is_some() && self.app.now() < grant.issued_at + HOUR * 24 * 29 {
+                self.expected_logouts.insert((grant.client.id.to_owned(), grant.session.to_string()));
+            }
+        }
+    }
+
+    pub fn record_removal(&mut self, at: usize) {
+        let id = self.credentials[at].id;
+        self.credentials[at].status = Status::Removed;
+        self.proofs.retain(|(_, factor)| *factor != id);
+        self.revoke_grants(|it| it.factors.contains(&id));
+    }
+
+    pub fn revoke_admin_tokens(&mut self) {
+        self.admin_tokens.iter_mut().for_each(|(_, is_revoked)| *is_revoked = true);
+    }
+
+    pub fn set_status(&mut self, status: Status, filter: impl Fn(&Credential) -> bool) {
+        self.credentials
+            .iter_mut()
+            .filter(|it| it.status != Status::Removed && filter(it))
+            .for_each(|it| it.status = status);
+    }
+
+    pub fn invalidate_links(&mut self, since: usize) {
+        self.links.iter_mut().filter(|link| link.step >= since).for_each(|link| link.valid_until = None);
+    }
+
+    pub fn record_report(&mut self, since: usize) {
+        self.revoke_access();
+        self.set_status(Status::Suspended, |it| it.step >= since);
+        // An earlier "This wasn't me" link stays valid only if it covers a factor that was not just suspended.
+        let last_added = self.credentials.iter().map(|it| it.step).filter(|step| *step < since).max();
+        self.invalidate_links(last_added.map_or(0, |step| step + 1));
+    }
+
+    pub fn record_address(&mut self, address: String) {
+        self.former_addresses.retain(|(former, _)| *former != address);
+        self.former_addresses.push((std::mem::replace(&mut self.address, address), self.step));
+    }
+
+    pub async fn fingerprint(&self, at: usize) -> Option<String> {
+        let id = self.credentials[at].id.to_string();
+        self.account().await.factors.into_iter().find(|it| it.id == id)?.fingerprint
+    }
+
+    pub fn record_approval(&mut self, at: usize) {
+        let key = &mut self.credentials[at];
+        if !key.is_approved_key || key.status != Status::Usable {
+            key.step = self.step;
+        }
+        key.is_approved_key = true;
+        key.status = Status::Usable;
+        self.first_key.get_or_insert(key.holder);
+    }
+
+    /// Collects links from new emails and advances the clock to the next TOTP time step.
+    pub async fn next_step(&mut self) {
+        let emails = self.app.emails().await;
+        for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
+            // Skips digest emails, which cover earlier model steps. `reports.rs` tests their links.
+            let is_digest = email.subject.expose().contains("More changes to your account");
+            let to = email.to.to_string();
+            let is_for_owner = to == self.address || self.former_addresses.iter().any(|(former, _)| *former == to);
+            let ticket = link_token_in(email).filter(|_| is_for_owner && !is_digest);
+            let valid_until = Some(email.created_at + HOUR * 24 * 7);
+            self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, valid_until }));
+        }
+        self.step += 1;
+        self.app.advance(MINUTE / 2);
+    }
+}

@@ -1,0 +1,52 @@
+//! Actions of the owner that need several steps in the right order, which chance alone hardly ever brings about.
+
+use proptest::sample::Index;
+
+use super::event::Action;
+use super::event::Actor::Owner;
+use super::model::{Device, Model, Status};
+
+impl Model {
+    /// Takes the steps that lead to `action`, and then the action itself.
+    pub async fn run_scenario(&mut self, action: Action, index: Index) -> Option<()> {
+        self.take_step(Action::SignIn, index).await?;
+        match action {
+            Action::Keep => {
+                self.take_step(Action::AddTotp, index).await?;
+                self.report(self.links.len() - 1).await?;
+            }
+            Action::Approve => self.add_unapproved_key(index).await?,
+            Action::RestoreAddress => {
+                let first_link = self.links.len();
+                self.take_step(Action::ChangeAddress, index).await?;
+                // Both addresses get a link, and only that to the former one restores it.
+                for link in first_link..self.links.len() {
+                    if self.restore_address(Owner, link, index).await.is_some() {
+                        return Some(());
+                    }
+                }
+                return None;
+            }
+            _ => self.grant_role(index).await?,
+        }
+        self.next_step().await;
+        self.act(Owner, action, index).await
+    }
+
+    async fn take_step(&mut self, action: Action, index: Index) -> Option<()> {
+        let result = Box::pin(self.act(Owner, action, index)).await;
+        self.next_step().await;
+        result
+    }
+
+    /// Adds a key in a session that has verified only codes, and then signs in with an approved key.
+    async fn add_unapproved_key(&mut self, index: Index) -> Option<()> {
+        let key = self.choose(index, |it| it.holder == Owner && it.status == Status::Usable && it.is_approved_key)?;
+        self.take_step(Action::AddTotp, index).await?;
+        let phone = self.credentials.iter().rposition(|it| matches!(it.device, Device::Totp(_)));
+        self.sign_in_with(Owner, &self.address.clone(), false, phone).await?;
+        self.next_step().await;
+        self.take_step(Action::AddKey, index).await?;
+        self.sign_in_with_passkey(Owner, key).await
+    }
+}

@@ -1,0 +1,149 @@
+//! Sends a [`Visitor`]'s requests through the real pages and forms of the console and the step-up.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use cookie::Cookie;
+use http::{HeaderMap, HeaderValue, Method, Request, header};
+use postern_app::admin::status_api::{Process, StoreStatus};
+use postern_app::api::Description;
+use postern_app::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
+use postern_app::ui::{Assets, SiteData};
+use postern_app::{admin, factors, sign_in};
+use scraper::{Html, Selector};
+use tower::ServiceExt as _;
+use url::form_urlencoded::Serializer;
+
+use super::{ORIGIN, TestApp, Visitor};
+
+const SESSION_COOKIE: &str = cookies::session_name(true);
+
+/// A browser's cookies, by name.
+#[derive(Clone, Default)]
+pub struct CookieJar(BTreeMap<String, String>);
+
+impl CookieJar {
+    fn store(&mut self, response: &HeaderMap) {
+        for line in response.get_all(header::SET_COOKIE) {
+            let cookie = Cookie::parse(line.to_str().expect("ASCII")).expect("a cookie");
+            self.0.insert(cookie.name().to_owned(), cookie.value().to_owned());
+        }
+    }
+
+    fn headers(&self) -> HeaderMap {
+        let pairs: Vec<_> = self.0.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        HeaderMap::from_iter([(header::COOKIE, pairs.join("; ").parse().expect("a header"))])
+    }
+}
+
+/// A response. Redirects are not followed.
+pub struct Page {
+    location: Option<HeaderValue>,
+    body: String,
+}
+
+impl Page {
+    pub fn redirects_to(&self, path: &str) -> bool {
+        self.location.as_ref().is_some_and(|location| location == path)
+    }
+
+    /// Returns the fields of the form that posts to `action`, if the page has one.
+    pub fn form(&self, action: &str) -> Option<Vec<(String, String)>> {
+        let inputs = Selector::parse(&format!("form[action='{action}'] input")).expect("a selector");
+        let html = Html::parse_document(&self.body);
+        let fields = html.select(&inputs).filter_map(|input| input.attr("name").zip(input.attr("value")));
+        let fields: Vec<_> = fields.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        (!fields.is_empty()).then_some(fields)
+    }
+}
+
+pub struct Pages {
+    router: Router,
+    sessions: Arc<Sessions>,
+}
+
+impl Pages {
+    pub fn new(app: &TestApp) -> Self {
+        // Only the first call in a process has an effect; later ones return an error.
+        let _ = any_spawner::Executor::init_tokio();
+        let portal = &app.portal;
+        let catalog = factors::built_in(1);
+        let routes = sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
+            .merge(admin::routes(&portal.admin, Arc::new(HealthyProcess)))
+            .provide(catalog);
+        let site = SiteData::new(&portal.holders, Assets::default(), false);
+        let store = EncryptedSessionStore::new(portal.backend.clone());
+        Self {
+            router: Description::new(ORIGIN, u8::MAX).register(routes.into_router()).with_state(site),
+            sessions: Arc::new(Sessions::new(store, portal.holders.clone(), true)),
+        }
+    }
+
+    pub async fn get(&self, browser: &Visitor, jar: &mut CookieJar, path: &str) -> Page {
+        self.send(browser, jar, Request::get(path).body(Body::empty()).expect("a request")).await
+    }
+
+    pub async fn post(&self, browser: &Visitor, jar: &mut CookieJar, path: &str, fields: &[(&str, &str)]) -> Page {
+        let body = Serializer::new(String::new()).extend_pairs(fields).finish();
+        let request = Request::post(path).header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
+        self.send(browser, jar, request.body(body.into()).expect("a request")).await
+    }
+
+    async fn send(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
+        let network = browser.visit.network;
+        let method = request.method().clone();
+        jar.store(&self.store_session(browser).await);
+        let session = LazySession::new(Arc::clone(&self.sessions), network);
+        request.headers_mut().extend(jar.headers());
+        request.extensions_mut().insert(network);
+        request.extensions_mut().insert(session.clone());
+
+        let Ok(mut response) = self.router.clone().oneshot(request).await;
+        session.commit(&method, &mut response).await.expect("a store");
+        assert!(!response.status().is_server_error(), "{response:?}");
+        jar.store(response.headers());
+
+        // Passes a new session id on to the visitor.
+        let current = Arc::clone(&self.sessions).load(&jar.headers(), network).await.expect("a store");
+        if let Some(visit) = current.visit().filter(|visit| visit.session.handle == browser.visit.session.handle) {
+            browser.visit.elevation.record_generation(visit.generation());
+        }
+        jar.0.remove(SESSION_COOKIE);
+        let location = response.headers().get(header::LOCATION).cloned();
+        let body = to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+        Page { location, body: String::from_utf8(body.into()).expect("UTF-8") }
+    }
+
+    /// Stores the visitor's session under a new id, and returns the header that sets its cookie.
+    async fn store_session(&self, browser: &Visitor) -> HeaderMap {
+        let current = Arc::clone(&self.sessions).load(&HeaderMap::new(), browser.visit.network).await.expect("a store");
+        current.update(&browser.with_copied_cookie().visit.session).await.expect("a session");
+        let mut headers = HeaderMap::new();
+        current.commit(&Method::POST, &mut headers).await.expect("a store");
+        headers
+    }
+}
+
+struct HealthyProcess;
+
+#[async_trait]
+impl Process for HealthyProcess {
+    async fn store_status(&self) -> StoreStatus {
+        StoreStatus { is_shared: false, version: None, is_up: true }
+    }
+
+    fn is_mail_up(&self) -> bool {
+        true
+    }
+
+    fn log_filter(&self) -> String {
+        "info".to_owned()
+    }
+
+    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
+        Ok(filter.to_owned())
+    }
+}
