@@ -1,22 +1,26 @@
 // @ts-check
 /**
- * Tells the browser's password managers which passkeys the account has, and under which name, so that they offer no
- * others (WebAuthn Level 3, 5.1.10). The page names them in `template[data-passkeys]`. Browsers that do not support
+ * Tells the browser's password managers which passkeys were removed from the account, and the name of the account
+ * (WebAuthn Level 3, 5.1.10). The page has both in `template[data-removed-passkeys]`. Browsers that do not support
  * this, and errors, change nothing.
+ *
+ * `signalAllAcceptedCredentials` is not used. It deletes every passkey that is not listed, and after a restore the
+ * account lacks those that are newer than the backup.
  */
 
 /** @typedef {(details: Record<string, unknown>) => Promise<void>} Signal */
 
 /**
- * @param {DOMStringMap} state the account's credential ids with spaces between (`passkeys`), its `user.id` (`user`) and its address
+ * @param {DOMStringMap} state credential ids with spaces between (`removedPasskeys`), the account's `user.id` (`user`) and its address
  * @param {string} rpId
- * @param {{ signalAllAcceptedCredentials?: Signal, signalCurrentUserDetails?: Signal } | undefined} browser
+ * @param {{ signalUnknownCredential?: Signal, signalCurrentUserDetails?: Signal } | undefined} browser
  */
 export async function signal(state, rpId, browser) {
-  const { user: userId, name = "", passkeys = "" } = state;
-  const allAcceptedCredentialIds = passkeys.split(" ").filter(Boolean);
+  const { user: userId, name = "", removedPasskeys = "" } = state;
   try {
-    await browser?.signalAllAcceptedCredentials?.({ rpId, userId, allAcceptedCredentialIds });
+    for (const credentialId of removedPasskeys.split(" ").filter(Boolean)) {
+      await browser?.signalUnknownCredential?.({ rpId, credentialId });
+    }
     await browser?.signalCurrentUserDetails?.({ rpId, userId, name, displayName: name });
   } catch {
     // The browser rejects a mismatched RP ID, such as on a test host.
@@ -24,6 +28,6 @@ export async function signal(state, rpId, browser) {
 }
 
 if (typeof document !== "undefined") {
-  const root = /** @type {HTMLElement | null} */ (document.querySelector("template[data-passkeys]"));
+  const root = /** @type {HTMLElement | null} */ (document.querySelector("template[data-removed-passkeys]"));
   if (root) void signal(root.dataset, location.hostname, /** @type {any} */ (window).PublicKeyCredential);
 }

@@ -157,14 +157,10 @@ export async function tryNetwork(fn) {
 /** Challenge refresh interval for passkey autofill, in milliseconds. */
 const RENEW_MS = 4 * 60 * 1000;
 
-/** Session storage key of the last credential id. */
-const LAST_ID_KEY = "postern-credential";
-
-/** Tells the browser's password managers if no account has the passkey that was sent last (WebAuthn Level 3, 5.1.10). */
-function forgetUnknown() {
-  const credentialId = sessionStorage.getItem(LAST_ID_KEY);
-  sessionStorage.removeItem(LAST_ID_KEY);
-  if (!credentialId || !document.querySelector("template[data-unknown-passkey]")) return;
+/** Tells the browser's password managers to delete the removed passkey that the page names (WebAuthn Level 3, 5.1.10). */
+function forgetRemoved() {
+  const credentialId = document.querySelector("template[data-removed-passkey]")?.getAttribute("data-removed-passkey");
+  if (!credentialId) return;
   const browser = /** @type {any} */ (PublicKeyCredential);
   void browser.signalUnknownCredential?.({ rpId: location.hostname, credentialId })?.catch(() => {});
 }
@@ -227,7 +223,6 @@ function start() {
   function send(form, credential) {
     const field = /** @type {HTMLInputElement} */ (form.elements.namedItem("answer"));
     field.value = JSON.stringify(serialize(credential));
-    sessionStorage.setItem(LAST_ID_KEY, credential.id);
     form.submit();
   }
 
@@ -252,7 +247,7 @@ function start() {
   }
 
   if (!window.PublicKeyCredential) return document.querySelector("form[data-offered]") ? undefined : notify("unsupported");
-  forgetUnknown();
+  forgetRemoved();
   for (const form of forms) {
     form.addEventListener("submit", (event) => {
       event.preventDefault();

@@ -80,3 +80,54 @@ test.describe("account with a passkey", () => {
     await expect.poll(() => key.credentials()).toHaveLength(0);
   });
 });
+
+test.describe("passkey that the store does not have", () => {
+  test.use({ mailDelivery: "mail server", settings: { POSTERN_MASTER_KEY: Buffer.alloc(32, 1).toString("base64") } });
+
+  test("survives a start on an empty store, and is deleted once it was removed", async ({ visitor, portal }) => {
+    const { account, securityKeys: keys, signIn, page } = visitor;
+    // With autofill, the virtual key would answer again on each page that refuses it.
+    await page.addInitScript(() => Object.assign(PublicKeyCredential, { isConditionalMediationAvailable: undefined }));
+    const signInWithPasskey = async () => {
+      await page.context().clearCookies();
+      await signIn.open();
+      await signIn.press("Sign in with a passkey");
+    };
+    await visitor.signInByEmail();
+    const key = await SecurityKey.plugIn(page, KINDS["this device"]);
+    await keys.open();
+    await keys.register("This laptop");
+
+    await portal.restartIn("empty");
+    expect(portal.log).toContain("the store is empty");
+    await signInWithPasskey();
+    await signIn.expectMessage("No account has this passkey.");
+
+    await portal.restartIn(".");
+    await signInWithPasskey();
+    await account.expectHeading("Your account");
+
+    portal.accounts("reset-factors", ADA, "--yes");
+    await signInWithPasskey();
+    await signIn.expectMessage("This passkey was removed from its account.");
+    await expect.poll(() => key.credentials()).toHaveLength(0);
+  });
+
+  test("survives a visit to its account in an older backup", async ({ visitor, portal }) => {
+    const { account, securityKeys: keys, page } = visitor;
+    await visitor.signInByEmail();
+    portal.restoreCopyInto("restored");
+    const key = await SecurityKey.plugIn(page, KINDS["this device"]);
+    await keys.open();
+    await keys.register("This laptop");
+    await key.setUserPresent(false);
+
+    await portal.restartIn("restored");
+    await page.context().clearCookies();
+    // The name is the last thing that the page signals, so its arrival shows that nothing else is under way.
+    portal.accounts("set-address", ADA, "countess@example.org");
+    await visitor.signInByEmail("countess@example.org");
+    await account.expectHeading("Your account");
+    await expect.poll(() => key.credentials()).toMatchObject([{ userName: "countess@example.org" }]);
+  });
+});

@@ -149,6 +149,11 @@ pub fn add_factor(
             revoke_access(holder, Some(actor));
         }
     }
+    if let Some(account) = &mut holder.account
+        && let Some(credential) = credential_id(&factor)
+    {
+        account.forget_removed_credential(&credential);
+    }
     let (id, grade) = (factor.id, grade(&factor));
     holder.factors.push(factor);
     record_addition(holder, &[id], now);
@@ -250,6 +255,7 @@ pub fn remove_as_owner(holder: &mut Holder, id: FactorId, actor: SessionHandle) 
 /// that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_grade(holder);
+    let credentials: Vec<_> = holder.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
     let ids: Vec<_> = holder.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
     for id in ids {
         holder.remove(id, actor);
@@ -260,10 +266,22 @@ pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select:
     let max_level = highest_grade(holder.factors.iter()).level();
     let Some(account) = &mut holder.account else { return };
     account.suspended.retain(|factor| !select(factor));
+    for credential in credentials {
+        account.remember_removed_credential(credential);
+    }
     account.trusted_browsers.clear();
     for level in account.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {
         *level = max_level.min(*level);
     }
+}
+
+/// Returns the credential ID of a security key. Returns `None` for other factors, and for a corrupt key, which must
+/// stay removable.
+fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
+    if factor.kind != security_key::KIND {
+        return None;
+    }
+    security_key::State::read(&factor.state).ok().map(|key| key.credential_id)
 }
 
 /// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
@@ -331,7 +349,9 @@ pub fn redeem_recovery_link(holder: &mut Holder, now: Timestamp) {
     revoke_access(holder, None);
     if let Some(account) = &mut holder.account {
         account.recovery_link = None;
-        account.suspended.clear();
+        for credential in std::mem::take(&mut account.suspended).iter().filter_map(credential_id) {
+            account.remember_removed_credential(credential);
+        }
         account.changes.invalidate_links(now);
     }
 }

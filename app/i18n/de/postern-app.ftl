@@ -770,7 +770,9 @@ sign-in-address-replaced = Ein Konto hat seine E-Mail-Adresse vor Kurzem von die
 sign-in-expired = Diese Anmeldung ist abgelaufen.
     .text = Für den zweiten Faktor haben Sie 10 Minuten Zeit. Beginnen Sie noch einmal.
 sign-in-unknown-passkey = Kein Konto hat diesen Passkey.
-    .text = Vielleicht wurde er aus dem Konto entfernt. Melden Sie sich per E-Mail an oder verwenden Sie einen anderen.
+    .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen. Wenn dieser bisher funktioniert hat, behalten Sie ihn und informieren Sie Ihre Administration.
+sign-in-removed-passkey = Dieser Passkey wurde aus seinem Konto entfernt.
+    .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen.
 sign-in-address-taken = Für diese Adresse wird gerade ein Konto angelegt.
     .text = Sind Sie das selbst, machen Sie im anderen Fenster weiter. Sonst warten Sie 10 Minuten und fordern Sie einen neuen Code an.
 

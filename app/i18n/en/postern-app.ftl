@@ -778,7 +778,9 @@ sign-in-address-replaced = An account recently changed its email address from th
 sign-in-expired = This sign-in has expired.
     .text = You have 10 minutes to confirm your second factor. Start again.
 sign-in-unknown-passkey = No account has this passkey.
-    .text = It may have been removed from the account. Sign in by email, or use another passkey.
+    .text = Sign in by email, or use another passkey. If this one worked before, keep it and tell your administrator.
+sign-in-removed-passkey = This passkey was removed from its account.
+    .text = Sign in by email, or use another passkey.
 sign-in-address-taken = An account for this address is being created.
     .text = If that is you, continue in the other window. Otherwise, wait 10 minutes and request a new code.
 

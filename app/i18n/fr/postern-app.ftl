@@ -774,7 +774,9 @@ sign-in-address-replaced = Un compte a récemment remplacé cette adresse e-mail
 sign-in-expired = Cette tentative de connexion a expiré.
     .text = Vous avez 10 minutes pour confirmer votre second facteur. Recommencez.
 sign-in-unknown-passkey = Aucun compte ne correspond à cette clé d’accès.
-    .text = Elle a peut-être été supprimée du compte. Connectez-vous par e-mail ou utilisez une autre clé d’accès.
+    .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès. Si celle-ci fonctionnait auparavant, conservez-la et prévenez votre administrateur.
+sign-in-removed-passkey = Cette clé d’accès a été supprimée de son compte.
+    .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès.
 sign-in-address-taken = Un compte est en cours de création pour cette adresse.
     .text = Si c’est vous, continuez dans l’autre fenêtre. Sinon, patientez 10 minutes et demandez un nouveau code.
 

@@ -15,8 +15,7 @@ use crate::factors::email::EmailCodes;
 use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::holders::{
-    FoundAccount, Holders, UniqueKey, address_of, checked_display_name, credentials, deletion_notifications, keys,
-    set_address,
+    FoundAccount, Holders, UniqueKey, address_of, checked_display_name, deletion_notifications, keys, set_address,
 };
 use crate::oidc::Provider;
 use postern_core::engine::InternalError;
@@ -462,7 +461,6 @@ impl AdminService {
             // The account may have been given a role since it was found.
             self.check_target(holder)?;
             let mut ended_sessions: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
-            let keys = credentials(holder)?;
             let Change { event, notification } = change(holder)?;
             ended_sessions.retain(|handle| holder.session(*handle).is_none());
             tx.audit.push(event.about(id, holder));
@@ -471,10 +469,9 @@ impl AdminService {
                 tx.effects.event = Some(entry);
                 tx.notifications = self.holders.notifier.prepare_for_operator(id, holder, &change)?;
             }
-            Ok((ended_sessions, keys))
+            Ok(ended_sessions)
         });
-        let (ended_sessions, keys) = changed.await?;
-        self.holders.index.release_keys(&keys, id, now).await;
+        let ended_sessions = changed.await?;
         self.holders.purge_sessions(&ended_sessions, now).await;
         Ok(())
     }

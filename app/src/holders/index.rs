@@ -6,6 +6,9 @@
 //! The addresses of an account with a second factor are *protected*: their entries outlive the account and its changes
 //! of address. Otherwise anyone with mailbox access could sign up under the address and inherit its access to
 //! applications.
+//!
+//! The entry of a removed security key becomes a tombstone, which tells a removed passkey from one that the store has
+//! never seen. It lasts 90 days, or until its account no longer remembers the removal.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,6 +34,9 @@ const RESERVATION_TTL: Duration = Duration::from_mins(10);
 /// at sign-in, but session activity and notification links can extend the account's TTL after that.
 const ENTRY_EXTRA_LIFETIME: Duration = Duration::from_hours(4 * 24);
 
+/// How long the entry of a removed security key is kept.
+const TOMBSTONE_TTL: Duration = Duration::from_hours(90 * 24);
+
 /// Dummy account ID loaded on an index miss, to prevent account enumeration by timing.
 const DUMMY_ID: [u8; 16] = [0; 16];
 
@@ -42,6 +48,9 @@ struct Entry {
     is_permanent: bool,
     /// Whether the address stays reserved until the owner or an operator releases it.
     is_protected: bool,
+    /// Whether the security key was removed from the account, or deleted with it.
+    #[serde(default)]
+    is_tombstone: bool,
 }
 
 /// A value that must be unique across accounts.
@@ -142,7 +151,13 @@ impl AccountIndex {
                 _ => {}
             }
             let expires_at = self.entry_expiry(now);
-            let entry = Entry { holder: id, reserved_at: now, is_permanent: expires_at.is_none(), is_protected: false };
+            let entry = Entry {
+                holder: id,
+                reserved_at: now,
+                is_permanent: expires_at.is_none(),
+                is_protected: false,
+                is_tombstone: false,
+            };
             if update.write(&entry, expires_at, SideEffects::default()).await?.is_some() {
                 return Ok(());
             }
@@ -161,7 +176,7 @@ impl AccountIndex {
         if entry.is_protected {
             return Err(Refusal::AddressReserved.into());
         }
-        if now < entry.reserved_at + RESERVATION_TTL {
+        if !entry.is_tombstone && now < entry.reserved_at + RESERVATION_TTL {
             return Err(unique.conflict().into());
         }
         Ok(())
@@ -349,21 +364,41 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Deletes the index entries for security keys that were removed from the account.
-    pub(crate) async fn release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) {
-        metrics::best_effort("release of keys", self.try_release_keys(previous_ids, id, now).await);
+    /// Returns whether the store has a tombstone for a security key.
+    pub(crate) async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load::<Entry>(&self.entry_key(UniqueKey::Credential(credential)), now).await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_tombstone))
     }
 
-    async fn try_release_keys(
-        &self,
-        previous_ids: &[Vec<u8>],
-        id: HolderId,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
-        let holder = self.repository.load_or_default(id, now).await?;
-        let current = credentials(&holder)?;
-        for removed in previous_ids.iter().filter(|credential| !current.contains(credential)) {
-            self.release(UniqueKey::Credential(removed), id, now).await?;
+    /// Leaves a tombstone for each credential ID that is new in `after`, and deletes those that are only in `before`.
+    /// Best effort: without a tombstone, a browser merely keeps a passkey that no longer works.
+    pub(super) async fn update_tombstones(&self, id: HolderId, before: &[Vec<u8>], after: &[Vec<u8>], now: Timestamp) {
+        for credential in after.iter().filter(|credential| !before.contains(credential)) {
+            metrics::best_effort("release of keys", self.write_tombstone(credential, id, now).await);
+        }
+        for credential in before.iter().filter(|credential| !after.contains(credential)) {
+            metrics::best_effort("release of keys", self.delete_tombstone(credential, id, now).await);
+        }
+    }
+
+    async fn write_tombstone(&self, credential: &[u8], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+        let unique = UniqueKey::Credential(credential);
+        let key = self.entry_key(unique);
+        let mut update = self.backend.records.update(&key, now);
+        let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) else { return Ok(()) };
+        // The key may have been registered again. If that happens after this check, the write conflicts.
+        if !unique.belongs_to(&self.repository.load_or_default(id, now).await?)? {
+            let tombstone = Entry { is_permanent: false, is_tombstone: true, ..entry };
+            update.write(&tombstone, Some(now + TOMBSTONE_TTL), SideEffects::default()).await?;
+        }
+        Ok(())
+    }
+
+    async fn delete_tombstone(&self, credential: &[u8], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+        let key = self.entry_key(UniqueKey::Credential(credential));
+        let mut update = self.backend.records.update(&key, now);
+        if update.load::<Entry>().await?.is_some_and(|entry| entry.holder == id && entry.is_tombstone) {
+            update.delete().await?;
         }
         Ok(())
     }
@@ -395,4 +430,9 @@ impl AccountIndex {
 /// Returns the credential IDs of all the user's security keys, including suspended keys.
 pub(crate) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
     Ok(security_key::all_credentials(holder)?.into_iter().map(|key| key.credential_id).collect())
+}
+
+/// Returns the credential IDs of the security keys whose removal an account remembers.
+pub(super) fn removed_credentials(holder: &Holder) -> Vec<Vec<u8>> {
+    holder.account.iter().flat_map(Account::removed_credentials).map(<[u8]>::to_vec).collect()
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::activity::{ActivityLog, AuthEvent, log};
 use super::directory::Directory;
-use super::index::{AccountIndex, UniqueKey, credentials};
+use super::index::{AccountIndex, UniqueKey, credentials, removed_credentials};
 use super::indexer::Indexer;
 use super::invitations::Invitations;
 use super::keys::{self, deletions_key};
@@ -203,6 +203,7 @@ impl Holders {
         loop {
             let mut holder = check_access(update.load().await?)?;
             holder.factors.retain(|factor| !factor.has_expired(now));
+            let removed_before = removed_credentials(&holder);
             let mut tx = self.transaction(now);
             let outcome = change(&mut holder, &mut tx)?;
             let expires_at =
@@ -210,6 +211,7 @@ impl Holders {
             let (effects, after_commit) = tx.finish(id)?;
             if update.write(&holder, expires_at, effects).await?.is_some() {
                 self.after_commit(after_commit, now).await;
+                self.index.update_tombstones(id, &removed_before, &removed_credentials(&holder), now).await;
                 return Ok(outcome);
             }
         }
@@ -366,9 +368,9 @@ impl Holders {
     /// Fails if the factor is unknown, is the account's email address or last required second factor, or if step-up is
     /// required.
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Result<()> {
-        let (handle, mut keys, mut address_to_unprotect) = (visit.session.handle, Vec::new(), None);
+        let handle = visit.session.handle;
+        let mut address_to_unprotect = None;
         let removed = self.update(visit, |holder, tx| {
-            keys = credentials(holder)?;
             let factor = holder.any_factor(id).filter(|factor| factor.is_visible_to(handle));
             let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
             if kind == email_code::KIND && holder.account.is_some() {
@@ -393,9 +395,6 @@ impl Holders {
             Ok(kind)
         });
         let kind = removed.await?;
-        if visit.is_signed_in() {
-            self.index.release_keys(&keys, visit.session.holder, self.backend.now()).await;
-        }
         if let Some(address) = address_to_unprotect {
             metrics::best_effort(
                 "address reservation",
@@ -504,7 +503,7 @@ impl Holders {
         for former in former_addresses(holder, now)? {
             self.index.release(UniqueKey::Address(&former), id, now).await?;
         }
-        self.index.release_keys(&credentials(holder)?, id, now).await;
+        self.index.update_tombstones(id, &[], &credentials(holder)?, now).await;
         let handles: Vec<SessionHandle> = holder.sessions.iter().map(|session| session.handle).collect();
         self.purge_sessions(&handles, now).await;
         Ok(())

@@ -13,6 +13,7 @@ use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
 use crate::ui::{ReturnAddress, return_application};
+use data_encoding::BASE64URL_NOPAD;
 use http::header;
 use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
@@ -22,6 +23,9 @@ use postern_core::factor::{is_second_factor, recovery_codes};
 use postern_core::model::{Grade, KeyResponseError, Refusal, Timestamp};
 
 const PAGE: Page = Page::SignIn;
+
+/// The name under which a flash message carries the credential id of a removed passkey.
+pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
@@ -144,8 +148,13 @@ async fn verify_passkey(answer: Input) -> UiResult {
         return Ok(already_signed_in());
     }
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
-    let (_, signed_in) = keys.sign_in_with_passkey(&context.visit, &answer).await?;
-    complete_sign_in(&context, None, signed_in).await
+    match keys.sign_in_with_passkey(&context.visit, &answer).await {
+        Ok((_, signed_in)) => complete_sign_in(&context, None, signed_in).await,
+        Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
+            Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))
+        }
+        Err(error) => Err(error.into()),
+    }
 }
 
 /// Completes sign-in and redirects to the return address, or to the account page if there is an `outcome` to show.
@@ -200,8 +209,7 @@ pub fn address_step(
         Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
         _ => form.note.clone(),
     };
-    let is_unknown = flash.refusal() == Some(&Refusal::BadAssertion(KeyResponseError::UnknownKey));
-    let passkey = passkey_form(note, is_unknown, VerifyPasskey::PATH, origin);
+    let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
     let save = (can_sign_up && has_factors).then(|| {
         view! {
             <Note note=NoteView::info(message!("sign-in-not-saved")) />

@@ -50,6 +50,12 @@ fn first_steps(samples: &mut Samples) {
         ("ask-remembered", FlashMessage::default(), true),
         ("ask-unsaved", FlashMessage::default(), true),
         ("unknown-passkey", Refusal::BadAssertion(KeyResponseError::UnknownKey).into(), false),
+        (
+            "removed-passkey",
+            FlashMessage::from(Refusal::BadAssertion(KeyResponseError::RemovedKey))
+                .with(super::page::REMOVED_PASSKEY, "3q2-7w"),
+            false,
+        ),
         ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyResponseError::UserNotVerified)), true),
         ("ask-bad", echoed("ada@", NOT_AN_ADDRESS), true),
         ("ask-wait", echoed(ADDRESS, too_many_sends()), true),

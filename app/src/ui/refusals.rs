@@ -165,6 +165,7 @@ fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message 
         KeyResponseError::UnknownKey | KeyResponseError::UserHandleMismatch | KeyResponseError::NoUser => {
             wording.unknown_key()
         }
+        KeyResponseError::RemovedKey => message!("sign-in-removed-passkey"),
         KeyResponseError::UserNotVerified => message!("refusal-key-unverified"),
         KeyResponseError::Algorithm | KeyResponseError::RsaParameters | KeyResponseError::PublicKeyForm => {
             message!("refusal-key-unsupported")

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use serde_bytes::ByteBuf;
 
 use super::{
     AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState, Grade,
@@ -18,6 +19,9 @@ const MAX_FORMER_ADDRESSES: usize = 8;
 
 /// How many addresses an account can be found by. When it is full, the history keeps its oldest and newest halves.
 const MAX_ADDRESS_HISTORY: usize = 16;
+
+/// How many removed security keys an account remembers. The oldest is evicted first.
+const MAX_REMOVED_CREDENTIALS: usize = 20;
 
 /// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
@@ -51,6 +55,9 @@ pub struct Account {
     pub was_offered_passkey: bool,
     /// Factors suspended through a "This wasn't me" link. Stored separately, so that they cannot be used.
     pub suspended: Vec<FactorRecord>,
+    /// The credential IDs of the security keys that were removed last, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    removed_credentials: Vec<ByteBuf>,
     /// The latest operator-issued recovery link. Cleared when redeemed.
     pub recovery_link: Option<RecoveryLink>,
     /// Incremented to invalidate all pending sign-ins and OpenID Connect grants.
@@ -130,6 +137,7 @@ impl Account {
             has_had_second_factor: false,
             was_offered_passkey: false,
             suspended: Vec::new(),
+            removed_credentials: Vec::new(),
             recovery_link: None,
             sign_in_epoch: 0,
             changes: ChangeHistory::default(),
@@ -159,6 +167,25 @@ impl Account {
             }
             self.address_history.push(address);
         }
+    }
+
+    /// Returns the credential IDs of the security keys that were removed last, oldest first. Browsers may delete these
+    /// passkeys. One that is merely missing from the account may be newer than a restored backup.
+    pub fn removed_credentials(&self) -> impl Iterator<Item = &[u8]> {
+        self.removed_credentials.iter().map(|id| id.as_slice())
+    }
+
+    /// Records the removal of a security key.
+    pub(crate) fn remember_removed_credential(&mut self, id: Vec<u8>) {
+        if self.removed_credentials.len() >= MAX_REMOVED_CREDENTIALS {
+            self.removed_credentials.remove(0);
+        }
+        self.removed_credentials.push(id.into());
+    }
+
+    /// Forgets the removal of a security key that is registered again.
+    pub(crate) fn forget_removed_credential(&mut self, id: &[u8]) {
+        self.removed_credentials.retain(|removed| removed.as_slice() != id);
     }
 
     /// Returns whether the account remembers this browser.

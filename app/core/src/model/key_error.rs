@@ -77,6 +77,9 @@ pub enum KeyResponseError {
     /// The credential is not registered to this user (WebAuthn §7.2.5).
     #[error("its key is not registered")]
     UnknownKey,
+    /// The credential was registered, and the store has a record of its removal (WebAuthn §5.1.10.2).
+    #[error("its key was removed")]
+    RemovedKey,
     /// A U2F credential was used without the `appid` extension (WebAuthn §10.1.1).
     #[error("its key is registered for a U2F app id, which the browser did not use")]
     AppIdUnused,

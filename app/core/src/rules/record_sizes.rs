@@ -9,8 +9,9 @@ const KIB: usize = 1024;
 pub const SIZES: &[(&str, usize, &str)] = &[
     (
         "holder",
-        256 * KIB,
-        "20 keys of 3 KiB, 50 sessions with a proof of each factor, 20 devices, 20 app passwords of 3 KiB",
+        296 * KIB,
+        "20 keys of 3 KiB, 20 removed keys of 1 KiB, 50 sessions with a proof of each factor, 20 devices, \
+         20 app passwords of 4 KiB",
     ),
     ("activity", KIB, "one event; a log keeps up to 200"),
     (
@@ -43,7 +44,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("oidc-logout", KIB, "a queued back-channel logout"),
     ("oidc-refusal", 2 * KIB, "a refused request with a value of 300 characters; a log keeps 20"),
     ("account-of-address", KIB, "the account that has an address"),
-    ("account-of-credential", KIB, "the account that has a security key"),
+    ("account-of-credential", KIB, "the account that has or had a security key"),
     ("account-of-name", KIB, "the account or invitation that has a user name"),
     ("invitation", 4 * KIB, "an address, two names and 32 groups"),
     ("last-invitation", KIB, "when the newest invitation expires"),

@@ -154,7 +154,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         passkeys: Some(PasskeyDetails {
             user: "p9Qmdm3yT0mXcJ9mUuVZ1g".to_owned(),
             name: ADDRESS.to_owned(),
-            credentials: vec!["3q2-7w".to_owned()],
+            removed: vec!["3q2-7w".to_owned()],
         }),
     }
 }

@@ -25,12 +25,18 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
 }
 
-/// Returns the passkey sign-in form. If `is_unknown`, the client script signals to the password manager that the last
-/// passkey used is not registered.
-pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static str, origin: &str) -> ChallengeForm {
+/// Returns the passkey sign-in form. `removed` is the credential id, in unpadded base64url, of a passkey that the
+/// browser may delete.
+pub fn passkey_form(
+    note: Option<NoteView>,
+    removed: Option<&str>,
+    action: &'static str,
+    origin: &str,
+) -> ChallengeForm {
+    let removed = removed.map(|id| view! { <template data-removed-passkey=id.to_owned()></template> });
     let banner = view! {
         <ScriptNotes note origin />
-        {is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
+        {removed}
     };
     let form = view! {
         <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
@@ -64,11 +70,11 @@ pub fn create_passkey_form(
 /// The script that reads [`Passkeys`].
 pub const PASSKEYS_SCRIPT: &str = "passkeys.js";
 
-/// Embeds the account's passkey list so that the client script can sync it with password managers.
+/// Embeds the account's name and its removed passkeys, which the client script passes on to password managers.
 #[component]
 pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
-    details.map(|PasskeyDetails { user, name, credentials }| {
-        view! { <template data-passkeys=credentials.join(" ") data-user=user data-name=name></template> }
+    details.map(|PasskeyDetails { user, name, removed }| {
+        view! { <template data-removed-passkeys=removed.join(" ") data-user=user data-name=name></template> }
     })
 }
 

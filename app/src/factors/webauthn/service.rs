@@ -55,8 +55,8 @@ pub struct PasskeyDetails {
     pub user: String,
     /// The user name shown in password managers: the account's email address.
     pub name: String,
-    /// The credential ids of all keys, in unpadded base64url.
-    pub credentials: Vec<String>,
+    /// The credential ids of the keys that were removed last, in unpadded base64url.
+    pub removed: Vec<String>,
 }
 
 /// Registers and verifies security keys and passkeys.
@@ -232,7 +232,8 @@ impl SecurityKeys {
     /// Verifies a passkey assertion and signs the user in. Also returns the passkey's factor ID.
     ///
     /// # Errors
-    /// Fails if the assertion is invalid or lacks user verification, or the passkey is unknown, suspended or cloned.
+    /// Fails if the assertion is invalid or lacks user verification, or the passkey is unknown, removed, suspended or
+    /// cloned.
     pub async fn sign_in_with_passkey(
         &self,
         visit: &Visit,
@@ -286,12 +287,11 @@ impl SecurityKeys {
         let bad_assertion = Refusal::BadAssertion;
         let (id, user) =
             (response.credential_id(), response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?);
-        let found = self
-            .holders
-            .index
-            .find(UniqueKey::Credential(id), now)
-            .await?
-            .ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
+        let Some(found) = self.holders.index.find(UniqueKey::Credential(id), now).await? else {
+            let is_removed = self.holders.index.is_removed(id, now).await?;
+            let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
+            return Err(bad_assertion(error).into());
+        };
         let mut keys = decode_keys(found.holder.all_factors())?.into_iter();
         let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
         Ok((found, key.ok_or(bad_assertion(KeyResponseError::UserHandleMismatch))?))
@@ -369,13 +369,12 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if a stored factor is corrupt.
     pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
-        let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
-        // Include suspended passkeys: they may be reinstated, and password managers delete unlisted ones.
-        let keys = all_credentials(state.holder())?;
+        let Some(account) = state.account() else { return Ok(None) };
+        let Some(address) = state.address()? else { return Ok(None) };
         Ok(Some(PasskeyDetails {
             user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
             name: address.to_string(),
-            credentials: keys.iter().map(|key| BASE64URL_NOPAD.encode(&key.credential_id)).collect(),
+            removed: account.removed_credentials().map(|id| BASE64URL_NOPAD.encode(id)).collect(),
         }))
     }
 

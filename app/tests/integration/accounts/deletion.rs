@@ -42,6 +42,7 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
     remaining.retain(|name| !name.starts_with("audit"));
     assert!(remaining.remove("account-of-name"), "the user name is never reused");
+    assert!(remaining.remove("account-of-credential"), "a tombstone lets browsers delete the passkey");
     // Rate limit counters (TTL of an hour at most) remain, so that deleting the account cannot reset them. The guess
     // counter is keyed by email address, not by account.
     let (notifications, remaining): (BTreeSet<_>, BTreeSet<_>) =

@@ -1,14 +1,20 @@
 //! Passkey-only sign-in.
 
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_app::backend::Settings;
 use postern_app::factors::webauthn::PasskeyDetails;
 use postern_app::holders::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND};
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_core::testing::{AssertionDraft, Authenticator, VERIFIED};
+use postern_core::testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
-use crate::accounts::setup::{MILLISECOND, STEP_UP_WINDOW, with_key, with_totp};
-use crate::harness::{ORIGIN, ResultExt, TestApp, Visitor};
+use crate::accounts::setup::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor};
 
 impl Visitor {
     pub async fn passkey_assertion(
@@ -94,22 +100,87 @@ async fn passkey_assertion_is_single_use_and_bound_to_session() {
     assert_eq!(ada.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
 }
 
+/// Returns why a passkey does not sign in.
+async fn rejection(app: &TestApp, key: &mut Authenticator) -> Refusal {
+    let browser = app.visitor().await;
+    let assertion = browser.passkey_assertion(key, |_| {}).await;
+    browser.submit_passkey(&assertion).await.refusal()
+}
+
 #[tokio::test]
-async fn passkey_sign_in_fails_if_key_was_removed_or_has_no_account() {
+async fn passkey_is_reported_as_removed_until_it_is_registered_again() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
     ada.register(&mut key).await;
-    assert_eq!(ada.passkeys().await.credentials.len(), 1);
+    assert!(ada.passkeys().await.removed.is_empty());
     ada.remove(&KIND).await.done();
     let details = ada.passkeys().await;
-    assert_eq!((details.credentials.len(), details.name), (0, crate::harness::ADA.to_owned()));
-    let eve = app.visitor().await;
-    let assertion = eve.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!((details.removed, details.name), (vec![BASE64URL_NOPAD.encode(&key.id)], ADA.to_owned()));
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
 
-    let mut visitor_key = Authenticator::new(3);
-    eve.register(&mut visitor_key).await;
-    let assertion = eve.passkey_assertion(&mut visitor_key, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UnknownKey));
+    ada.register(&mut key).await;
+    assert!(ada.passkeys().await.removed.is_empty());
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+    ada.remove(&KIND).await.done();
+    app.visitor().await.sign_in(BOB).await.register(&mut key).await;
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+}
+
+#[tokio::test]
+async fn passkey_is_reported_as_removed_after_a_reset_or_a_deletion() {
+    for deletes_account in [false, true] {
+        let app = TestApp::open().await;
+        let (_, mut key) = with_key(&app).await;
+        if deletes_account {
+            app.portal.admin.delete_account(&ADA).await.done();
+        } else {
+            app.portal.admin.reset_factors(&ADA).await.done();
+        }
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
+        app.advance(Duration::from_hours(91 * 24));
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
+    }
+}
+
+#[tokio::test]
+async fn only_the_last_20_removals_of_an_account_are_stored() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    let mut keys: Vec<_> = (1..=21).map(Authenticator::new).collect();
+    for key in &mut keys {
+        app.advance(MINUTE);
+        ada.submit_current_totp(&phone).await.done();
+        ada.register(key).await;
+        ada.remove(&KIND).await.done();
+    }
+    assert_eq!(ada.passkeys().await.removed.len(), 20);
+    assert_eq!(app.store.keys(app.now()).iter().filter(|key| key.name() == "account-of-credential").count(), 20);
+    assert_eq!(rejection(&app, &mut keys[0]).await, bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(rejection(&app, &mut keys[1]).await, bad_assertion(KeyResponseError::RemovedKey));
+}
+
+#[tokio::test]
+async fn passkey_that_an_empty_store_or_an_older_backup_lacks_is_not_reported_as_removed() {
+    let app = TestApp::open().await;
+    let (ada, mut old_key) = with_key(&app).await;
+    let backup = back_up(&app.portal, app.now()).await;
+    let mut new_key = Authenticator::new(9);
+    ada.register(&mut new_key).await;
+    assert_eq!(rejection(&TestApp::open().await, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &backup, app.now()).await.expect("a restore");
+    let restored = TestApp::try_start(store, Settings::default()).await.expect("startup");
+    assert_eq!(rejection(&restored, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+    let ada = restored.visitor().await.sign_in_with_passkey(&mut old_key).await;
+    assert!(ada.passkeys().await.removed.is_empty());
+}
+
+#[tokio::test]
+async fn passkey_without_an_account_does_not_sign_in() {
+    let app = TestApp::open().await;
+    let mut key = Authenticator::new(3);
+    app.visitor().await.register(&mut key).await;
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
 }

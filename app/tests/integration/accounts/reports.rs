@@ -253,7 +253,7 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     let eve = app.visitor().await;
     assert_eq!(eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(), Refusal::Suspended);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    assert_eq!(ada.passkeys().await.credentials.len(), 1, "password managers must not delete it");
+    assert!(ada.passkeys().await.removed.is_empty(), "password managers must not delete it");
     assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
     app.portal.accounts.keep_factor(&ada.visit, id).await.done();

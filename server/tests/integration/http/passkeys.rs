@@ -16,6 +16,7 @@ use crate::http::helpers::level;
 const AUTHENTICATION: &str = "/passkeys/authentication";
 const CREATE: &str = "/forms/account/passkey";
 const FORM: &str = "/forms/sign-in/passkey";
+const REMOVED_PASSKEY: &str = "template[data-removed-passkey]";
 
 async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value {
     let options = browser.api_post(AUTHENTICATION, json!({})).await.expect(200);
@@ -49,11 +50,11 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
         let page = owner.browser.open("/account").await;
-        assert_eq!(page.attribute("template[data-passkeys]", "data-passkeys").as_deref(), Some(""));
+        assert_eq!(page.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), Some(""));
         add_key(&mut owner.browser, &mut key).await;
         for path in ["/account", "/security-keys"] {
             let page = owner.browser.open(path).await;
-            assert_eq!(page.attribute("template[data-passkeys]", "data-name").as_deref(), Some(ADA), "{path}");
+            assert_eq!(page.attribute("template[data-removed-passkeys]", "data-name").as_deref(), Some(ADA), "{path}");
         }
         let mut browser = app.browser();
         let page = browser.open("/sign-in").await;
@@ -62,11 +63,28 @@ on_each_store! {
         let response = get_assertion(&mut browser, &mut unknown.clone()).await.to_string();
         let rejected = browser.submit(&page, FORM, &[("answer", &response)]).await;
         assert!(rejected.text().contains("No account has this passkey."), "{}", rejected.text());
-        assert_eq!(rejected.texts("template[data-unknown-passkey]").len(), 1);
+        assert!(rejected.texts(REMOVED_PASSKEY).is_empty());
         let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;
-        assert!(rejected.flash_message().is_some() && rejected.texts("template[data-unknown-passkey]").is_empty());
+        assert!(rejected.flash_message().is_some() && rejected.texts(REMOVED_PASSKEY).is_empty());
         let response = get_assertion(&mut browser, &mut key).await.to_string();
         browser.submit(&rejected, FORM, &[("answer", &response)]).await.page(200, "Your account");
+    }
+
+    async fn pages_name_a_removed_passkey(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
+        let path = add_key(&mut owner.browser, &mut key).await;
+        assert_eq!(owner.browser.api_delete(&path).await.status, 204);
+        let mut browser = app.browser();
+        let page = browser.open("/sign-in").await;
+        let response = get_assertion(&mut browser, &mut key).await;
+        let rejected = browser.submit(&page, FORM, &[("answer", &response.to_string())]).await;
+        assert!(rejected.text().contains("This passkey was removed"), "{}", rejected.text());
+        let id = response["id"].as_str();
+        assert_eq!(rejected.attribute(REMOVED_PASSKEY, "data-removed-passkey").as_deref(), id);
+        let account = owner.browser.open("/account").await;
+        assert_eq!(account.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), id);
     }
 
     async fn trusted_browser_skips_second_factor_until_revoked(backend: Backend) {
