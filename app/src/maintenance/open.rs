@@ -25,7 +25,7 @@ pub(crate) async fn open_store(
 ) -> Result<(Backend, StoreIdentity), OpenError> {
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
     let (store, now) = (&*adapters.store, adapters.clock.now());
-    check(store, masters, settings.expected_store.as_deref(), now).await?;
+    let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
     let version_key = identity_key("version");
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
     // Another instance may have initialised the store since the check.
@@ -37,7 +37,8 @@ pub(crate) async fn open_store(
     let (lookup_record, lookup) = open_secret(&adapters, &sealer, "lookup-key", &*random).await?;
     let lookup = lookup_key(&lookup).filter(|_| *canary == CANARY).ok_or(OpenError::WrongMasterKey)?;
     let records = [(version_key, version), canary_record, lookup_record];
-    let identity = StoreIdentity { records, text: identity_text(&lookup), lost_at: AtomicI64::new(0) };
+    let is_new = state == StoreState::Empty;
+    let identity = StoreIdentity { records, text: identity_text(&lookup), is_new, lost_at: AtomicI64::new(0) };
     master_keys::register_newest(store, &sealer, now).await?;
     let restored_at = restored_at(store, now).await?;
     let Adapters { store, clock, entropy, blocking_pool, .. } = adapters;
@@ -171,6 +172,8 @@ fn identity_text(lookup: &LookupKey) -> String {
 pub(crate) struct StoreIdentity {
     pub(super) records: [StoredRecord; 3],
     pub(super) text: String,
+    /// Whether the store was empty when it was opened.
+    pub(super) is_new: bool,
     /// When identity records were last found missing, in Unix milliseconds, or 0 if never.
     pub(super) lost_at: AtomicI64,
 }

@@ -65,6 +65,11 @@ impl Maintenance {
         Self { backend: Arc::clone(&holders.backend), holders, emails, identity }
     }
 
+    /// Returns whether the store was empty when this process opened it.
+    pub fn is_store_new(&self) -> bool {
+        self.identity.is_new
+    }
+
     /// Returns whether the canary was encrypted with one of the portal's master keys.
     pub fn verify_canary(&self, ciphertext: &[u8]) -> bool {
         is_canary(&self.backend.records.sealer, ciphertext)

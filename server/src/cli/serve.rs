@@ -44,6 +44,13 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
             return Ok(());
         }
     };
+    if app.services.maintenance.is_store_new() {
+        tracing::warn!(
+            store = describe_store(config),
+            "the store is empty: starting a new portal without accounts. If this is not the first start, stop Postern \
+             and check data_dir, its volume and redis.url, or restore a backup"
+        );
+    }
     let socket = bind("address", config.address).await?;
 
     let (drain, draining, shutdown) = (config.drain, app.health.draining.clone(), app.shutdown_token());
@@ -90,14 +97,19 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
 }
 
-/// Returns the URL to open, the store in use and where emails go. Contains no credentials.
-fn startup_summary(config: &Config) -> String {
-    let origin = &config.public_origin;
-    let store = match config.redis_url.as_ref().map(|url| Url::parse(url.expose())) {
+/// Returns the kind and the location of the store, without credentials.
+fn describe_store(config: &Config) -> String {
+    match config.redis_url.as_ref().map(|url| Url::parse(url.expose())) {
         None => format!("embedded, in {}", config.data_dir.display()),
         Some(Ok(url)) => format!("Redis at {}", &url[url::Position::BeforeHost..url::Position::AfterPort]),
         Some(Err(_)) => "Redis".to_owned(),
-    };
+    }
+}
+
+/// Returns the URL to open, the store in use and where emails go. Contains no credentials.
+fn startup_summary(config: &Config) -> String {
+    let origin = &config.public_origin;
+    let store = describe_store(config);
     let emails = match &config.mail {
         Mail::Demo => format!("not sent (demo): see {origin}/outbox, or this terminal for API keys and invitations"),
         Mail::Smtp(settings) => format!("sent through {}:{}", settings.server.host, settings.server.port),

@@ -69,6 +69,16 @@ fn startup_fails_if_previously_used_redis_is_empty() {
 }
 
 #[test]
+fn start_on_an_empty_store_warns_and_names_it() {
+    let warning = |postern: &mut Process| postern.stop().into_iter().find(|line| line.contains("the store is empty"));
+    let mut postern = Process::start(&[]);
+    let line = warning(&mut postern).expect("a warning");
+    assert!(line.contains("WARN") && line.contains(&*postern.data_dir().to_string_lossy()), "{line}");
+    postern.start_again();
+    assert_eq!(warning(&mut postern), None);
+}
+
+#[test]
 fn server_exits_1_if_data_file_is_deleted() {
     let mut postern = Process::start(&[]);
     std::fs::remove_file(postern.data_dir().join("postern.redb")).expect("a file");
