@@ -94,20 +94,22 @@ pub(super) struct Authentication {
 impl Authentication {
     /// `required_level` is the level that the session was checked for: at least `reported_level`.
     pub fn new(state: &VisitState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
-        let (holder, mut methods) = (state.holder(), BTreeSet::new());
+        let holder = state.holder();
+        let mut methods = Vec::new();
         let proofs = holder.proofs(state.session.handle);
         for proof in proofs {
             let key = holder.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
-            methods.insert(match key.map(|key| security_key::State::read(&key.state)).transpose()? {
-                Some(key) if key.backup_eligible => "swk",
-                Some(_) => "hwk",
-                None => "otp",
-            });
+            match key.map(|key| security_key::State::read(&key.state)).transpose()? {
+                // A phisher can add a key that is not approved, so applications must not take it for one.
+                Some(_) if proof.grade < Grade::Key => {}
+                Some(key) => methods.push(if key.backup_eligible { "swk" } else { "hwk" }),
+                None => methods.push("otp"),
+            }
         }
         // A trusted browser has level 2, but has verified only an email code.
         let has_email = proofs.iter().any(|proof| proof.grade == Grade::Mail);
         if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.grade > Grade::Mail)) {
-            methods.insert("mfa");
+            methods.push("mfa");
         }
         let grade = Grade::for_level(required_level);
         let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.grade >= grade, proof.at));

@@ -99,6 +99,23 @@ async fn email_code_and_passkey_are_reported_as_what_they_are() {
 }
 
 #[tokio::test]
+async fn key_that_is_not_approved_is_not_reported_as_a_key() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let client = Client::register(&app, settings("Wiki")).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
+    let mut phisher = owner.sign_in_again(&app, ADA).await;
+    for mut key in [Authenticator::new(2), Authenticator { backup: SYNCED, ..Authenticator::new(3) }] {
+        add_key(&mut phisher, &mut key).await;
+        assert_eq!(client.sign_in(&mut phisher, &[]).await.claims["amr"], json!(["mfa", "otp"]));
+        let mut browser = app.browser();
+        verify_key(&mut browser, "/passkeys/authentication", &mut key).await;
+        let tokens = client.sign_in(&mut browser, &[]).await;
+        assert_eq!(authentication(&tokens), json!([LEVELS[1], ["mfa"], app.unix_time()]));
+    }
+}
+
+#[tokio::test]
 async fn trusted_browser_has_level_2_but_is_neither_mfa_nor_fresh() {
     let app = TestApp::open(Backend::Embedded).await;
     let client = Client::register(&app, ApplicationFields { level: "2".into(), ..settings("Wiki") }).await;
