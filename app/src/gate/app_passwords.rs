@@ -7,16 +7,16 @@ use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
-use crate::holders::{ApplicationAccess, AuthEvent, VisitState, checked_name, keys, log};
+use crate::holders::{ApplicationAccess, AuthEvent, VisitState, address_of, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, Holder, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind,
+    AppPassword, AppPasswordValue, GroupName, Holder, LastUse, Refusal, Secret, Session, SessionHandle, SessionKind,
     Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects};
-use postern_core::rules::gate::{Access, HostPattern};
+use postern_core::rules::gate::{Access, HostPattern, Requirement};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
@@ -115,6 +115,7 @@ impl Gate {
                 }
                 let mut password = AppPassword::new(&value, name.clone(), tx.now);
                 password.levels.clone_from(&levels);
+                password.groups = Some(account.groups.clone());
                 password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
                 passwords.push(password);
                 tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
@@ -142,7 +143,7 @@ impl Gate {
         };
         let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
         if let Some(value) = &value
-            && let Some(mut state) = self.authenticate_app_password(value, network, request.target.host()).await?
+            && let Some(mut state) = self.authenticate_app_password(value, request, &requirements).await?
         {
             let checked =
                 check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
@@ -168,24 +169,35 @@ impl Gate {
     }
 
     /// Returns the account state for an app password, or `None` if the password is invalid, expired or not scoped to
-    /// `host`. Updates its last-used time at most once a minute.
+    /// the request. Updates its last-used time at most once a minute.
     async fn authenticate_app_password(
         &self,
         value: &AppPasswordValue,
-        network: Network,
-        host: &str,
+        request: GateRequest<'_>,
+        requirements: &[&Requirement],
     ) -> Result<Option<VisitState>, InternalError> {
         let now = self.backend.now();
         let Some((mut holder, revision)) = self.holders.repository.load(value.holder, now).await? else {
             return Ok(None);
         };
-        let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
-        let found = passwords.find(|password| password.matches(value) && password.is_live(now));
+        let Some(address) = address_of(&holder)? else { return Ok(None) };
+        let Some(account) = &mut holder.account else { return Ok(None) };
+        let found = account.app_passwords.iter_mut().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
-        let Some(level) = level_for_host(password, host).map(Level::for_app_password) else { return Ok(None) };
+        let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
+        let groups_at_creation = password.groups.get_or_insert_with(|| account.groups.clone());
+        let admits = |groups: &[GroupName]| {
+            let mut rules = requirements.iter().map(|requirement| requirement.for_account(&address, groups));
+            rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
+        };
+        // The owner has not chosen the hosts that a later group brings within reach of a wildcard.
+        if matches!(pattern, HostPattern::Wildcard(_)) && admits(&account.groups) && !admits(groups_at_creation) {
+            return Ok(None);
+        }
+        let level = Level::for_app_password(level);
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
-            password.last_use = Some(LastUse { at: now, network: network.to_string() });
+            password.last_use = Some(LastUse { at: now, network: request.network.to_string() });
             // After a conflict or on a full disk, a later request updates the time.
             let written = async {
                 let (key, expires_at) =
@@ -215,12 +227,9 @@ impl Gate {
     }
 }
 
-/// Returns the assurance level that an app password grants for `host`. The most specific host pattern wins.
-fn level_for_host(password: &AppPassword, host: &str) -> Option<u8> {
+/// Returns the most specific of an app password's host patterns that covers `host`, and its assurance level.
+fn find_host(password: &AppPassword, host: &str) -> Option<(HostPattern, u8)> {
     let patterns =
         password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::parse(pattern).ok()?, *level)));
-    patterns
-        .filter(|(pattern, _)| pattern.covers(host))
-        .max_by_key(|(pattern, _)| pattern.name().len())
-        .map(|(_, level)| level)
+    patterns.filter(|(pattern, _)| pattern.covers(host)).max_by_key(|(pattern, _)| pattern.name().len())
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret};
+use super::{AppPasswordId, GroupName, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret};
 
 /// A stored app password.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -22,6 +22,10 @@ pub struct AppPassword {
     pub name: String,
     /// The access level (1 to 3) granted per host pattern, e.g. `wiki.example.org` or `*.example.org`.
     pub levels: BTreeMap<String, u8>,
+    /// The owner's groups at creation. A wildcard covers only what these could open. Version 0.1.0 did not store them,
+    /// so its passwords get those of their next use.
+    #[serde(default)]
+    pub groups: Option<Vec<GroupName>>,
     /// The creation time.
     pub created_at: Timestamp,
     /// The expiry time, or `None` if the password never expires.
@@ -45,15 +49,15 @@ impl AppPassword {
     /// Creates an app password with no allowed hosts and no expiry.
     pub fn new(value: &AppPasswordValue, name: String, now: Timestamp) -> Self {
         let digest = Secret::new(value.digest().to_vec());
-        let (levels, expires_at, last_use) = (BTreeMap::new(), None, None);
         Self {
             id: value.id,
             digest,
             name,
-            levels,
+            levels: BTreeMap::new(),
+            groups: None,
             created_at: now,
-            expires_at,
-            last_use,
+            expires_at: None,
+            last_use: None,
             opened: OpenedApplications::default(),
         }
     }

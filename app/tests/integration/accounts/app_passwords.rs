@@ -13,7 +13,6 @@ use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
-use postern_core::rules::sign_up::AllowListEntry;
 
 use crate::accounts::setup::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, ticket, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -24,8 +23,7 @@ const DAY: Duration = Duration::from_hours(24);
 
 fn gate(app: &TestApp) -> Gate {
     let rule = |host: &str, path: Option<&str>, level, max_age, allowed: &str| {
-        let allowed =
-            allowed.split_whitespace().map(|allowed| Member::Listed(AllowListEntry::parse(allowed).expect(allowed)));
+        let allowed = allowed.split_whitespace().map(|allowed| allowed.parse::<Member>().expect(allowed));
         Rule {
             hosts: vec![HostPattern::parse(host).expect(host)],
             paths: path.into_iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
@@ -41,6 +39,8 @@ fn gate(app: &TestApp) -> Gate {
         rule("root.example.org", None, 3, None, ""),
         rule("bank.example.org", None, 1, Some(STEP_UP_WINDOW), ""),
         rule("books.example.org", None, 1, None, "grace@example.org"),
+        rule("payroll.apps.example.org", None, 1, None, "group:finance"),
+        rule("*.lab.apps.example.org", None, 1, None, "group:research"),
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
     let cookie_domains = vec!["example.org".to_owned()];
@@ -142,6 +142,28 @@ async fn app_password_is_limited_to_hosts_the_session_can_access() {
     let unnamed = AppPasswordRequest { name: " ", ..CALENDAR };
     let refusal = ada.try_create_password(unnamed, &["wiki.example.org"]).await.refusal();
     assert_eq!(refusal, Refusal::BadSetting("name".to_owned()));
+}
+
+#[tokio::test]
+async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
+    const PAYROLL: &str = "https://payroll.apps.example.org/";
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let set_group = async |name: &str, is_member| {
+        app.portal.admin.set_group(&ADA, &name.parse().expect("a group"), is_member).await.done();
+    };
+    let earlier = ada.create_password(&["*.apps.example.org"]).await;
+    set_group("finance", true).await;
+    let later = ada.create_password(&["*.apps.example.org"]).await;
+    set_group("research", true).await;
+    for address in [PAYROLL, "https://a.lab.apps.example.org/"] {
+        assert_eq!(send(&app, address, &earlier).await, Err(AppPasswordRefusal::Wrong), "{address}");
+    }
+    send(&app, "https://a.apps.example.org/", &earlier).await.expect("a host that it could always open");
+    send(&app, PAYROLL, &later).await.expect("a host that it could always open");
+    set_group("finance", false).await;
+    let not_listed = AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Account));
+    assert_eq!(send(&app, PAYROLL, &later).await, Err(not_listed));
 }
 
 #[tokio::test]
