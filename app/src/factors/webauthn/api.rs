@@ -1,16 +1,17 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
 use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
+use postern_core::rules::features::Availability;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use super::service::{KeyAdded, SecurityKeys, parse_id};
 use crate::api::prelude::*;
 
-pub(super) fn routes() -> ApiRouter<SecurityKeys> {
-    routes!(begin_registration, finish_registration)
+pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
+    let routes = routes!(begin_registration, finish_registration)
         .merge(routes!(begin_authentication, finish_authentication))
-        .merge(routes!(rename, remove))
-        .merge(routes!(list_vault_keys, store_vault_id))
+        .merge(routes!(rename, remove));
+    if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) }
 }
 
 /// The name of the new key.

@@ -68,6 +68,6 @@ impl FactorModule for SecurityKey {
     fn routes(&self, holders: &Holders) -> Routes {
         let keys = SecurityKeys::new(holders.clone());
         let pages = page::routes().provide(holders.clone()).provide(keys.clone());
-        pages.api(api::routes().with_state(keys))
+        pages.api(api::routes(holders.backend.settings.features.vault).with_state(keys))
     }
 }
