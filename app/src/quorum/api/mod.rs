@@ -1,5 +1,6 @@
-//! `/api/v1/quorum`: TOTP secrets that are split among several custodians. There is no browser session and no cookie: a
-//! request is authorized by a share, or by the private key of a quorum session. Bodies are JSON or forms.
+//! `/api/v1/quorum`: TOTP secrets that are split among several custodians. A request is authorized by a share, or by
+//! the private key of a quorum session. Only creating shares, a session or a drill may need an account, depending on
+//! `features.quorum`. Bodies are JSON or forms.
 
 mod body;
 
@@ -216,8 +217,10 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
 async fn create_drill(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
+    creator: Creator,
     JsonOrForm(CreateDrill { prefix, threshold, custodians }): JsonOrForm<CreateDrill>,
 ) -> ApiResult<Json<QuorumDrill>> {
+    creator.check(quorum.backend.settings.features.quorum).await?;
     let (id, drill) = quorum.create_drill(network, prefix, threshold, &custodians).await?;
     Ok(drill_response(&id, drill))
 }
@@ -375,8 +378,10 @@ pub struct QuorumSession {
 async fn start_session(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
+    creator: Creator,
     JsonOrForm(AskTogether { first_share, ttl, shares, threshold }): JsonOrForm<AskTogether>,
 ) -> ApiResult<Json<QuorumSession>> {
+    creator.check(quorum.backend.settings.features.quorum).await?;
     let (share, secs) = (first_share.expose(), ttl.unwrap_or(DEFAULT_TTL_SECS));
     let request = SessionRequest { share, ttl_secs: secs, reason: "", threshold_and_size: (threshold, shares) };
     let session = quorum.begin_session(network, request).await?;

@@ -1,7 +1,9 @@
 //! `/quorum/drills/{id}`: custodians prove that they still have their shares. The share is never submitted:
 //! `public/quorum/drill.js` reads it locally and sends only a signature.
 
-use postern_core::model::{DrillId, Timestamp};
+use http::StatusCode;
+use postern_core::engine;
+use postern_core::model::{DrillId, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, SiteInfo, custodian_name};
@@ -11,6 +13,7 @@ use crate::quorum::drill::{Drill, DrillCustodian};
 use crate::quorum::error::{QuorumRefusal, UseCaseError};
 use crate::quorum::service::Quorum;
 use crate::quorum::share::ShareError;
+use crate::session::Creator;
 use crate::ui::page_cookie::public_flash;
 use crate::ui::prelude::*;
 
@@ -41,15 +44,25 @@ async fn load_page() -> UiResult {
 #[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm)]
 pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) -> UiResult {
     let (quorum, network) = quorum_context().await?;
+    // Custodians without an account see this form too, on the page with their new shares.
+    match extract::<Creator>().await?.check(quorum.backend.settings.features.quorum).await {
+        Err(engine::UseCaseError::Refused(Refusal::AccountRequired)) => {
+            return Ok(refused(NoteView::refused(message!("refusal-account-required")), StatusCode::FORBIDDEN));
+        }
+        result => result?,
+    }
     match quorum.create_drill(network, prefix.text().into(), parse_number(&threshold), &parse_lines(&custodians)).await
     {
         Ok((id, _)) => Ok(Reply::redirect_to(&path(id))),
         Err(error) => {
             let FormError { note, status, .. } = FormError::from_use_case(error)?;
-            let page = view! { <DrillRefusedPage note /> };
-            Ok(Reply::page(t!("quorum-drill-title"), &["countdown.js"], page).status(status))
+            Ok(refused(note, status))
         }
     }
+}
+
+fn refused(note: NoteView, status: StatusCode) -> Reply {
+    Reply::page(t!("quorum-drill-title"), &["countdown.js"], view! { <DrillRefusedPage note /> }).status(status)
 }
 
 #[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm)]

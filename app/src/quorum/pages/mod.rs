@@ -1,5 +1,6 @@
 //! Pages under `/quorum`. They work without a browser session, which a quorum session may outlive. Invalid forms are
-//! re-rendered directly instead of redirecting, so that secret input is never stored.
+//! re-rendered directly instead of redirecting, so that secret input is never stored. With `features.quorum = accounts`,
+//! creating shares, a session or a drill needs an account. Taking part in one never does.
 
 mod components;
 mod deal;
@@ -17,7 +18,8 @@ use crate::ui::Routes;
 use crate::ui::path::Page;
 
 pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
-    let deal = deal::routes().restrict(quorum.backend.settings.features.quorum, Page::Quorum);
-    let pages = deal.merge(request::routes()).merge(session::routes()).merge(drill::routes());
+    let availability = quorum.backend.settings.features.quorum;
+    let deal = deal::routes().restrict(availability, Page::Quorum);
+    let pages = deal.merge(request::routes(availability)).merge(session::routes()).merge(drill::routes());
     pages.provide(quorum.clone()).merge(events::routes(quorum, streams))
 }

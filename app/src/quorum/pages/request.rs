@@ -1,6 +1,7 @@
 //! Forms that start a quorum session: `/quorum/ask` for TOTP codes, `/quorum/redeal` for resharing the secret.
 
 use http::StatusCode;
+use postern_core::rules::features::Availability;
 use serde::{Deserialize, Serialize};
 
 use super::components::{QrUpload, SiteInfo};
@@ -9,12 +10,14 @@ use super::session::redirect_to_new_session;
 use crate::quorum::service::{RedealRequest, SessionRequest};
 use crate::ui::prelude::*;
 
-pub fn routes() -> Routes {
-    Routes::new()
+pub fn routes(availability: Availability) -> Routes {
+    let codes = Routes::new()
         .public_page(Page::QuorumRequest, || async { Ok(code_request_reply(RequestForm::initial("3600"), None)) })
+        .public_form::<RequestCodes>();
+    let redeal = Routes::new()
         .public_page(Page::Redeal, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
-        .public_form::<RequestCodes>()
-        .public_form::<RequestRedeal>()
+        .public_form::<RequestRedeal>();
+    codes.restrict(availability, Page::QuorumRequest).merge(redeal.restrict(availability, Page::Redeal))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -6,9 +6,10 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
 use crate::http::accounts::{ADA, signed_in};
+use crate::http::quorum_pages::deal;
 use crate::http::vault::{TOTPS, with_user_hash};
 
-const PAGES: [&str; 4] = ["/totp", "/vault", "/quorum", "/clients"];
+const PAGES: [&str; 6] = ["/totp", "/vault", "/quorum", "/quorum/ask", "/quorum/redeal", "/clients"];
 
 #[tokio::test]
 async fn feature_that_is_off_has_no_routes_links_or_documentation() {
@@ -48,6 +49,41 @@ async fn with_restricted_sign_up_only_accounts_create_anything() {
     // Disabling her account would not reach this key.
     ada.api_post("/mfa/api-key", json!({ "email": "private@example.net" })).await.problem(403, "account-required");
     assert!(ada.open("/account").await.text().contains("contact your administrator"));
+}
+
+#[tokio::test]
+async fn opening_a_quorum_session_or_drill_needs_an_account_and_taking_part_does_not() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_FEATURES_QUORUM", "accounts")]).await;
+    let mut ada = signed_in(&app, ADA).await;
+    let mut stranger = app.browser();
+    let shares = deal(&mut ada, ("3", "3")).await;
+    let custodians = ["11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo", "PUAXw-hDiVqStwqnTRt-vJyYLM8uxJaMwM1V8Sr0Zgw"];
+    for (path, body) in [
+        ("/quorum/sessions", json!({ "first_share": shares[0] })),
+        ("/quorum/drills", json!({ "prefix": "XMHPQ3YK", "threshold": 2, "custodians": custodians })),
+    ] {
+        stranger.api_post(path, body.clone()).await.problem(403, "account-required");
+        let id = ada.api_post(path, body).await.expect(200)["id"].as_str().expect("an id").to_owned();
+        stranger.api_get(&format!("{path}/{id}")).await.expect(200);
+    }
+    let drill = [("prefix", "XMHPQ3YK"), ("threshold", "2"), ("custodians", &custodians.join("\n"))];
+    let refused = stranger.post_form("/quorum/drills", &drill).await;
+    assert!(refused.status == 403 && refused.text().contains("You need an account"), "{refused:?}");
+    assert_eq!(ada.post_form("/quorum/drills", &drill).await.status, 303);
+
+    let request = [("share", &*shares[0]), ("lasts", "600")];
+    stranger.open("/sign-in").await;
+    for path in ["/quorum/ask", "/quorum/redeal"] {
+        let location = stranger.post_form(path, &request).await.location();
+        assert!(location.is_some_and(|location| location.starts_with("/sign-in")), "{path}");
+    }
+    let form = ada.get("/quorum/ask").await;
+    let path = ada.submit(&form, "/quorum/ask", &request).await.path;
+    let page = stranger.get(&path).await;
+    stranger.submit(&page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+    let route = format!("{}/shares", path.replace("/quorum/", "/quorum/sessions/"));
+    assert_eq!(app.api_client().api_post(&route, json!({ "share": shares[2] })).await.status, 200);
+    assert!(ada.get(&path).await.texts(".digits").iter().any(|code| !code.is_empty()));
 }
 
 #[tokio::test]
