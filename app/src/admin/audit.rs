@@ -69,20 +69,33 @@ impl ExportFormat {
         }
         let mut writer = csv::WriterBuilder::new().has_headers(is_first).from_writer(Vec::new());
         for mut record in records {
-            // People choose these texts, and a spreadsheet would run one that begins like a formula.
-            for text in [&mut record.actor_token, &mut record.address, &mut record.detail, &mut record.application]
-                .into_iter()
-                .flatten()
-            {
-                if text.starts_with(['=', '+', '-', '@']) {
-                    text.insert(0, '\'');
-                }
+            // People choose these texts.
+            let AuditRecord { actor, actor_token, application, address, detail, .. } = &mut record;
+            for text in [actor, actor_token, application, address, detail].into_iter().flatten() {
+                *text = escape_formulas(text);
             }
             // Writing a flat struct to memory cannot fail.
             let _ = writer.serialize(record);
         }
         writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
     }
+}
+
+/// Puts an apostrophe before everything that a spreadsheet would run as a formula (CWE-1236). Depending on its locale,
+/// a spreadsheet splits lines at semicolons or tabs and ignores the quotes around a text, so a cell can begin within it.
+fn escape_formulas(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    let mut is_cell_start = true;
+    for c in text.chars() {
+        // Some spreadsheets accept the full-width forms too.
+        if is_cell_start && matches!(c, '=' | '+' | '-' | '@' | '\u{ff1d}' | '\u{ff0b}' | '\u{ff0d}' | '\u{ff20}') {
+            escaped.push('\'');
+        }
+        escaped.push(c);
+        let is_separator = matches!(c, ';' | '\t' | '\r' | '\n');
+        is_cell_start = is_separator || (is_cell_start && (c == '"' || c.is_whitespace()));
+    }
+    escaped
 }
 
 /// The statistics of the console's start page.
@@ -184,5 +197,23 @@ impl AdminService {
             since: time(&query.since, "since", "00:00:00")?,
             until: time(&query.until, "until", "23:59:59.999")?,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn formula_is_escaped_wherever_a_cell_can_begin() {
+        for (text, expected) in [
+            ("=1+1", "'=1+1"),
+            ("a;=1+1;", "a;'=1+1;"),
+            ("a; \"@b", "a; \"'@b"),
+            ("a\t-1\n+1", "a\t'-1\n'+1"),
+            ("ada-b+c@example.org; d", "ada-b+c@example.org; d"),
+        ] {
+            assert_eq!(escape_formulas(text), expected);
+        }
     }
 }

@@ -197,3 +197,14 @@ async fn export_selects_a_period_and_defuses_spreadsheet_formulas() {
     assert_eq!(event.address.as_deref(), Some("=cmd@example.org"));
     assert_eq!(actions(&app, &action("audit")).await, ["audit.exported"; 2]);
 }
+
+#[tokio::test]
+async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
+    let app = TestApp::open().await;
+    let (ada, _) = crate::accounts::setup::with_totp(&app).await;
+    let key = ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
+    app.portal.holders.rename_factor(&ada.visit, key, "a;=1+1;").await.done();
+    let batches = app.portal.admin.export_audit_log(&about(ADA), ExportFormat::Csv).await.done();
+    let csv = batches.try_collect::<String>().await.expect("an export");
+    assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");
+}
