@@ -12,7 +12,7 @@ use super::access::Authorizer;
 use super::audit::{AuditQuery, ExportFormat};
 use super::error::{AdminRefusal, Result};
 use super::inspect::AccountQuery;
-use super::invitations::{InviteeFields, parse_groups};
+use super::invitees::{InviteeFields, parse_groups};
 use super::operation::{AccountOperation, parse};
 use super::service::AdminService;
 use super::views::{
@@ -291,10 +291,11 @@ async fn invite(admin: AdminService, Json(fields): Json<InviteeFields>) -> ApiRe
 /// A list of people to invite.
 #[derive(Deserialize, ToSchema)]
 struct InvitationFile {
-    /// CSV with the columns `address`, and optionally `name`, `username`, `groups` and `language`.
+    /// CSV with the columns `address`, and optionally `name`, `username`, `groups` and `language`; or a user export
+    /// of Google Workspace or Microsoft Entra.
     #[schema(example = "address,name\nada@example.org,Ada Lovelace")]
     file: String,
-    /// Groups for everybody in the file, separated by spaces.
+    /// Groups for everybody in the file, separated by commas.
     #[schema(example = "staff")]
     groups: Option<String>,
 }

@@ -41,27 +41,35 @@ impl AdminService {
     }
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
-    /// are, so that an import can be repeated and never resets a counter.
+    /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a token
+    /// that is not assigned and was never used.
     ///
     /// # Errors
     ///
-    /// `InvalidFile` if a serial number or a seed belongs to another token.
-    pub async fn add_tokens(&self, SeedFile { tokens, skipped }: SeedFile) -> Result<TokenImportReport> {
+    /// `InvalidFile` if a serial number or a seed belongs to another token, or a token cannot be corrected.
+    pub async fn add_tokens(
+        &self,
+        SeedFile { tokens, skipped, ignored_columns }: SeedFile,
+    ) -> Result<TokenImportReport> {
         self.require(ManageAccounts)?;
-        let (mut report, mut problems) = (TokenImportReport { skipped, ..TokenImportReport::default() }, Vec::new());
+        let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
+        let mut problems = Vec::new();
         let (mut serials, mut seeds, mut new_tokens) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
         for token in tokens {
             let seed_key = self.hardware_tokens.seed_key(&token.state);
             let seed_owner = self.backend.records.load::<String>(&seed_key, self.backend.now()).await?;
             let known = self.hardware_tokens.load(&token.serial).await?;
+            let has_same_seed =
+                known.as_ref().is_some_and(|known| self.hardware_tokens.seed_key(&known.state) == seed_key);
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.clone()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
             } else if let Some((other, _)) = seed_owner.filter(|(serial, _)| *serial != token.serial) {
                 problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
-            } else if known.as_ref().is_some_and(|known| self.hardware_tokens.seed_key(&known.state) == seed_key) {
+            } else if has_same_seed && known.as_ref().is_some_and(|known| known.state.has_same_settings(&token.state)) {
                 report.already_known += 1;
             } else if known.as_ref().is_some_and(|known| !is_replaceable(known)) {
-                problems.push(FileProblem::new(&token.serial, t!("import-serial-in-use")));
+                let reason = if has_same_seed { t!("import-settings-differ") } else { t!("import-serial-in-use") };
+                problems.push(FileProblem::new(&token.serial, reason));
             } else {
                 new_tokens.push(token);
             }
@@ -197,7 +205,7 @@ impl AdminService {
     }
 }
 
-/// Returns whether an import may correct the seed of a token.
+/// Returns whether an import may correct the seed or the settings of a token.
 const fn is_replaceable(token: &InventoryRecord) -> bool {
     !token.was_used && token.holder.is_none() && token.previous_holder.is_none()
 }

@@ -6,58 +6,19 @@ use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccou
 use postern_core::model::{EmailAddress, GroupName, Language, Refusal};
 use postern_core::port::{Lane, SideEffects};
 use postern_core::rules::limits;
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::error::{AdminRefusal, Result};
-use super::operation::non_blank;
-use super::service::{AdminService, MAX_GROUPS};
+use super::invitees::InviteeFile;
+use super::service::AdminService;
 use super::views::{Invitation, InvitationReport};
 use crate::audit::Action;
-use crate::holders::{InvitationRecord, Invitee, checked_display_name};
-use crate::import::{Csv, FileProblem, Row, invalid};
+use crate::holders::{InvitationRecord, Invitee};
+use crate::import::FileProblem;
 use crate::partitions::Paged;
 use crate::{email, i18n};
 
 /// The number of invitations on a page.
 const PAGE_SIZE: usize = 200;
-
-const ADDRESS: [&str; 4] = ["address", "email", "emailaddress", "mail"];
-const OTHER_COLUMNS: [&str; 6] = ["name", "displayname", "username", "groups", "group", "language"];
-
-/// A person to invite.
-#[derive(Clone, Debug, Deserialize, ToSchema)]
-#[schema(as = Invitee)]
-pub(super) struct InviteeFields {
-    /// The email address.
-    #[schema(format = "email", example = "ada@example.org")]
-    pub address: String,
-    /// The name of the person, up to 64 characters.
-    #[schema(example = "Ada Lovelace")]
-    pub name: Option<String>,
-    /// The user name, up to 20 characters. Needs `accounts:manage`.
-    #[schema(example = "ada")]
-    pub username: Option<String>,
-    /// The groups of the new account, separated by spaces.
-    #[schema(example = "staff finance")]
-    pub groups: Option<String>,
-    /// The language of the email.
-    #[schema(example = "en")]
-    pub language: Option<String>,
-}
-
-impl InviteeFields {
-    /// Adds `groups`, and uses `language` by default. Fails with the name of the first invalid field.
-    pub fn parse(&self, groups: &[GroupName], language: Language) -> Result<Invitee, &'static str> {
-        Ok(Invitee {
-            address: self.address.parse().map_err(|_| "address")?,
-            display_name: checked_display_name(self.name.as_deref().unwrap_or_default()).map_err(|_| "name")?,
-            user_name: non_blank(self.username.as_ref()).map(str::parse).transpose().map_err(|_| "username")?,
-            groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups).ok_or("groups")?,
-            language: non_blank(self.language.as_ref()).map_or(Ok(language), str::parse).map_err(|_| "language")?,
-        })
-    }
-}
 
 impl AdminService {
     /// Emails an invitation, which allows sign-up even when it is closed. An earlier one is extended, and keeps its
@@ -87,10 +48,11 @@ impl AdminService {
         language: Language,
     ) -> Result<InvitationReport> {
         self.require(SupportAccounts)?;
-        let file = Csv::parse(csv, &[&ADDRESS[..], &OTHER_COLUMNS].concat(), &ADDRESS[..1]).map_err(|it| vec![it]);
-        let rows =
-            file.and_then(|file| file.convert(|row| read_row(row, groups, language))).map_err(AdminRefusal::from)?;
-        let (mut report, mut problems, mut invitees) = (InvitationReport::default(), Vec::new(), Vec::new());
+        let InviteeFile { rows, skipped, ignored_columns } =
+            InviteeFile::read(csv, groups, language).map_err(AdminRefusal::from)?;
+        let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
+        let mut problems = Vec::new();
+        let mut invitees = Vec::new();
         let (mut addresses, mut names) = (BTreeSet::new(), BTreeSet::new());
         for (place, invitee) in rows {
             self.require_for(&invitee)?;
@@ -99,6 +61,7 @@ impl AdminService {
                 problems.push(FileProblem::new(&place, t!("import-duplicate")));
             } else if self.has_account(address).await? {
                 report.have_account += 1;
+                report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
             } else if self.holders.index.is_protected(address).await? {
                 problems.push(FileProblem::new(&place, t!("import-address-reserved")));
             } else if let Some(name) = user_name
@@ -120,8 +83,10 @@ impl AdminService {
             return Err(AdminRefusal::from(problems).into());
         }
         for invitee in invitees {
-            self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await?;
-            report.invited += 1;
+            let earlier = self.holders.invitations.find_valid(&invitee.address).await?;
+            let earlier_groups = earlier.map(|earlier| earlier.invitee.groups).unwrap_or_default();
+            let sent = self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await?;
+            report.add(&sent, &earlier_groups);
         }
         Ok(report)
     }
@@ -249,23 +214,4 @@ impl AdminService {
         }
         Ok(Invitation::new(record, now))
     }
-}
-
-/// Parses groups that are separated by spaces, commas or semicolons, and adds `others`. The result is sorted.
-pub(super) fn parse_groups(text: &str, others: &[GroupName]) -> Option<Vec<GroupName>> {
-    let names = text.split([' ', ',', ';']).filter(|name| !name.is_empty()).map(|name| name.parse().ok());
-    let groups: BTreeSet<GroupName> = names.chain(others.iter().cloned().map(Some)).collect::<Option<_>>()?;
-    (groups.len() <= MAX_GROUPS).then(|| groups.into_iter().collect())
-}
-
-fn read_row(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
-    let cell = |names: &[&str]| row.get(names).map(str::to_owned);
-    let fields = InviteeFields {
-        address: cell(&ADDRESS).unwrap_or_default(),
-        name: cell(&["name", "displayname"]),
-        username: cell(&["username"]),
-        groups: cell(&["groups", "group"]),
-        language: cell(&["language"]),
-    };
-    fields.parse(groups, language).map_err(invalid)
 }

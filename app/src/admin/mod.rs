@@ -7,6 +7,7 @@
 //! | `service`, `roles`, `operation` | changing accounts and their roles |
 //! | `inspect`, `views` | listing and diagnosing accounts |
 //! | `invitations`, `hardware_tokens`, `applications`, `audit` | the other use cases |
+//! | `invitees` | reading the people to invite from forms and files |
 //! | `console`, `api` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
 
@@ -20,6 +21,7 @@ mod error;
 mod hardware_tokens;
 mod inspect;
 mod invitations;
+mod invitees;
 mod log_filter;
 mod operation;
 mod roles;

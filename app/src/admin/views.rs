@@ -1,5 +1,7 @@
 //! What the admin use cases return, for the console, the API and the command line. Times are RFC 3339.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -257,14 +259,71 @@ pub struct InvitationReport {
     pub already_invited: usize,
     /// The number of people who have an account, which is left as it is.
     pub have_account: usize,
+    /// The people who were skipped: those with an account, and those whom the file marks as inactive or as having no
+    /// mailbox.
+    pub skipped: Vec<FileProblem>,
+    /// The groups that were given, each with the number of its invitations.
+    #[schema(example = json!({ "staff": 40 }))]
+    pub groups: BTreeMap<String, usize>,
+    /// The groups that were taken from earlier invitations, each with the number of these.
+    #[schema(example = json!({}))]
+    pub removed_groups: BTreeMap<String, usize>,
+    /// The columns of the file that were not read.
+    pub ignored_columns: Vec<String>,
 }
 
 impl InvitationReport {
-    /// Returns a summary in the current language.
-    pub fn describe(&self) -> String {
-        let Self { invited, already_invited, have_account } = self;
-        t!("admin-invitation-report", invited = invited, already_invited = already_invited, have_account = have_account)
+    /// Counts an invitation that was sent. `earlier_groups` are those of the invitation that it has replaced.
+    pub(super) fn add(&mut self, invitation: &Invitation, earlier_groups: &[GroupName]) {
+        self.invited += 1;
+        for group in &invitation.groups {
+            *self.groups.entry(group.to_string()).or_default() += 1;
+        }
+        for group in earlier_groups.iter().filter(|group| !invitation.groups.contains(group)) {
+            *self.removed_groups.entry(group.to_string()).or_default() += 1;
+        }
     }
+
+    /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
+    /// line for each skipped person. Each list is cut after `max_listed` entries.
+    pub fn describe(&self, max_listed: usize) -> String {
+        let Self { invited, already_invited, have_account, skipped, groups, removed_groups, ignored_columns } = self;
+        let list = |groups: &BTreeMap<String, usize>| {
+            first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
+        };
+        let mut lines = vec![t!(
+            "admin-invitation-report",
+            invited = invited,
+            already_invited = already_invited,
+            have_account = have_account,
+            skipped = skipped.len() - have_account
+        )];
+        if !groups.is_empty() {
+            lines.push(t!("import-groups-given", groups = list(groups)));
+        }
+        if !removed_groups.is_empty() {
+            lines.push(t!("import-groups-removed", groups = list(removed_groups)));
+        }
+        lines.extend(describe_omissions(ignored_columns, skipped, max_listed));
+        lines.join("\n")
+    }
+}
+
+/// Returns a line for the columns that an import has ignored, if there are any, and one for each skipped entry.
+fn describe_omissions(ignored_columns: &[String], skipped: &[FileProblem], max_listed: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    if !ignored_columns.is_empty() {
+        let columns = first_entries(ignored_columns.iter().cloned(), max_listed).join(", ");
+        lines.push(t!("import-ignored-columns", columns = columns));
+    }
+    lines.extend(first_entries(skipped.iter().map(ToString::to_string), max_listed));
+    lines
+}
+
+/// Returns the first `max` entries. If there are more, a last one says how many.
+fn first_entries(entries: impl ExactSizeIterator<Item = String>, max: usize) -> Vec<String> {
+    let omitted = entries.len().saturating_sub(max);
+    entries.take(max).chain((omitted > 0).then(|| t!("import-more-entries", count = omitted))).collect()
 }
 
 /// A recovery link, which the operator must deliver out of band.
@@ -310,14 +369,18 @@ pub struct TokenImportReport {
     pub already_known: usize,
     /// Keys that are no TOTP or HOTP tokens, or have expired.
     pub skipped: Vec<FileProblem>,
+    /// The columns of the file that were not read.
+    pub ignored_columns: Vec<String>,
 }
 
 impl TokenImportReport {
-    /// Returns a summary in the current language, followed by a line for each of the first `max_listed` skipped keys.
+    /// Returns a summary in the current language: a line with the numbers, then the ignored columns and a line for each
+    /// skipped key. Each list is cut after `max_listed` entries.
     pub fn describe(&self, max_listed: usize) -> String {
-        let Self { imported, already_known, skipped } = self;
-        let summary =
-            t!("admin-token-report", imported = imported, already_known = already_known, skipped = skipped.len());
-        skipped.iter().take(max_listed).fold(summary, |text, problem| format!("{text}\n{problem}"))
+        let Self { imported, already_known, skipped, ignored_columns } = self;
+        let mut lines =
+            vec![t!("admin-token-report", imported = imported, already_known = already_known, skipped = skipped.len())];
+        lines.extend(describe_omissions(ignored_columns, skipped, max_listed));
+        lines.join("\n")
     }
 }

@@ -1,6 +1,8 @@
 //! Reads Portable Symmetric Key Containers (PSKC, RFC 6030): plain, or encrypted with AES by a transport key or a
 //! password. Elements are matched by their local names, because vendors disagree about namespaces.
 
+use std::collections::BTreeSet;
+
 use aes::cipher::block_padding::Pkcs7;
 use aes::cipher::consts::U16;
 use aes::cipher::{BlockCipherDecrypt, BlockModeDecrypt as _, KeyInit, KeyIvInit as _};
@@ -20,6 +22,12 @@ const NAMESPACE: &str = "urn:ietf:params:xml:ns:keyprov:pskc";
 /// The maximum number of XML nodes. A key takes about 60.
 const MAX_NODES: u32 = 1_000_000;
 
+/// The maximum number of attributes of an element, and of namespace prefixes in a file. Real files have fewer than 10.
+const MAX_ATTRIBUTES: usize = 32;
+
+/// The maximum length of an attribute's value, in bytes.
+const MAX_ATTRIBUTE_BYTES: usize = 1024;
+
 /// The maximum number of PBKDF2 iterations. `python-pskc` uses 100,000.
 const MAX_ITERATIONS: u32 = 1_000_000;
 
@@ -28,6 +36,9 @@ type Bytes = Secret<Vec<u8>>;
 /// Reads a file. A document type declaration is refused, so no entity is expanded.
 pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFile, Vec<FileProblem>> {
     let whole_file = |reason| vec![FileProblem::new("", reason)];
+    if !has_bounded_attributes(text) {
+        return Err(whole_file(t!("import-too-many-attributes", count = MAX_ATTRIBUTES, bytes = MAX_ATTRIBUTE_BYTES)));
+    }
     let options = ParsingOptions { nodes_limit: MAX_NODES, ..ParsingOptions::default() };
     let document = Document::parse_with_options(text, options)
         .map_err(|error| whole_file(t!("import-not-xml", line = error.pos().row.to_string())))?;
@@ -48,7 +59,11 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
     let mut serials: Vec<_> = packages.iter().filter_map(|package| serial_of(*package)).collect();
     serials.sort_unstable();
     let (mut file, mut problems) = (SeedFile::default(), Vec::new());
-    for (package, key) in packages.iter().filter_map(|package| Some((*package, find(*package, &["Key"])?))) {
+    for package in packages {
+        let Some(key) = find(package, &["Key"]) else {
+            file.skipped.push(FileProblem::new(serial_of(package).unwrap_or_default(), invalid("Key")));
+            continue;
+        };
         let id = key.attribute("Id").unwrap_or_default();
         // The slots of one device share its serial number.
         let is_shared = |serial| serials.get(serials.partition_point(|it| *it < serial) + 1) == Some(&serial);
@@ -57,7 +72,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
             serial => serial.unwrap_or(id).to_owned(),
         };
         let kind = algorithm(key).to_ascii_lowercase();
-        let expiry = text_at(key, &["Policy", "ExpiryDate"]).and_then(|text| text.parse::<Timestamp>().ok());
+        let expiry = text_at(key, &["Policy", "ExpiryDate"]).and_then(parse_expiry);
         if !["totp", "hotp"].contains(&kind.as_str()) {
             file.skipped.push(FileProblem::new(&serial, unsupported(&kind)));
         } else if expiry.is_some_and(|expiry| expiry <= now) {
@@ -70,6 +85,35 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
         }
     }
     if problems.is_empty() { Ok(file) } else { Err(problems) }
+}
+
+/// Checks the limits on attributes, before the parser sees the text. The parser compares each attribute of an element
+/// with all others, and copies all namespaces in scope for each element that declares one, which takes quadratic time.
+///
+/// A value cannot contain `<`, so all attributes of an element lie between two of them. Text that only looks like an
+/// attribute is counted too.
+fn has_bounded_attributes(text: &str) -> bool {
+    let mut prefixes = BTreeSet::new();
+    for tag in text.split('<') {
+        let mut count = 0;
+        for (index, _) in tag.match_indices('=') {
+            let mut rest = tag[index + 1..].trim_start().chars();
+            let Some(quote @ ('"' | '\'')) = rest.next() else { continue };
+            let value = rest.as_str().split(quote).next().unwrap_or_default();
+            let name = tag[..index].split_whitespace().next_back().unwrap_or_default();
+            prefixes.extend(name.strip_prefix("xmlns:"));
+            count += 1;
+            if count > MAX_ATTRIBUTES || prefixes.len() > MAX_ATTRIBUTES || value.len() > MAX_ATTRIBUTE_BYTES {
+                return false;
+            }
+        }
+    }
+    true
+}
+
+/// Parses an `xs:dateTime`. If it has no time zone, the key is valid until the end of that day in UTC.
+fn parse_expiry(text: &str) -> Option<Timestamp> {
+    text.parse().ok().or_else(|| format!("{}T23:59:59Z", text.get(..10)?).parse().ok())
 }
 
 /// The keys that protect the values of a container (RFC 6030 §6).
@@ -234,4 +278,45 @@ fn base64(node: Node<'_, '_>) -> Option<Bytes> {
 
 fn unsupported(name: &str) -> String {
     t!("import-unsupported", name = quoted(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read_container(content: &str) -> Result<SeedFile, Vec<FileProblem>> {
+        let text = format!("<KeyContainer xmlns='{NAMESPACE}'>{content}</KeyContainer>");
+        read(&text, "", Timestamp::from_secs(1_700_000_000))
+    }
+
+    #[test]
+    fn attributes_and_namespaces_are_limited() {
+        let repeat = |count: usize, part: fn(usize) -> String| (0..count).map(part).collect::<String>();
+        let files = |excess: usize| {
+            let count = MAX_ATTRIBUTES + excess;
+            [
+                format!("<a {}/>", repeat(count, |number| format!("b{number} = '>' "))),
+                repeat(count, |number| format!("<a xmlns:p{number}=\"u\">")) + &"</a>".repeat(count),
+                format!("<a xmlns:p='{}'/>", "u".repeat(MAX_ATTRIBUTE_BYTES + excess)),
+            ]
+        };
+        for content in files(0) {
+            read_container(&format!("<KeyPackage/>{content}")).expect(&content);
+        }
+        for content in files(1) {
+            let problems = read_container(&format!("<KeyPackage/>{content}")).expect_err(&content);
+            assert!(problems[0].reason.contains("attributes"), "{problems:?}");
+        }
+    }
+
+    #[test]
+    fn package_without_key_and_key_that_expired_in_local_time_are_listed_as_skipped() {
+        let file = read_container(
+            "<KeyPackage><DeviceInfo><SerialNo>A</SerialNo></DeviceInfo></KeyPackage>\
+             <KeyPackage><Key Id='B' Algorithm='#hotp'>\
+             <Policy><ExpiryDate>2022-09-01T00:00:00</ExpiryDate></Policy></Key></KeyPackage>",
+        );
+        let expected = [FileProblem::new("A", invalid("Key")), FileProblem::new("B", t!("import-token-expired"))];
+        assert_eq!(file.expect("a file").skipped, expected);
+    }
 }

@@ -1,4 +1,4 @@
-//! The seeds of hardware tokens, and the CSV files in which vendors deliver them.
+//! The seeds and settings of hardware tokens.
 
 use data_encoding::HEXLOWER_PERMISSIVE;
 use postern_core::factor::oath::{Algorithm, OathKey, checked_digits};
@@ -6,36 +6,13 @@ use postern_core::factor::{Unreadable, hotp, setup_key, totp};
 use postern_core::model::{Code, FactorKind, FactorState, Secret, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::pskc;
-use crate::import::{Csv, FileProblem, Row, invalid};
+use crate::import::{FileProblem, invalid};
 
 /// The maximum length of a serial number.
 const MAX_SERIAL_CHARS: usize = 40;
 
 /// How many counters are searched when an HOTP token is confirmed. It may have been pressed often since it was made.
 const COUNTER_WINDOW: u64 = 2_000;
-
-/// The column names of Postern's and Microsoft Entra's files.
-const COLUMNS: [&str; 15] = [
-    "serial",
-    "seed",
-    "secret",
-    "type",
-    "digits",
-    "period",
-    "counter",
-    "algorithm",
-    "upn",
-    "serialnumber",
-    "secretkey",
-    "timeinterval",
-    "manufacturer",
-    "model",
-    "description",
-];
-
-/// The columns of privacyIDEA's files, which have no header. The last one is the counter or the period.
-const DEFAULT_COLUMNS: [&str; 5] = ["serial", "seed", "type", "digits", "moving"];
 
 /// The seed of a token, with its counter or its drift.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -57,6 +34,16 @@ impl TokenState {
             Self::Totp(state) => &state.key,
             Self::Hotp(state) => &state.key,
         }
+    }
+
+    /// Returns whether both have the same kind, algorithm, digits and period, and so give the same codes for a seed.
+    pub(crate) fn has_same_settings(&self, other: &Self) -> bool {
+        let is_same_kind = match (self, other) {
+            (Self::Totp(this), Self::Totp(other)) => this.period == other.period,
+            (Self::Hotp(_), Self::Hotp(_)) => true,
+            _ => false,
+        };
+        is_same_kind && self.key().algorithm == other.key().algorithm && self.key().digits == other.key().digits
     }
 
     /// Returns the later of this state and a factor's, which may be empty.
@@ -127,6 +114,9 @@ impl SeedFields<'_> {
         if !(1..=MAX_SERIAL_CHARS).contains(&serial.len()) || !serial.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(invalid("serial"));
         }
+        if is_rounded_number(&serial) {
+            return Err(t!("import-serial-rounded", serial = serial));
+        }
         // RFC 4226 §4 requires 128 bits.
         if !(16..=64).contains(&self.seed.expose().len()) {
             return Err(invalid("seed"));
@@ -151,6 +141,12 @@ impl SeedFields<'_> {
     }
 }
 
+/// Returns whether a text is in the scientific notation in which spreadsheets save long numbers: `8.65962E+12`.
+fn is_rounded_number(text: &str) -> bool {
+    let is_number = |text: &str| text.replace(',', ".").parse::<f64>().is_ok();
+    text.contains('+') && text.contains(['E', 'e']) && is_number(text)
+}
+
 fn number<T: std::str::FromStr>(text: Option<&str>, field: &str) -> Result<Option<T>, String> {
     text.map(str::parse).transpose().map_err(|_| invalid(field))
 }
@@ -161,78 +157,6 @@ pub struct SeedFile {
     pub tokens: Vec<TokenSeed>,
     /// Keys that are no TOTP or HOTP tokens, or have expired.
     pub skipped: Vec<FileProblem>,
-}
-
-/// Reads a PSKC (RFC 6030) or CSV file. `password` is the password of an encrypted file, or its transport key in
-/// hexadecimal digits. Deriving a key from a password can take a second.
-///
-/// # Errors
-/// Returns all problems of the file.
-pub fn read_seed_file(text: &str, password: &str, now: Timestamp) -> Result<SeedFile, Vec<FileProblem>> {
-    let text = text.trim_start_matches('\u{feff}');
-    if text.trim_start().starts_with('<') {
-        return pskc::read(text.trim_start(), password, now);
-    }
-    let rows = Csv::parse(text, &COLUMNS, &DEFAULT_COLUMNS).map_err(|problem| vec![problem])?.convert(read_row)?;
-    Ok(SeedFile { tokens: rows.into_iter().map(|(_, token)| token).collect(), skipped: Vec::new() })
-}
-
-fn read_row(row: &Row<'_>) -> Result<TokenSeed, String> {
-    let seed = match row.get(&["secretkey"]) {
-        Some(text) => SeedEncoding::Base32.decode(text),
-        None => SeedEncoding::Hex.decode(row.get(&["seed", "secret"]).unwrap_or_default()),
-    };
-    let fields = SeedFields {
-        serial: row.get(&["serial", "serialnumber"]).unwrap_or_default(),
-        seed,
-        kind: row.get(&["type"]),
-        algorithm: row.get(&["algorithm"]),
-        digits: row.get(&["digits"]),
-        period: row.get(&["period", "timeinterval", "moving"]),
-        counter: row.get(&["counter", "moving"]),
-    };
-    fields.validate()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const HEX: &str = "3132333435363738393031323334353637383930";
-
-    fn read(text: &str) -> Result<SeedFile, Vec<FileProblem>> {
-        read_seed_file(text, "", Timestamp::from_secs(0))
-    }
-
-    #[test]
-    fn csv_formats_of_three_products_give_the_same_token() {
-        for text in [
-            format!("serial,seed,type,digits,period\nTK1,{HEX},totp,6,60"),
-            format!("TK1, {HEX}, TOTP, 6, 60"),
-            "upn,serial number,secret key,time interval,manufacturer,model\n\
-             ada@example.org,TK1,GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ,60,Token2,c200"
-                .to_owned(),
-        ] {
-            let tokens = read(&text).expect(&text).tokens;
-            let [TokenSeed { serial, state: TokenState::Totp(state) }] = &tokens[..] else { panic!("{text}") };
-            assert_eq!(
-                (&**serial, state.period, &state.key.secret.expose()[..]),
-                ("TK1", 60, &b"12345678901234567890"[..])
-            );
-        }
-    }
-
-    #[test]
-    fn invalid_field_is_named_without_its_value() {
-        for (row, field) in [
-            (format!("T K,{HEX}"), "serial"),
-            ("TK1,31323334".to_owned(), "seed"),
-            (format!("TK1,{HEX},ocra"), "type"),
-            (format!("TK1,{HEX},totp,7"), "digits"),
-            (format!("TK1,{HEX},totp,6,5"), "period"),
-            (format!("TK1,{HEX},hotp,6,-1"), "counter"),
-        ] {
-            assert_eq!(read(&row).expect_err(&row), [FileProblem::new("Line 1", invalid(field))]);
-        }
-    }
+    /// The columns of a CSV file that were not read.
+    pub ignored_columns: Vec<String>,
 }

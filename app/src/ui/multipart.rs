@@ -34,10 +34,16 @@ pub(super) async fn to_urlencoded(boundary: String, body: Bytes) -> Option<Bytes
     Some(Serializer::new(String::new()).extend_pairs(fields).finish().into())
 }
 
-/// Decodes a text file as UTF-8, or as UTF-16 if its byte order mark says so. Invalid bytes become U+FFFD.
+/// Decodes a text file as UTF-8, or as UTF-16 if its byte order mark says so. Invalid bytes become U+FFFD, for
+/// which the CSV reader refuses the file and names the line.
 pub fn decode_text(bytes: &[u8]) -> String {
     let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+        let (pairs, odd_byte) = bytes.as_chunks();
+        let mut text = String::from_utf16_lossy(&pairs.iter().copied().map(unit).collect::<Vec<_>>());
+        if !odd_byte.is_empty() {
+            text.push(char::REPLACEMENT_CHARACTER);
+        }
+        text
     };
     match bytes {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
@@ -55,6 +61,7 @@ mod tests {
         for bytes in [&b"\xff\xfe\xe4\0"[..], b"\xfe\xff\0\xe4", b"\xef\xbb\xbf\xc3\xa4", b"\xc3\xa4"] {
             assert_eq!(decode_text(bytes), "\u{e4}");
         }
+        assert_eq!(decode_text(b"\xff\xfea\0b"), "a\u{fffd}");
     }
 
     #[tokio::test]

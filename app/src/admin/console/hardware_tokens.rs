@@ -6,7 +6,7 @@ use super::components::{
     SCRIPTS, account_url, card, file_field, form, link, names, next_page, page, section, select, table, text_field,
     two_lines,
 };
-use super::{Frame, action_summary, authorize, describe_account, done, load};
+use super::{Frame, MAX_LISTED, action_summary, authorize, describe_account, done, load};
 use crate::admin::{AdminRefusal, AdminService, HardwareTokenView, Result};
 use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use crate::import::FileProblem;
@@ -14,9 +14,6 @@ use crate::partitions::Paged;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminHardwareTokens;
-
-/// How many skipped keys are listed after an import.
-const MAX_LISTED: usize = 40;
 
 pub fn routes() -> Routes {
     let echoed =
@@ -57,7 +54,7 @@ async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm
         counter: None,
     };
     let token = fields.validate().map_err(|reason| AdminRefusal::from(vec![FileProblem::new("", reason)]))?;
-    Ok(done(PAGE, admin.add_tokens(SeedFile { tokens: vec![token], skipped: Vec::new() }).await?.describe(0)))
+    Ok(done(PAGE, admin.add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?.describe(0)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]

@@ -5,8 +5,8 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use super::components::{
     SCRIPTS, card, day, file_field, form, names, next_page, page, section, table, text_field, two_lines,
 };
-use super::{Frame, action_summary, authorize, done, load};
-use crate::admin::invitations::{InviteeFields, parse_groups};
+use super::{Frame, MAX_LISTED, action_summary, authorize, done, load};
+use crate::admin::invitees::{InviteeFields, parse_groups};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, Invitation, Result};
 use crate::i18n;
@@ -45,7 +45,7 @@ async fn invite(address: Input, name: Input, username: Input, groups: Input) -> 
 async fn import(file: Input, groups: Input) -> UiResult {
     let admin = authorize().await?;
     let groups = parse_groups(groups.text(), &[]).ok_or_else(|| AdminRefusal::invalid("groups"))?;
-    Ok(done(PAGE, admin.import_invitations(file.text(), &groups, i18n::current()).await?.describe()))
+    Ok(done(PAGE, admin.import_invitations(file.text(), &groups, i18n::current()).await?.describe(MAX_LISTED)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/resend", protocol = HtmlForm)]

@@ -125,6 +125,9 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
     }
 }
 
+/// How many entries of each list the summary of an import shows. It has to fit into a flash message.
+const MAX_LISTED: usize = 40;
+
 /// Redirects to a page, which says that a form has succeeded.
 fn done(page: Page, text: String) -> Reply {
     Reply::flash(FlashMessage::custom(&text), page)

@@ -59,7 +59,7 @@ async fn plain_and_encrypted_key_files_give_a_working_token() {
 }
 
 #[tokio::test]
-async fn wrong_password_missing_mac_and_doctype_import_nothing() {
+async fn wrong_password_or_damaged_file_imports_nothing() {
     let app = TestApp::open().await;
     let without_mac = WITH_PASSWORD.replace("ValueMAC", "Other");
     let with_doctype = PLAIN.replacen("?>", "?><!DOCTYPE x [<!ENTITY e \"e\">]>", 1);
@@ -68,12 +68,50 @@ async fn wrong_password_missing_mac_and_doctype_import_nothing() {
         (WITH_PASSWORD, "azerty", "is wrong"),
         (&without_mac, "qwerty", "ValueMAC"),
         (&with_doctype, "", "document type"),
+        (include_str!("key_files/rounded-serial.csv"), "", "A spreadsheet has rounded the serial number"),
         (&format!("A,{SEED}\nB,{SEED}"), "", "same"),
     ] {
         let details = import(&app, file, password).await.refusal().details();
         assert!(details[0].contains(reason), "{details:?}");
     }
     assert_eq!(app.portal.admin.hardware_tokens(None).await.done().items, []);
+}
+
+#[tokio::test]
+async fn files_of_privacyidea_and_yubico_give_a_working_token() {
+    let app = TestApp::open().await;
+    let sha256_seed = "3132333435363738393031323334353637383930313233343536373839303132";
+    let sha256_code =
+        |at: u64| oathtool(&["--totp=sha256", &format!("--now=@{}", app.now().unix_secs() + at), sha256_seed]);
+    // RFC 4226 Appendix D.
+    let hotp_codes = ["755224", "287082"].map(str::to_owned);
+    for (file, serial, [first, second]) in [
+        (include_str!("key_files/sha256.csv"), "TK256", &[sha256_code(0), sha256_code(30)]),
+        (include_str!("key_files/no-type.csv"), "TK2", &hotp_codes),
+        (include_str!("key_files/comment.csv"), "TK3", &hotp_codes),
+        (include_str!("key_files/yubikey.csv"), "7654321", &hotp_codes),
+    ] {
+        let app = TestApp::open().await;
+        let ada = email_account(&app).await;
+        assert_eq!(import(&app, file, "").await.done().imported, 1);
+        app.portal.admin.assign_token(serial, Some(&ADA)).await.done();
+        confirm(&ada, serial, first, second).await.done();
+    }
+}
+
+#[tokio::test]
+async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_others() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let wrong = format!("TK1,{SEED},totp");
+    let right = format!("TK1,{SEED},hotp");
+    import(&app, &wrong, "").await.done();
+    assert_eq!(import(&app, &right, "").await.done().imported, 1);
+    app.portal.admin.assign_token("TK1", Some(&ADA)).await.done();
+    confirm(&ada, "TK1", "755224", "287082").await.done();
+    app.portal.admin.assign_token("TK1", None).await.done();
+    let details = import(&app, &wrong, "").await.refusal().details();
+    assert!(details[0].contains("another type"), "{details:?}");
 }
 
 #[tokio::test]

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 
 use postern_app::admin::{self, AccountQuery, InvitationReport};
 use postern_app::backend::Settings;
+use postern_app::ui::decode_text;
 use postern_core::model::{Language, Refusal};
 use postern_core::rules::sign_up::SignUp;
 
@@ -48,7 +49,8 @@ async fn invitation_gives_the_account_its_names_and_groups() {
 
     let bob = BOB.parse().expect("an address");
     assert_eq!(app.portal.admin.resend_invitation(&bob).await.done().groups.len(), 1);
-    app.portal.admin.import_invitations(BOB, &[], Language::English).await.done();
+    let report = app.portal.admin.import_invitations(BOB, &[], Language::English).await.done();
+    assert!(report.describe(1).ends_with("\nGroups removed from earlier invitations: staff (1)"), "{report:?}");
     assert_eq!(app.portal.admin.invitations(None).await.done().items[0].groups, [], "an import corrects the groups");
 
     app.portal.admin.revoke_invitation(&bob).await.done();
@@ -65,6 +67,66 @@ async fn file_with_bad_rows_names_them_and_invites_nobody() {
     assert!(details[1].starts_with("Line 4") && details[1].contains("username"), "{details:?}");
     assert!(app.emails().await.is_empty());
     assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
+}
+
+/// Returns the address and the name of each open invitation.
+async fn invited(app: &TestApp) -> Vec<String> {
+    let invitations = app.portal.admin.invitations(None).await.done().items.into_iter();
+    invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
+}
+
+#[tokio::test]
+async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
+    for (file, ignored) in [
+        (&include_bytes!("people_files/google.csv")[..], "Last Sign In [READ ONLY], Email Usage [READ ONLY]"),
+        (include_bytes!("people_files/entra.csv"), "userPrincipalName, id, userType, jobTitle, department"),
+    ] {
+        let app = closed_portal().await;
+        let summary = import(&app, &decode_text(file)).await.done().describe(usize::MAX);
+        assert_eq!(invited(&app).await, ["ada@example.org Ada Lovelace"]);
+        let expected = [
+            "Invited: 1. Already invited: 0. Already have an account: 0. Inactive or without an address: 1.",
+            "Groups given: staff (1)",
+            &format!("Ignored columns: {ignored}"),
+            "bruno@example.org: Skipped, because the file marks the person as suspended or disabled.",
+        ];
+        assert_eq!(summary.lines().collect::<Vec<_>>(), expected);
+    }
+}
+
+#[tokio::test]
+async fn summary_names_people_with_an_account_and_says_when_it_is_cut() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.visitor().await.sign_in(BOB).await;
+    let summary = import(&app, &format!("{BOB}\n{ADA}")).await.done().describe(1);
+    assert!(summary.contains(&format!("\n{BOB}: Skipped")) && summary.ends_with("\nand 1 more"), "{summary}");
+}
+
+#[tokio::test]
+async fn excel_file_with_a_separator_line_or_in_utf_16_is_read() {
+    for (file, expected) in [
+        (&include_bytes!("people_files/sep.csv")[..], "ada@example.org Ada Lovelace"),
+        (include_bytes!("people_files/excel-unicode.txt"), "juergen@example.org J\u{fc}rgen M\u{fc}ller"),
+    ] {
+        let app = closed_portal().await;
+        import(&app, &decode_text(file)).await.done();
+        assert_eq!(invited(&app).await, [expected]);
+    }
+}
+
+#[tokio::test]
+async fn file_that_would_change_a_name_or_split_a_group_invites_nobody() {
+    let app = closed_portal().await;
+    for (file, expected) in [
+        (&include_bytes!("people_files/excel-ansi.csv")[..], "Line 2: The text is not UTF-8"),
+        (include_bytes!("people_files/groups.csv"), "Line 2: “Former Admins” is not a group name."),
+        (b"email,groups\nbruno@example.org,Former Admins", "Line 2: “Former Admins” is not a group name."),
+    ] {
+        let details = import(&app, &decode_text(file)).await.refusal().details();
+        assert!(details[0].starts_with(expected), "{details:?}");
+    }
+    assert!(invited(&app).await.is_empty());
 }
 
 #[tokio::test]

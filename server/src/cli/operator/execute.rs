@@ -186,7 +186,7 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
     let rows = addresses.iter().fold("address\n".to_owned(), |csv, address| format!("{csv}{address}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
     let report = admin.import_invitations(&csv, &groups, language).await?;
-    Ok(Output::new(&report, |report| text::lines([report.describe()])))
+    Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
 async fn apps(admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {

@@ -228,6 +228,37 @@ async fn only_somebody_with_a_role_can_upload_a_large_file() {
 }
 
 #[tokio::test]
+async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_did() {
+    const ANSI: &[u8] = b"email;name\r\njuergen@example.org;J\xfcrgen";
+    const PEOPLE: &str = "email,groups,status,office\nnew@example.org,staff,active,1\nold@example.org,,suspended,2";
+    let (app, mut browser) = portal_with_operator(Some(Administrator)).await;
+    let mut upload = async |file: &[u8]| {
+        let head = b"--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n";
+        let request = browser.request(Method::POST, "/forms/admin/invitations/import");
+        let request = request.header("content-type", "multipart/form-data; boundary=b");
+        let request = request.body([&head[..], file, b"\r\n--b--\r\n"].concat());
+        let response = browser.send(browser.with_browser_headers(request, "/admin/invitations")).await;
+        browser.follow(response).await.texts("main .bullets li")
+    };
+    assert!(upload(ANSI).await[0].starts_with("Line 2: The text is not UTF-8"));
+    let summary = upload(PEOPLE.as_bytes()).await;
+    assert_eq!(summary[..2], ["Groups given: staff (1)", "Ignored columns: office"]);
+    assert!(summary[2].starts_with("old@example.org: Skipped"), "{summary:?}");
+
+    let token = create_token(&mut browser, Administrator).await;
+    let import = async |file: &str| {
+        call(&app, &token, &Method::POST, "/invitations/import", &json!({ "file": file, "groups": "all" })).await
+    };
+    // Tools such as jq replace the bytes that they cannot read.
+    let refused = import(&String::from_utf8_lossy(ANSI)).await;
+    assert!(refused.status >= 400 && refused.body.contains("Line 2: The text is not UTF-8"), "{refused:?}");
+    let report = import(PEOPLE).await.expect(200);
+    assert_eq!(report["groups"], json!({ "all": 1, "staff": 1 }));
+    assert_eq!(report["ignored_columns"], json!(["office"]));
+    assert_eq!(report["skipped"][0]["place"], "old@example.org");
+}
+
+#[tokio::test]
 async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();

@@ -32,7 +32,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let (bad, good) =
         (file("bad.csv", "bob@example.org\nnobody"), file("good.csv", "address,name\nbob@example.org,Bob"));
     expect(&format!("accounts invite --file {bad}"), 1, "Line 2");
-    expect(&format!("accounts invite --file {good} --group staff"), 0, "Invited: 1.");
+    expect(&format!("accounts invite --file {good} --group staff"), 0, "\nGroups given: staff (1)\n");
+    let ansi = file("ansi.csv", "");
+    std::fs::write(&ansi, b"email;name\njuergen@example.org;J\xfcrgen").expect("a file");
+    expect(&format!("accounts invite --file {ansi}"), 1, "Line 2: The text is not UTF-8");
     expect(&format!("accounts invite {ADA} eve@example.org --json"), 0, r#""have_account":1"#);
     expect("invitations revoke eve@example.org", 0, "Done.");
     assert!(!expect("invitations list", 0, "bob@example.org  Bob   staff").contains("eve@"));
@@ -47,7 +50,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let keys = file("keys.csv", "TK0001,3132333435363738393031323334353637383930");
     expect(&format!("tokens import {keys}"), 0, "Imported: 1.");
     expect("tokens assign TK0001 ada", 0, "Done.");
-    expect("tokens list", 0, "TK0001  totp  ada     no");
+    expect("tokens list", 0, "TK0001  hotp  ada     no");
 
     expect("accounts disable ada", 0, "Done.");
     expect("accounts list --status disabled", 0, ADA);
