@@ -2,6 +2,7 @@
 //! server or the demo [`Outbox`].
 
 mod auth;
+mod concurrency;
 mod health;
 mod queue;
 mod reply;

@@ -4,7 +4,7 @@
 //! expires and the email is sent again. Duplicates are accepted, since a lost email could lock a person out.
 //!
 //! Urgent emails go first: while one is due, no bulk email is leased, and some of the parallel deliveries are reserved
-//! for them.
+//! for them. The number of parallel deliveries follows the [`ConcurrencyLimit`].
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -18,11 +18,12 @@ use postern_core::engine::InternalError;
 use postern_core::model::{Email, Timestamp};
 use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Store, StoreError};
 use sha2::{Digest, Sha256};
-use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
+use tokio::sync::Notify;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
+use super::concurrency::ConcurrencyLimit;
 use super::health::{MailHealth, Recovery};
 use super::transport::Transport;
 use crate::telemetry::metrics::EMAILS;
@@ -80,7 +81,7 @@ impl EmailSource for EmailQueue {
     }
 }
 
-/// Timing and concurrency options for the mail queue worker.
+/// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueOptions {
     /// How often to poll for retries and for emails queued by other instances.
@@ -95,10 +96,6 @@ pub struct QueueOptions {
     pub lease: Duration,
     /// How often a lease is renewed.
     pub renew_interval: Duration,
-    /// The maximum number of parallel deliveries.
-    pub concurrency: usize,
-    /// The maximum number of parallel bulk email deliveries.
-    pub bulk_concurrency: usize,
     /// How long to retry recording a delivery's result while the store fails.
     pub ack_timeout: Duration,
     /// How long a stopping worker waits for deliveries in progress.
@@ -116,8 +113,6 @@ impl Default for QueueOptions {
             max_bulk_backoff: Duration::from_mins(10),
             lease: Duration::from_secs(10),
             renew_interval: Duration::from_secs(3),
-            concurrency: 4,
-            bulk_concurrency: 2,
             ack_timeout: Duration::from_secs(30),
             grace: Duration::from_secs(10),
             probe_interval: Duration::from_secs(15),
@@ -137,6 +132,43 @@ impl QueueOptions {
     }
 }
 
+/// What a delivery has shown about the mail server's capacity.
+#[derive(Clone, Copy, Debug)]
+enum Feedback {
+    Accepted,
+    /// The server failed or refused to serve this portal, possibly because it gets too much from it.
+    Objected,
+    /// The server was not asked, or its reply concerned only this email.
+    None,
+}
+
+/// The deliveries in progress.
+#[derive(Default)]
+struct Deliveries {
+    urgent: JoinSet<Feedback>,
+    bulk: JoinSet<Feedback>,
+}
+
+impl Deliveries {
+    fn len(&self) -> usize {
+        self.urgent.len() + self.bulk.len()
+    }
+
+    fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Waits for a delivery to end. Returns `None` if there is none.
+    async fn join_next(&mut self) -> Option<Feedback> {
+        let result = tokio::select! {
+            Some(result) = self.urgent.join_next() => result,
+            Some(result) = self.bulk.join_next() => result,
+            else => return None,
+        };
+        Some(result.unwrap_or(Feedback::None))
+    }
+}
+
 /// The mail queue worker. Cheap to clone.
 #[derive(Clone)]
 pub struct Queue {
@@ -147,7 +179,6 @@ pub struct Queue {
     wake: Arc<Notify>,
     health: Arc<MailHealth>,
     options: QueueOptions,
-    bulk_permits: Arc<Semaphore>,
 }
 
 impl Queue {
@@ -162,8 +193,7 @@ impl Queue {
     ) -> Self {
         // Initialise every counter to zero, so that Prometheus sees the first increment.
         drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
-        let bulk_permits = Arc::new(Semaphore::new(options.bulk_concurrency));
-        Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options, bulk_permits }
+        Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options }
     }
 
     pub fn health(&self) -> Arc<MailHealth> {
@@ -173,11 +203,12 @@ impl Queue {
     /// Delivers emails until `shutdown`, then leases no more and waits a limited time for deliveries in progress.
     /// Unfinished emails are sent again after their leases have expired.
     pub async fn run(self, shutdown: CancellationToken) {
-        let mut deliveries = JoinSet::new();
+        let mut deliveries = Deliveries::default();
+        let mut limit = ConcurrencyLimit::new();
         let mut store_is_up = true;
         let mut last_attempt = Instant::now();
         loop {
-            match self.start_due_deliveries(&mut deliveries).await {
+            match self.start_due_deliveries(&mut deliveries, &limit).await {
                 Ok(()) => store_is_up = true,
                 // The store logs its own failures; this line reports the effect on emails.
                 Err(error) if std::mem::replace(&mut store_is_up, false) => {
@@ -188,11 +219,17 @@ impl Queue {
             if !deliveries.is_empty() {
                 last_attempt = Instant::now();
             } else if self.health.needs_probe() && last_attempt.elapsed() >= self.options.probe_interval {
-                deliveries.spawn(self.clone().probe());
+                deliveries.bulk.spawn(self.clone().probe());
             }
+            self.transport.close_idle_connections();
+            let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
             tokio::select! {
                 () = shutdown.cancelled() => break,
-                Some(_) = deliveries.join_next() => {}
+                Some(feedback) = deliveries.join_next() => match feedback {
+                    Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
+                    Feedback::Objected => limit.lower(self.clock.now()),
+                    Feedback::Accepted | Feedback::None => {}
+                },
                 () = self.wake.notified() => {}
                 () = sleep(self.options.poll_interval) => {}
             }
@@ -204,25 +241,23 @@ impl Queue {
     }
 
     /// Starts the delivery of due emails, up to the limits.
-    async fn start_due_deliveries(&self, deliveries: &mut JoinSet<()>) -> Result<(), StoreError> {
-        while deliveries.len() < self.options.concurrency {
-            let Some((job, permit)) = self.lease_next().await? else { break };
-            let worker = self.clone();
-            deliveries.spawn(async move {
-                worker.process(job).await;
-                drop(permit);
-            });
+    async fn start_due_deliveries(
+        &self,
+        deliveries: &mut Deliveries,
+        limit: &ConcurrencyLimit,
+    ) -> Result<(), StoreError> {
+        while deliveries.len() < limit.total() {
+            if let Some(job) = self.lease(Lane::Urgent).await? {
+                deliveries.urgent.spawn(self.clone().process(job));
+            } else if deliveries.bulk.len() < limit.bulk()
+                && let Some(job) = self.lease(Lane::Bulk).await?
+            {
+                deliveries.bulk.spawn(self.clone().process(job));
+            } else {
+                break;
+            }
         }
         Ok(())
-    }
-
-    /// Leases the next email, with a permit if it is a bulk email.
-    async fn lease_next(&self) -> Result<Option<(LeasedJob, Option<OwnedSemaphorePermit>)>, StoreError> {
-        if let Some(job) = self.lease(Lane::Urgent).await? {
-            return Ok(Some((job, None)));
-        }
-        let Ok(permit) = Arc::clone(&self.bulk_permits).try_acquire_owned() else { return Ok(None) };
-        Ok(self.lease(Lane::Bulk).await?.map(|job| (job, Some(permit))))
     }
 
     async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreError> {
@@ -230,57 +265,67 @@ impl Queue {
         self.store.lease(lane, now + self.options.lease, now).await
     }
 
-    async fn process(&self, job: LeasedJob) {
-        let email = match self.source.open(&job).await {
-            Ok(Some(email)) => email,
-            Ok(None) => return self.finish(job.id).await,
+    async fn process(self, job: LeasedJob) -> Feedback {
+        match self.source.open(&job).await {
+            Ok(Some(email)) => return self.deliver(&job, &email).await,
+            Ok(None) => self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
                 tracing::warn!(%error, "cannot decrypt a queued email; will retry");
                 let due = self.clock.now() + self.options.retry_after(&job);
-                return self.retry_store_call(|| self.store.postpone(job.id, due)).await;
+                self.retry_store_call(|| self.store.postpone(job.id, due)).await;
             }
             Err(OpenEmailError::RateLimited(until)) => {
                 tracing::debug!(job = job.id.number, "email deferred: hourly rate limit reached");
-                return self.retry_store_call(|| self.store.postpone(job.id, until)).await;
+                self.retry_store_call(|| self.store.postpone(job.id, until)).await;
             }
             Err(OpenEmailError::Unreadable(error)) => {
                 tracing::error!(job = job.id.number, %error, "dropped an unreadable queued email");
                 result_counter("corrupt").increment(1);
-                return self.finish(job.id).await;
+                self.finish(job.id).await;
             }
-        };
+        }
+        Feedback::None
+    }
+
+    async fn deliver(&self, job: &LeasedJob, email: &Email) -> Feedback {
         let expires_at = email.expires_at.min(job.expires_at);
         if expires_at <= self.clock.now() {
             tracing::warn!(to = ?email.to, "an email expired before it was sent");
             result_counter("expired").increment(1);
-            return self.finish(job.id).await;
+            self.finish(job.id).await;
+            return Feedback::None;
         }
-        let result = self.with_lease_renewal(&job, self.transport.deliver(&email, &message_id(&job))).await;
+        let result = self.with_lease_renewal(job, self.transport.deliver(email, &message_id(job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
         match result {
             Ok(()) => {
                 self.health.record_success(now);
                 result_counter("delivered").increment(1);
-                self.source.on_sent(&job).await;
+                self.source.on_sent(job).await;
                 tracing::info!(to = ?email.to, attempts = job.lease_count, "email delivered");
                 self.finish(job.id).await;
+                Feedback::Accepted
             }
             Err(DeliveryError::Permanent(error)) => {
                 result_counter("rejected").increment(1);
                 tracing::warn!(to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
+                Feedback::None
             }
             Err(DeliveryError::RecipientDeferred(error)) => {
-                self.retry_later(&job, &email, expires_at, &error, now).await;
+                self.retry_later(job, email, expires_at, &error, now).await;
+                Feedback::None
             }
             Err(DeliveryError::Transient(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Probe);
-                self.retry_later(&job, &email, expires_at, &error, now).await;
+                self.retry_later(job, email, expires_at, &error, now).await;
+                Feedback::Objected
             }
             Err(DeliveryError::SenderRefused(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Delivery);
-                self.retry_later(&job, &email, expires_at, &error, now).await;
+                self.retry_later(job, email, expires_at, &error, now).await;
+                Feedback::Objected
             }
         }
     }
@@ -329,11 +374,12 @@ impl Queue {
         }
     }
 
-    async fn probe(self) {
+    async fn probe(self) -> Feedback {
         match self.transport.probe().await {
             Ok(()) => self.health.record_success(self.clock.now()),
             Err(error) => self.health.record_failure(self.clock.now(), error.to_string(), Recovery::Probe),
         }
+        Feedback::None
     }
 }
 

@@ -7,18 +7,17 @@ use std::time::{Duration, SystemTime};
 use anyhow::bail;
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
-use lettre::Message;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+use lettre::{Address, Message};
 use postern_app::email::{self, Sender};
 use postern_app::i18n;
 use postern_core::model::{Email, EmailAddress, Language, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, Mailer};
-use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;
@@ -27,18 +26,18 @@ use super::tls::Tls;
 use super::transport::Transport;
 use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 
-const MAX_CONNECTIONS: usize = 4;
-const MAX_IDLE_CONNECTIONS: usize = 2;
+/// How long an unused connection stays open.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout for sending one email, including acquiring a connection.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A pool of connections to an SMTP server.
+/// A pool of connections to an SMTP server. It has no more connections than there have been parallel deliveries.
 pub struct Smtp {
     settings: SmtpSettings,
     tls: Option<Tls>,
     timeout: Duration,
-    permits: Semaphore,
+    idle_timeout: Duration,
+    /// Unused connections with the time of their last use, oldest first.
     idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
 }
 
@@ -51,8 +50,13 @@ impl Smtp {
     pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
         let tls = || Tls::new(&settings.server.host, settings.extra_roots.as_deref());
         let tls = (settings.server.encryption != SmtpEncryption::None).then(tls).transpose()?;
-        let permits = Semaphore::new(MAX_CONNECTIONS);
-        Ok(Self { settings: settings.clone(), tls, timeout: SEND_TIMEOUT, permits, idle: Mutex::default() })
+        Ok(Self {
+            settings: settings.clone(),
+            tls,
+            timeout: SEND_TIMEOUT,
+            idle_timeout: IDLE_TIMEOUT,
+            idle: Mutex::default(),
+        })
     }
 
     fn from_config(config: &Config) -> anyhow::Result<Self> {
@@ -67,14 +71,15 @@ impl Smtp {
         Self { timeout, ..self }
     }
 
-    /// Runs an SMTP transaction within the connection limit and the timeout. lettre's timeout only covers connecting.
+    #[must_use]
+    pub fn with_idle_timeout(self, idle_timeout: Duration) -> Self {
+        Self { idle_timeout, ..self }
+    }
+
+    /// Runs an SMTP transaction within the timeout. lettre's timeout only covers connecting.
     async fn run(&self, transaction: impl Future<Output = Result<(), Failure>>) -> Result<(), DeliveryError> {
-        let limited = async {
-            let _permit = self.permits.acquire().await;
-            transaction.await
-        };
         let server = format!("mail server {}:{} (smtp.url)", self.settings.server.host, self.settings.server.port);
-        match timeout(self.timeout, limited).await {
+        match timeout(self.timeout, transaction).await {
             Ok(result) => result.map_err(|failure| delivery_error(failure, &server)),
             Err(_) => {
                 Err(DeliveryError::Transient(format!("{server} timed out after {} s", self.timeout.as_secs_f32())))
@@ -83,39 +88,41 @@ impl Smtp {
     }
 
     /// Sends one email. After an error the connection is dropped without `QUIT`, to which the server may not reply.
-    async fn send(&self, message: Message) -> Result<(), Failure> {
-        let content = message.formatted();
-        let mut connection = self.begin_transaction(!content.is_ascii()).await?;
-        for to in message.envelope().to() {
-            connection.command(Rcpt::new(to.clone(), vec![])).await.map_err(|error| (Step::Recipient, error))?;
-        }
+    async fn send(&self, OutgoingMessage { to, data }: &OutgoingMessage) -> Result<(), Failure> {
+        let mut connection = self.begin_transaction(!data.is_ascii()).await?;
+        connection.command(Rcpt::new(to.clone(), vec![])).await.map_err(|error| (Step::Recipient, error))?;
         connection.command(Data).await.map_err(|error| (Step::Content, error))?;
-        connection.message(&content).await.map_err(|error| (Step::Content, error))?;
-        let mut idle = self.idle();
-        if idle.len() < MAX_IDLE_CONNECTIONS {
-            idle.push((connection, Instant::now()));
-        }
+        // lettre's `message` writes the last line separately. Nagle's algorithm holds that back until the server has
+        // acknowledged the rest, which a delayed ACK postpones by 40 ms.
+        connection.command(data).await.map_err(|error| (Step::Content, error))?;
+        self.idle().push((connection, Instant::now()));
         Ok(())
     }
 
     /// Returns a connection on which `MAIL FROM` was accepted.
     async fn begin_transaction(&self, is_8bit: bool) -> Result<AsyncSmtpConnection, Failure> {
-        let mut connection = self.connection().await?;
-        let use_8bit = is_8bit && connection.server_info().supports_feature(Extension::EightBitMime);
-        let parameters = Vec::from_iter(use_8bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
-        let command = commands::Mail::new(Some(self.settings.from.email.clone()), parameters);
-        connection.command(command).await.map_err(|error| (Step::Sender, error))?;
+        self.close_idle_connections();
+        let idle = self.idle().pop();
+        // The server may have closed the connection, or may limit the emails on each. Trying it saves the round trip of
+        // a `NOOP`, and is safe because no part of the email has been sent yet.
+        if let Some((mut connection, _)) = idle
+            && self.send_mail_from(&mut connection, is_8bit).await.is_ok()
+        {
+            return Ok(connection);
+        }
+        let mut connection = self.connect().await?;
+        self.send_mail_from(&mut connection, is_8bit).await.map_err(|error| (Step::Sender, error))?;
         Ok(connection)
     }
 
-    /// Reuses an idle connection or opens a new one.
-    async fn connection(&self) -> Result<AsyncSmtpConnection, Failure> {
-        let pop_idle = || self.idle().pop();
-        while let Some((mut connection, since)) = pop_idle() {
-            if since.elapsed() < IDLE_TIMEOUT && connection.test_connected().await {
-                return Ok(connection);
-            }
-        }
+    async fn send_mail_from(&self, connection: &mut AsyncSmtpConnection, is_8bit: bool) -> Result<(), Error> {
+        let use_8bit = is_8bit && connection.server_info().supports_feature(Extension::EightBitMime);
+        let parameters = Vec::from_iter(use_8bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
+        connection.command(commands::Mail::new(Some(self.settings.from.email.clone()), parameters)).await.map(drop)
+    }
+
+    /// Opens a connection, sets up TLS and logs in.
+    async fn connect(&self) -> Result<AsyncSmtpConnection, Failure> {
         let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
         let tls = self.tls.as_ref().map(|tls| tls.parameters.clone());
         let (implicit_tls, starttls) = if *encryption == SmtpEncryption::StartTls { (None, tls) } else { (tls, None) };
@@ -144,7 +151,7 @@ impl Mailer for Smtp {
     async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
         let message = compose(email, &self.settings.from, id)
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
-        self.run(Box::pin(self.send(message))).await
+        self.run(Box::pin(self.send(&message))).await
     }
 }
 
@@ -153,23 +160,36 @@ impl Transport for Smtp {
     async fn probe(&self) -> Result<(), DeliveryError> {
         self.run(async { self.begin_transaction(false).await.map(drop) }).await
     }
+
+    fn close_idle_connections(&self) {
+        self.idle().retain(|(_, last_used)| last_used.elapsed() < self.idle_timeout);
+    }
+}
+
+/// An email that is ready to be sent.
+struct OutgoingMessage {
+    to: Address,
+    /// What follows the `DATA` command, including the line that ends it.
+    data: String,
 }
 
 /// Builds a multipart text and HTML message. `id` is the unique local part of the Message-ID.
-fn compose(email: &Email, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
-    let to = Mailbox::new(None, email.to.to_punycode().parse()?);
+fn compose(email: &Email, from: &Mailbox, id: &str) -> anyhow::Result<OutgoingMessage> {
+    let to: Address = email.to.to_punycode().parse()?;
     // Asks recipients' systems not to send automatic replies (RFC 3834 §5).
     let auto_submitted = HeaderName::new_from_ascii_str("Auto-Submitted");
     let body = MultiPart::alternative_plain_html(email.text.expose().clone(), email.html.expose().clone());
     let message = Message::builder()
         .from(from.clone())
-        .to(to)
+        .to(Mailbox::new(None, to.clone()))
         .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.created_at.unix_secs()))
         .message_id(Some(format!("<{id}@{}>", from.email.domain())))
         .raw_header(HeaderValue::new(auto_submitted, "auto-generated".to_owned()))
         .subject(email.subject.expose().as_str())
         .multipart(body)?;
-    Ok(message)
+    // Doubles each dot that begins a line (RFC 5321 §4.5.2). The first line is a header, so it begins with none.
+    let data = String::from_utf8(message.formatted())?.replace("\r\n.", "\r\n..") + "\r\n.\r\n";
+    Ok(OutgoingMessage { to, data })
 }
 
 /// Connects to the configured SMTP server without sending an email.

@@ -19,6 +19,9 @@ pub trait Transport: Mailer {
     async fn probe(&self) -> Result<(), DeliveryError> {
         Ok(())
     }
+
+    /// Closes the connections that have not been used for a while. The queue worker calls this regularly.
+    fn close_idle_connections(&self) {}
 }
 
 /// Demo transport that shows each email at `/outbox` to the session that requested it.
@@ -85,5 +88,9 @@ impl Mailer for ReloadableTransport {
 impl Transport for ReloadableTransport {
     async fn probe(&self) -> Result<(), DeliveryError> {
         self.current().probe().await
+    }
+
+    fn close_idle_connections(&self) {
+        self.current().close_idle_connections();
     }
 }

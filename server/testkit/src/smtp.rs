@@ -1,8 +1,9 @@
 //! An in-process SMTP server with optional STARTTLS, implicit TLS and authentication. Tests can restart it, or make it
-//! reject emails or hang.
+//! reject emails, reply slowly or hang.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -31,6 +32,10 @@ pub enum SmtpEncryption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpBehavior {
     Accepts,
+    /// Accepts emails, but delays each reply like a network with this round-trip time.
+    RepliesAfter(Duration),
+    /// Accepts emails on this many connections at a time, and greets further ones with 421.
+    LimitsConnections(usize),
     /// Rejects `RCPT TO` with this reply code.
     RejectsRecipient(u16),
     /// Rejects `MAIL FROM` with this reply.
@@ -84,6 +89,8 @@ pub struct SmtpServer {
     ca_pem: String,
     received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
     connection_count: Arc<watch::Sender<usize>>,
+    open_connections: Arc<AtomicUsize>,
+    read_count: Arc<AtomicUsize>,
     behavior: Arc<Mutex<SmtpBehavior>>,
     running: Option<JoinHandle<()>>,
 }
@@ -116,6 +123,8 @@ impl SmtpServer {
             ca_pem,
             received: Arc::new(watch::Sender::default()),
             connection_count: Arc::new(watch::Sender::default()),
+            open_connections: Arc::default(),
+            read_count: Arc::default(),
             behavior: Arc::new(Mutex::new(SmtpBehavior::Accepts)),
             running: None,
         };
@@ -133,6 +142,8 @@ impl SmtpServer {
             acceptor: self.acceptor.clone(),
             received: self.received.clone(),
             connection_count: self.connection_count.clone(),
+            open_connections: self.open_connections.clone(),
+            read_count: self.read_count.clone(),
             behavior: self.behavior.clone(),
         };
         self.running = Some(tokio::spawn(async move {
@@ -150,6 +161,7 @@ impl SmtpServer {
         if let Some(running) = self.running.take() {
             running.abort();
             let _ = running.await;
+            self.open_connections.store(0, Ordering::SeqCst);
         }
     }
 
@@ -201,6 +213,15 @@ impl SmtpServer {
     pub fn connection_count(&self) -> usize {
         *self.connection_count.borrow()
     }
+
+    pub fn open_connections(&self) -> usize {
+        self.open_connections.load(Ordering::SeqCst)
+    }
+
+    /// Returns how often data has arrived so far. What a client writes at once counts once, up to 8 KiB.
+    pub fn read_count(&self) -> usize {
+        self.read_count.load(Ordering::SeqCst)
+    }
 }
 
 impl Drop for SmtpServer {
@@ -219,6 +240,8 @@ struct SharedState {
     acceptor: TlsAcceptor,
     received: Arc<watch::Sender<Vec<ReceivedEmail>>>,
     connection_count: Arc<watch::Sender<usize>>,
+    open_connections: Arc<AtomicUsize>,
+    read_count: Arc<AtomicUsize>,
     behavior: Arc<Mutex<SmtpBehavior>>,
 }
 
@@ -227,16 +250,21 @@ impl SharedState {
         *self.behavior.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    async fn serve(self, stream: TcpStream) {
+    async fn serve(self, mut stream: TcpStream) {
         self.connection_count.send_modify(|count| *count += 1);
-        if self.behavior() == SmtpBehavior::Silent {
-            return std::future::pending().await;
-        }
+        let already_open = self.open_connections.fetch_add(1, Ordering::SeqCst);
         // A client that closes the connection does not fail the test.
-        let _ = self.serve_encrypted(stream).await;
+        let _ = match self.behavior() {
+            SmtpBehavior::Silent => std::future::pending().await,
+            SmtpBehavior::LimitsConnections(limit) if already_open >= limit => {
+                stream.write_all(b"421 4.7.0 too many connections\r\n").await
+            }
+            _ => self.serve_encrypted(stream).await,
+        };
+        self.open_connections.fetch_sub(1, Ordering::SeqCst);
     }
 
-    async fn serve_encrypted(self, stream: TcpStream) -> io::Result<()> {
+    async fn serve_encrypted(&self, stream: TcpStream) -> io::Result<()> {
         let mut builder = SessionBuilder::new("localhost");
         if self.requires_auth {
             builder.enable_auth(AuthMechanism::Plain).enable_auth(AuthMechanism::Login);
@@ -247,44 +275,60 @@ impl SharedState {
             SmtpEncryption::None | SmtpEncryption::Tls => {}
         }
         let peer = stream.peer_addr().map_or(IpAddr::V4(Ipv4Addr::LOCALHOST), |peer| peer.ip());
-        let (encryption, acceptor) = (self.encryption, self.acceptor.clone());
-        let mut session = builder.build(peer, SmtpHandler::new(self));
-        if encryption == SmtpEncryption::Tls {
-            let stream = acceptor.accept(stream).await?;
+        let mut session = builder.build(peer, SmtpHandler::new(self.clone()));
+        if self.encryption == SmtpEncryption::Tls {
+            let stream = self.acceptor.accept(stream).await?;
             session.tls_active();
-            return serve_commands(stream, &mut session, true).await.map(drop);
+            return self.serve_commands(stream, &mut session, true).await.map(drop);
         }
-        if let Some(stream) = serve_commands(stream, &mut session, true).await? {
-            let stream = acceptor.accept(stream).await?;
+        if let Some(stream) = self.serve_commands(stream, &mut session, true).await? {
+            let stream = self.acceptor.accept(stream).await?;
             session.tls_active();
-            serve_commands(stream, &mut session, false).await?;
+            self.serve_commands(stream, &mut session, false).await?;
         }
         Ok(())
     }
-}
 
-/// Processes SMTP commands until the connection closes. Returns the stream if the client sent STARTTLS.
-async fn serve_commands<S>(stream: S, session: &mut Session<SmtpHandler>, greet: bool) -> io::Result<Option<S>>
-where
-    S: AsyncRead + AsyncWrite + Unpin,
-{
-    let mut stream = BufReader::new(stream);
-    if greet {
-        stream.write_all(&session.greeting().buffer()?).await?;
-    }
-    let mut line = Vec::new();
-    while stream.read_until(b'\n', &mut line).await? > 0 {
-        let reply = session.process(&line);
-        line.clear();
-        stream.write_all(&reply.buffer()?).await?;
-        stream.flush().await?;
-        match reply.action {
-            Action::UpgradeTls => return Ok(Some(stream.into_inner())),
-            Action::Close => break,
-            Action::Reply | Action::NoReply => {}
+    /// Processes SMTP commands until the connection closes. Returns the stream if the client sent STARTTLS.
+    async fn serve_commands<S>(
+        &self,
+        stream: S,
+        session: &mut Session<SmtpHandler>,
+        greet: bool,
+    ) -> io::Result<Option<S>>
+    where
+        S: AsyncRead + AsyncWrite + Unpin,
+    {
+        let mut stream = BufReader::new(stream);
+        if greet {
+            self.reply(&mut stream, &session.greeting()).await?;
+        }
+        loop {
+            let needs_read = stream.buffer().is_empty();
+            let mut line = Vec::new();
+            if stream.read_until(b'\n', &mut line).await? == 0 {
+                return Ok(None);
+            }
+            self.read_count.fetch_add(needs_read.into(), Ordering::SeqCst);
+            let reply = session.process(&line);
+            if reply.action != Action::NoReply {
+                self.reply(&mut stream, &reply).await?;
+            }
+            match reply.action {
+                Action::UpgradeTls => return Ok(Some(stream.into_inner())),
+                Action::Close => return Ok(None),
+                Action::Reply | Action::NoReply => {}
+            }
         }
     }
-    Ok(None)
+
+    async fn reply(&self, stream: &mut (impl AsyncWrite + Unpin), reply: &Response) -> io::Result<()> {
+        if let SmtpBehavior::RepliesAfter(delay) = self.behavior() {
+            tokio::time::sleep(delay).await;
+        }
+        stream.write_all(&reply.buffer()?).await?;
+        stream.flush().await
+    }
 }
 
 /// Handles one connection and collects the email that it transmits.

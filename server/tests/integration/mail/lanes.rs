@@ -1,4 +1,4 @@
-//! Email priorities and lease renewal.
+//! Email priorities, parallel deliveries and lease renewal.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -65,26 +65,66 @@ async fn urgent_email_overtakes_queued_bulk_email() {
     }
     let mailer = BlockingMailer::new();
     let worker = Worker::start(&store, mailer.clone(), &clock);
-    mailer.wait_for_started(2).await;
+    mailer.wait_for_started(3).await;
     wait_for_polls(&store).await;
-    assert_eq!(mailer.subjects(), ["news", "news"], "bulk email never takes every permit");
-    // Urgent deliveries start while the bulk deliveries are still blocked.
-    for _ in 0..2 {
+    assert_eq!(mailer.subjects(), ["news"; 3], "bulk email never takes every delivery");
+    // An urgent delivery starts while the bulk deliveries are still blocked.
+    for _ in 0..5 {
         enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
     }
-    worker.wake.notify_one();
     mailer.wait_for_started(4).await;
-    assert_eq!(mailer.subjects(), ["news", "news", "code", "code"]);
-    // Released permits go to urgent emails first.
-    for _ in 0..4 {
-        enqueue(&*store, &email_with_subject("code", &clock), &clock).await;
+    assert_eq!(mailer.subjects(), ["news", "news", "news", "code"]);
+    // Deliveries that become free go to urgent emails first.
+    mailer.permits.add_permits(4);
+    mailer.wait_for_started(12).await;
+    assert_eq!(mailer.subjects()[4..8], ["code"; 4]);
+    assert_eq!(mailer.subjects()[8..], ["news"; 4]);
+    mailer.permits.add_permits(4_800);
+    worker.stop().await;
+}
+
+#[tokio::test]
+async fn parallel_deliveries_double_while_emails_are_waiting() {
+    for (lane, rounds) in [(Lane::Urgent, [4, 8, 16, 32, 32]), (Lane::Bulk, [3, 5, 9, 15, 24])] {
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
+        for _ in 0..200 {
+            enqueue_in(&*store, lane, &email(&clock), &clock).await;
+        }
+        let mailer = BlockingMailer::new();
+        let worker = Worker::start(&store, mailer.clone(), &clock);
+        let mut started = 0;
+        for parallel in rounds {
+            started += parallel;
+            mailer.wait_for_started(started).await;
+            wait_for_polls(&store).await;
+            assert_eq!(mailer.subjects().len(), started, "{lane:?}");
+            mailer.permits.add_permits(parallel);
+        }
+        mailer.permits.add_permits(200);
+        worker.stop().await;
     }
-    mailer.permits.add_permits(4);
-    mailer.wait_for_started(8).await;
-    assert_eq!(mailer.subjects()[4..], ["code"; 4]);
-    mailer.permits.add_permits(4);
-    mailer.wait_for_started(10).await;
-    assert_eq!(mailer.subjects()[8..], ["news"; 2]);
+}
+
+#[tokio::test]
+async fn emails_that_do_not_have_to_wait_add_no_parallel_deliveries() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let mailer = BlockingMailer::new();
+    let worker = Worker::start(&store, mailer.clone(), &clock);
+    mailer.permits.add_permits(10);
+    for count in 1..=10 {
+        enqueue(&*store, &email(&clock), &clock).await;
+        mailer.wait_for_started(count).await;
+    }
+    wait_for_polls(&store).await;
+    for _ in 0..20 {
+        enqueue(&*store, &email(&clock), &clock).await;
+    }
+    mailer.wait_for_started(14).await;
+    wait_for_polls(&store).await;
+    assert_eq!(mailer.subjects().len(), 14);
+    mailer.permits.add_permits(20);
     worker.stop().await;
 }
 

@@ -195,6 +195,45 @@ async fn consecutive_emails_reuse_one_connection() {
     }
 }
 
+/// Each further write costs a round trip, or a delayed ACK.
+#[tokio::test]
+async fn email_on_an_open_connection_takes_four_writes() {
+    let clock = ManualClock::default();
+    for encryption in [SmtpEncryption::None, SmtpEncryption::StartTls, SmtpEncryption::Tls] {
+        let server = SmtpServer::start_with(encryption, true).await;
+        let transport = transport(&server);
+        transport.deliver(&email(&clock), "first").await.expect("delivery succeeds");
+        let before = server.read_count();
+        transport.deliver(&email(&clock), "second").await.expect("delivery succeeds");
+        assert_eq!(server.read_count() - before, 4, "MAIL, RCPT, DATA and the content, with {encryption:?}");
+    }
+}
+
+#[tokio::test]
+async fn lines_that_begin_with_a_dot_arrive_unchanged() {
+    let clock = ManualClock::default();
+    let server = SmtpServer::start().await;
+    let text = ".first\n.\nMAIL FROM:<mallory@example.org>\r\n.\r\n..\nlast.\n.";
+    let email = Email { text: Secret::new(text.to_owned()), ..email(&clock) };
+    transport(&server).deliver(&email, "email-id").await.expect("delivery succeeds");
+    let received = server.received();
+    assert_eq!(received.len(), 1);
+    assert!(received[0].raw.contains("\r\n.first\r\n.\r\nMAIL"), "the text is not encoded: {}", received[0].raw);
+    assert_eq!(received[0].text.replace("\r\n", "\n").trim_end(), text.replace("\r\n", "\n"));
+}
+
+#[tokio::test]
+async fn connection_that_the_server_closed_is_replaced_without_an_error() {
+    let clock = ManualClock::default();
+    let mut server = SmtpServer::start().await;
+    let transport = transport(&server);
+    transport.deliver(&email(&clock), "first").await.expect("delivery succeeds");
+    server.stop().await;
+    server.start_again().await;
+    transport.deliver(&email(&clock), "second").await.expect("delivery succeeds");
+    assert_eq!((server.connection_count(), server.received().len()), (2, 2));
+}
+
 #[tokio::test]
 async fn delivery_to_a_silent_server_times_out() {
     let clock = ManualClock::default();

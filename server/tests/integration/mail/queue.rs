@@ -45,8 +45,6 @@ pub const OPTIONS: QueueOptions = QueueOptions {
     max_bulk_backoff: Duration::from_mins(10),
     lease: Duration::from_secs(10),
     renew_interval: Duration::from_millis(20),
-    concurrency: 4,
-    bulk_concurrency: 2,
     ack_timeout: Duration::from_secs(30),
     grace: Duration::from_secs(1),
     probe_interval: Duration::from_millis(100),
@@ -111,6 +109,37 @@ async fn two_workers_deliver_each_email_exactly_once() {
     }
     assert_eq!(server.received().len(), 20);
     assert!(is_empty(&*store, &clock).await);
+}
+
+#[tokio::test]
+async fn worker_opens_fewer_connections_when_the_server_refuses_some() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::LimitsConnections(2));
+    for _ in 0..100 {
+        enqueue(&*store, &email(&clock), &clock).await;
+    }
+    let worker = Worker::start(&store, transport(&server), &clock);
+    let refused = || server.connection_count().saturating_sub(2);
+    until("every email was tried", async || server.received().len() + refused() >= 100).await;
+    assert!((2..10).contains(&refused()), "{} connections were refused", refused());
+    clock.advance(OPTIONS.initial_backoff);
+    server.wait_for(100).await;
+    worker.stop().await;
+    assert!(is_empty(&*store, &clock).await);
+}
+
+#[tokio::test]
+async fn worker_closes_idle_connections() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    let worker = Worker::start(&store, transport(&server).with_idle_timeout(Duration::ZERO), &clock);
+    enqueue(&*store, &email(&clock), &clock).await;
+    server.wait_for(1).await;
+    until("the connection is closed", async || server.open_connections() == 0).await;
+    worker.stop().await;
 }
 
 #[tokio::test]
