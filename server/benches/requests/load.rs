@@ -127,9 +127,11 @@ impl Server {
     {
         let own_pids: Vec<_> = self.instances.iter().map(|(child, _)| child.id()).collect();
         let (start, cpu, redis_cpu) = (Instant::now(), cpu_time(&own_pids), cpu_time(&self.redis_pids));
+        let generator_cpu = cpu_time(&[std::process::id()]);
         let results = clients.collect::<JoinSet<_>>().join_all().await.concat();
         let (elapsed, cpu) = (start.elapsed().as_secs_f64(), cpu_time(&own_pids).saturating_sub(cpu));
         let redis_cpu = cpu_time(&self.redis_pids).saturating_sub(redis_cpu);
+        let generator_cpu = cpu_time(&[std::process::id()]).saturating_sub(generator_cpu);
         let mut latencies: Vec<_> = results.iter().flatten().collect();
         latencies.sort_unstable();
         let percentile = |percent: usize| latencies[(latencies.len() - 1) * percent / 100].as_secs_f64() * 1e3;
@@ -143,6 +145,7 @@ impl Server {
             max_latency: percentile(100),
             cpu: cpu.as_secs_f64() * 1e6 / served,
             redis_cpu: redis_cpu.as_secs_f64() * 1e6 / served,
+            busy_cores: (cpu + redis_cpu + generator_cpu).as_secs_f64() / elapsed,
         }
     }
 }
@@ -192,6 +195,8 @@ pub struct Measurement {
     pub max_latency: f64,
     pub cpu: f64,
     pub redis_cpu: f64,
+    /// The CPU time of the server, Redis and the load generator with its mail server, divided by the elapsed time.
+    pub busy_cores: f64,
 }
 
 impl Measurement {
@@ -210,6 +215,7 @@ impl Measurement {
             max_latency: median(|round| round.max_latency),
             cpu: median(|round| round.cpu),
             redis_cpu: median(|round| round.redis_cpu),
+            busy_cores: median(|round| round.busy_cores),
         }
     }
 }

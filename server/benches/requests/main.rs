@@ -62,12 +62,11 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
         compare(&title, &portal, &WRONG_CODE, &vault, async |requests| vault::prepare(&vault, requests).await).await;
     }
     if is_selected("sign-in") {
-        print_headings("Complete sign-in | Per second | p50 | p99 | CPU time | Redis CPU time");
-        for store in STORES {
-            let Measurement { per_second, p50, p99, cpu, redis_cpu, .. } =
-                sign_in::measure(&Portal::start(store, 1, None).await).await;
-            println!("| {store} | {per_second:.0} | {p50:.0} ms | {p99:.0} ms | {cpu:.0} µs | {redis_cpu:.0} µs |");
-        }
+        measure_each_store("Complete sign-in", sign_in::measure).await;
+    }
+    if is_selected("email delivery") {
+        let title = format!("Email delivery, {} ms round trip", sign_in::SMTP_ROUND_TRIP.as_millis());
+        measure_each_store(&title, sign_in::measure_email_delivery).await;
     }
     if is_selected("arrival rate") {
         measure_arrival_rates().await;
@@ -87,6 +86,18 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
 
 fn print_headings(headings: &str) {
     println!("\n| {headings} |\n|{}", "---|".repeat(headings.split('|').count()));
+}
+
+async fn measure_each_store(title: &str, measure: impl AsyncFn(&Portal) -> Measurement) {
+    print_headings(&format!("{title} | Per second | p50 | p99 | CPU time | Redis CPU time | Busy cores"));
+    for store in STORES {
+        let Measurement { per_second, p50, p99, cpu, redis_cpu, busy_cores, .. } =
+            measure(&Portal::start(store, 1, None).await).await;
+        println!(
+            "| {store} | {per_second:.0} | {p50:.0} ms | {p99:.0} ms | {cpu:.0} µs | {redis_cpu:.0} µs | \
+             {busy_cores:.1} |"
+        );
+    }
 }
 
 /// Measures a benchmark and a baseline in alternating rounds, and prints their row.

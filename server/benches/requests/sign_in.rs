@@ -1,9 +1,10 @@
 //! A complete sign-in from a known browser: three forms and four pages, with an email code over SMTP and a TOTP code.
+//! Also the delivery of email codes alone, to a distant mail server.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use axum::body::Bytes;
 use http::header::{CONTENT_TYPE, COOKIE, HOST, LOCATION, SET_COOKIE};
@@ -13,13 +14,17 @@ use postern_core::port::Clock as _;
 use serde_json::{Value, json};
 use testkit::phone::Phone;
 use testkit::process::Process;
-use testkit::smtp::{Inbox, SmtpServer};
+use testkit::smtp::{Inbox, SmtpBehavior, SmtpServer};
 
 use crate::load::{Connection, Measurement};
 use crate::portal::Portal;
 use crate::{CONNECTIONS, ROUNDS};
 
-const USERS_PER_ROUND: u32 = 96;
+const USERS_PER_ROUND: u32 = 320;
+const EMAILS_PER_ROUND: u32 = 1_000;
+/// More than an instance delivers at a time, so that emails are always waiting.
+const PENDING_EMAILS: usize = 64;
+pub const SMTP_ROUND_TRIP: Duration = Duration::from_millis(20);
 pub const FORM: &str = "application/x-www-form-urlencoded";
 const JSON: &str = "application/json";
 
@@ -29,19 +34,35 @@ pub async fn measure(portal: &Portal) -> Measurement {
     for round in (0..).take(1 + ROUNDS) {
         let numbers = round * USERS_PER_ROUND..(round + 1) * USERS_PER_ROUND;
         let users: Vec<_> = numbers.map(|number| User::new(&portal.process, &portal.mail, number)).collect();
-        let (users, _) = for_each(portal, users, Step::SignUp).await;
-        rounds.push(for_each(portal, users, Step::SignIn).await.1);
+        let (users, _) = for_each(portal, users, Step::SignUp, CONNECTIONS).await;
+        rounds.push(for_each(portal, users, Step::SignIn, CONNECTIONS).await.1);
+    }
+    Measurement::median(&rounds[1..])
+}
+
+/// Returns the median of several rounds. One request of the result lasts from asking for a code until the mail server
+/// has the email.
+pub async fn measure_email_delivery(portal: &Portal) -> Measurement {
+    portal.mail.set_behavior(SmtpBehavior::RepliesAfter(SMTP_ROUND_TRIP));
+    let mut rounds = Vec::new();
+    for round in (0..).take(1 + ROUNDS) {
+        let numbers = round * EMAILS_PER_ROUND..(round + 1) * EMAILS_PER_ROUND;
+        let users: Vec<_> = numbers.map(|number| User::new(&portal.process, &portal.mail, number)).collect();
+        let (users, _) = for_each(portal, users, Step::StartSession, CONNECTIONS).await;
+        rounds.push(for_each(portal, users, Step::ReceiveCode, PENDING_EMAILS).await.1);
     }
     Measurement::median(&rounds[1..])
 }
 
 #[derive(Clone, Copy)]
 enum Step {
+    StartSession,
+    ReceiveCode,
     SignUp,
     SignIn,
 }
 
-async fn for_each(portal: &Portal, users: Vec<User>, step: Step) -> (Vec<User>, Measurement) {
+async fn for_each(portal: &Portal, users: Vec<User>, step: Step, connections: usize) -> (Vec<User>, Measurement) {
     let (pending, done) = (Arc::new(Mutex::new(users)), Arc::new(Mutex::new(Vec::new())));
     let client = |mut connection: Connection| {
         let (pending, done) = (Arc::clone(&pending), Arc::clone(&done));
@@ -51,6 +72,8 @@ async fn for_each(portal: &Portal, users: Vec<User>, step: Step) -> (Vec<User>, 
             while let Some(mut user) = next() {
                 let start = Instant::now();
                 match step {
+                    Step::StartSession => drop(user.send(&mut connection, "/", None).await),
+                    Step::ReceiveCode => user.receive_code(&mut connection).await,
                     Step::SignUp => user.sign_up(&mut connection).await,
                     Step::SignIn => user.sign_in(&mut connection).await,
                 }
@@ -60,7 +83,7 @@ async fn for_each(portal: &Portal, users: Vec<User>, step: Step) -> (Vec<User>, 
             latencies
         }
     };
-    let measurement = portal.server.measure(portal.server.connect(CONNECTIONS).await.into_iter().map(client)).await;
+    let measurement = portal.server.measure(portal.server.connect(connections).await.into_iter().map(client)).await;
     let users = std::mem::take(&mut *done.lock().unwrap_or_else(PoisonError::into_inner));
     (users, measurement)
 }
@@ -108,6 +131,12 @@ impl User {
         let code = self.phone.as_ref().expect("an enrolment").code_at(SystemClock.now().unix_secs() + 30);
         let page = self.submit(connection, &page, "/forms/sign-in/totp", &format!("code={code}")).await;
         assert!(page.contains("/forms/sign-out"), "{page}");
+    }
+
+    async fn receive_code(&mut self, connection: &mut Connection) {
+        let body = json!({ "email": self.address }).to_string();
+        self.send(connection, "/api/v1/otp", Some((JSON, body))).await;
+        self.inbox.next().await;
     }
 
     async fn verify_email(&mut self, connection: &mut Connection) -> String {
