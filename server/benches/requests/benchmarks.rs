@@ -265,12 +265,11 @@ async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize
         proxy.clone().send(headers.iter().fold(request, |request, (name, value)| request.header(*name, value))).await
     };
     let mut browser = Browser::new(postern.address, GATE_SETTINGS[0].1);
-    let before = mail.received().len();
+    let address = format!("ada-{round}@example.org");
+    let mut inbox = mail.inbox(&address);
     let page = browser.open("/sign-in").await;
-    let page = browser.submit(&page, "/forms/sign-in/send", &[("address", &format!("ada-{round}@example.org"))]).await;
-    let subject = mail.wait_for(before + 1).await.pop().expect("an email").subject;
-    let code = subject.split(' ').find(|word| word.bytes().all(|byte| byte.is_ascii_digit())).expect("a code");
-    browser.submit(&page, "/forms/sign-in/check", &[("code", code)]).await;
+    let page = browser.submit(&page, "/forms/sign-in/send", &[("address", &address)]).await;
+    browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await;
     let redirect = authorize(&headers).await.location().expect("a location");
     browser.open(redirect.strip_prefix(GATE_SETTINGS[0].1).expect("the portal")).await;
     let cookie_name = "__Secure-postern-gate";

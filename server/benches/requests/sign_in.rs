@@ -142,8 +142,7 @@ impl User {
     async fn verify_email(&mut self, connection: &mut Connection) -> String {
         let page = self.send(connection, "/sign-in", None).await;
         let page = self.submit(connection, &page, "/forms/sign-in/send", &format!("address={}", self.address)).await;
-        let subject = self.inbox.next().await.subject;
-        let code = subject.split(' ').find(|word| word.bytes().all(|byte| byte.is_ascii_digit())).expect("a code");
+        let code = self.inbox.next_code().await;
         self.submit(connection, &page, "/forms/sign-in/check", &format!("code={code}")).await
     }
 

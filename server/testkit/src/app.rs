@@ -20,7 +20,7 @@ use tokio_util::sync::CancellationToken;
 use crate::browser::Browser;
 use crate::process::{MASTER_KEY, Process};
 use crate::redis::RedisServer;
-use crate::smtp::SmtpServer;
+use crate::smtp::{SmtpBehavior, SmtpServer};
 
 /// The store backend under test.
 pub enum Backend {
@@ -138,6 +138,9 @@ impl TestApp {
         // Only the first call in a process has an effect; later ones return an error.
         let _ = any_spawner::Executor::init_tokio();
         let mail = SmtpServer::start().await;
+        // A test may advance the clock after an email has arrived and before the worker has removed its job. That ends
+        // the lease, and the job is delivered again. Two jobs never have the same Message-ID.
+        mail.set_behavior(SmtpBehavior::DiscardsDuplicates);
         let data = tempfile::tempdir().expect("a directory");
         let mut variables = vec![
             ("POSTERN_ADDRESS".to_owned(), "127.0.0.1:0".to_owned()),

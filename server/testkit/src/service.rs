@@ -73,12 +73,15 @@ impl Service {
 
     /// Requests an API key and extracts it from the email sent to `address`.
     pub async fn request_key_by_email(&mut self, mail: &SmtpServer, address: &str) -> String {
-        let before = mail.received().len();
+        let mut inbox = mail.inbox(address);
         assert_eq!(self.call_unauthenticated(Method::POST, "/api-key", json!({ "email": address })).await.status, 204);
-        let email = mail.wait_for(before + 1).await.pop().expect("an email");
-        assert_eq!(email.to, [address]);
         let is_key = |line: &&str| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit());
-        email.text.lines().find(is_key).expect("a key on a line of its own").to_owned()
+        // A notification about an earlier change may arrive first.
+        loop {
+            if let Some(key) = inbox.next().await.text.lines().find(is_key) {
+                return key.to_owned();
+            }
+        }
     }
 
     pub async fn activate(&mut self, address: &str) -> TestResponse {

@@ -32,6 +32,8 @@ pub enum SmtpEncryption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpBehavior {
     Accepts,
+    /// Accepts emails, but keeps only the first one with each Message-ID, as mailboxes do.
+    DiscardsDuplicates,
     /// Accepts emails, but delays each reply like a network with this round-trip time.
     RepliesAfter(Duration),
     /// Accepts emails on this many connections at a time, and greets further ones with 421.
@@ -54,6 +56,7 @@ pub struct ReceivedEmail {
     pub subject: String,
     pub text: String,
     pub html: String,
+    pub message_id: String,
 }
 
 /// The emails to one address.
@@ -75,6 +78,17 @@ impl Inbox {
         let email = all.expect("no timeout").expect("the server runs")[self.position].clone();
         self.position += 1;
         email
+    }
+
+    /// Waits for the next email that has a code in its subject, and returns the code. Skips other emails, because a
+    /// notification about an earlier change may arrive at any time.
+    pub async fn next_code(&mut self) -> String {
+        let is_code = |word: &&str| word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
+        loop {
+            if let Some(code) = self.next().await.subject.split_whitespace().find(is_code) {
+                return code.to_owned();
+            }
+        }
     }
 }
 
@@ -388,8 +402,14 @@ impl Handler for SmtpHandler {
             subject: mail.subject().unwrap_or_default().to_owned(),
             text: part(mail.body_text(0)),
             html: part(mail.body_html(0)),
+            message_id: mail.message_id().unwrap_or_default().to_owned(),
         };
-        self.shared.received.send_modify(|emails| emails.push(received));
+        let discards_duplicates = self.shared.behavior() == SmtpBehavior::DiscardsDuplicates;
+        self.shared.received.send_modify(|emails| {
+            if !(discards_duplicates && emails.iter().any(|email| email.message_id == received.message_id)) {
+                emails.push(received);
+            }
+        });
         response::OK
     }
 

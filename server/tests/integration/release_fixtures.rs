@@ -132,12 +132,7 @@ impl Portal {
         let (mut inbox, page) = (self.mail.inbox(address), browser.open("/sign-in").await);
         let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
         page.page(200, "Enter the code from the email");
-        loop {
-            let subject = inbox.next().await.subject;
-            if let Some(code) = subject.split(' ').find(|word| word.len() == 6 && word.parse::<u32>().is_ok()) {
-                return browser.submit(&page, "/forms/sign-in/check", &[("code", code)]).await;
-            }
-        }
+        browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await
     }
 
     async fn enrol(&self, browser: &mut Browser, address: &str, kind: &str) -> Factor {

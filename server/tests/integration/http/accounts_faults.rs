@@ -12,7 +12,7 @@ use testkit::wait::until;
 
 use crate::http::accounts::{
     ADA, Owner, PASSKEY_OFFER, completes_sign_in, forms, is_signed_in, pass_totp_step, pending_sign_in,
-    request_sign_in_code, session_count, wait_for_code,
+    request_sign_in_code, session_count, wait_for_code, wait_for_emails,
 };
 use crate::http::faulty_store::{FailureMode, FaultyStore};
 use crate::http::helpers::{begin_totp, verify_totp};
@@ -172,26 +172,32 @@ on_each_store! {
         let mut app = TestApp::open(backend).await;
         Owner::sign_up(&app, ADA).await;
         app.advance(721);
-        let mut responses = Vec::new();
-        for is_down in [false, true] {
-            if is_down {
-                app.mail.stop().await;
-                app.advance(721);
-            }
-            let mut browser = app.browser();
-            let first = browser.get("/sign-in").await;
-            let sent = browser.post(&first, forms::SEND, &[("address", ADA)]).await;
-            let page = browser.get("/sign-in").await;
-            responses.push((sent.status, sent.location(), page.status, page.text()));
-            if !is_down {
-                wait_for_code(&app, ADA, 1).await;
-                continue;
-            }
-            app.mail.start_again().await;
-            app.advance(20);
-            let code = wait_for_code(&app, ADA, 2).await;
-            browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
-        }
-        assert_eq!(responses[0], responses[1]);
+        let (_, _, expected) = submit_address(&app).await;
+        // Empties the queue, so that the only delivery that can fail is that of the next code.
+        wait_for_code(&app, ADA, 1).await;
+        wait_for_emails(&app, ADA, "Your account was created", 1).await;
+        wait_for_emails(&app, ADA, "A factor was added", 1).await;
+        app.restart().await;
+
+        app.mail.stop().await;
+        app.advance(721);
+        let (mut browser, page, responses) = submit_address(&app).await;
+        assert_eq!(responses, expected);
+        // The retry is due after a delay from the time of the failure, so the clock must not move before that.
+        until("the delivery has failed", async || browser.get("/readyz").await.expect(200)["mail"] == "down").await;
+        app.mail.start_again().await;
+        app.advance(20);
+        let code = wait_for_code(&app, ADA, 2).await;
+        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
     }
+}
+
+/// Requests a sign-in code in a new browser. Returns the browser, its next page, and a summary of both responses.
+async fn submit_address(app: &TestApp) -> (Browser, TestResponse, String) {
+    let mut browser = app.browser();
+    let first = browser.get("/sign-in").await;
+    let sent = browser.post(&first, forms::SEND, &[("address", ADA)]).await;
+    let page = browser.get("/sign-in").await;
+    let summary = format!("{} {:?} {} {}", sent.status, sent.location(), page.status, page.text());
+    (browser, page, summary)
 }

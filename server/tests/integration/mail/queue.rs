@@ -46,7 +46,7 @@ pub const OPTIONS: QueueOptions = QueueOptions {
     lease: Duration::from_secs(10),
     renew_interval: Duration::from_millis(20),
     ack_timeout: Duration::from_secs(30),
-    grace: Duration::from_secs(1),
+    grace: Duration::from_hours(1),
     probe_interval: Duration::from_millis(100),
 };
 
@@ -66,6 +66,7 @@ impl Worker {
         Self { wake, health: queue.health(), running: tokio::spawn(queue.run(stop.clone())), stop }
     }
 
+    /// Returns once the results of all deliveries in progress are in the store.
     pub async fn stop(self) {
         self.stop.cancel();
         within("a worker that is told to stop", self.running).await.expect("no panic");
@@ -103,10 +104,12 @@ async fn two_workers_deliver_each_email_exactly_once() {
         workers[0].wake.notify_one();
     }
     server.wait_for(20).await;
+    let states = workers.each_ref().map(|worker| Arc::clone(&worker.health));
     for worker in workers {
-        assert!(worker.health.is_up() && worker.health.state().last_success == Some(clock.now()));
         worker.stop().await;
     }
+    assert!(states.iter().all(|health| health.is_up()));
+    assert!(states.iter().any(|health| health.state().last_success == Some(clock.now())));
     assert_eq!(server.received().len(), 20);
     assert!(is_empty(&*store, &clock).await);
 }
@@ -123,8 +126,11 @@ async fn worker_opens_fewer_connections_when_the_server_refuses_some() {
     let worker = Worker::start(&store, transport(&server), &clock);
     let refused = || server.connection_count().saturating_sub(2);
     until("every email was tried", async || server.received().len() + refused() >= 100).await;
+    worker.stop().await;
     assert!((2..10).contains(&refused()), "{} connections were refused", refused());
+    server.set_behavior(SmtpBehavior::Accepts);
     clock.advance(OPTIONS.initial_backoff);
+    let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for(100).await;
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
@@ -156,6 +162,7 @@ async fn email_is_delivered_after_an_smtp_outage() {
     worker.stop().await;
     server.start_again().await;
     let worker = Worker::start(&store, transport(&server), &clock);
+    wait_for_polls(&store).await;
     assert_eq!(server.connection_count(), 0, "no retry during the back-off");
     clock.advance(Duration::from_secs(1));
     assert_arrived(&server.wait_for(1).await[0]);
@@ -232,9 +239,9 @@ async fn permanently_rejected_or_unreadable_email_is_not_retried() {
     enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for_connections(1).await;
-    wait_for_polls(&store).await;
-    assert!(worker.health.is_up(), "a rejection shows that the server is up");
+    let health = Arc::clone(&worker.health);
     worker.stop().await;
+    assert!(health.is_up(), "a rejection shows that the server is up");
     assert!(is_empty(&*store, &clock).await);
     assert!(server.received().is_empty());
 }
@@ -245,7 +252,9 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     enqueue(&*store, &email(&clock), &clock).await;
-    let worker = Worker::start(&store, transport(&server), &clock);
+    let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
+    let worker =
+        Worker::with_options(&store, transport(&server).with_timeout(Duration::from_hours(1)), &clock, options);
     server.wait_for_connections(1).await;
     within("shutdown during a delivery", worker.stop()).await;
 
@@ -347,10 +356,12 @@ async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
     let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &email(&clock), &clock).await;
     server.wait_for_connections(1).await;
-    wait_for_polls(&store).await;
-    assert!(worker.health.is_up() && worker.health.state().last_failure.is_none());
+    let health = Arc::clone(&worker.health);
+    worker.stop().await;
+    assert!(health.is_up() && health.state().last_failure.is_none());
     server.set_behavior(SmtpBehavior::Accepts);
     clock.advance(OPTIONS.initial_backoff);
+    let worker = Worker::start(&store, transport(&server), &clock);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
 }

@@ -282,9 +282,9 @@ pub async fn sign_in(app: &TestApp, proxy: &Proxy) -> (Browser, String) {
     let gate_path = location.strip_prefix("https://mfa.example.org").expect("the portal").to_owned();
     let mut browser = app.browser();
     let page = browser.open(&gate_path).await;
-    let before = app.mail.received().len();
+    let mut inbox = app.mail.inbox(ADA);
     let page = browser.submit(&page, "/forms/sign-in/send", &[("address", ADA)]).await;
-    let code = app.wait_for_email_code(before + 1).await;
+    let code = inbox.next_code().await;
     browser.submit(&page, "/forms/sign-in/check", &[("code", &code)]).await;
     let page = browser.open(&gate_path).await;
     let address = page.attribute("main a", "href").expect("a link");

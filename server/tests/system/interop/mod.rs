@@ -109,7 +109,7 @@ async fn python_client_uses_every_mfa_api_route() {
         .expect("the program starts");
     let mut stdin = service.stdin.take().expect("piped stdin");
     for number in 1..=EMAIL_COUNT {
-        let email = mail.wait_for(number).await.pop().expect("an email");
+        let email = mail.wait_for(number).await.swap_remove(number - 1);
         // If the script has exited, the assertion below reports it.
         let _ = writeln!(stdin, "{}", json!({ "to": email.to, "text": email.text }));
     }

@@ -84,12 +84,11 @@ impl Machine {
 /// Passes the email step of a sign-in and returns the page that follows.
 async fn verify_email(portal: &mut Browser, start: &str, address: &str, mail: &SmtpServer) -> TestResponse {
     let page = portal.open(start).await;
-    let sent = mail.received().len();
+    let mut inbox = mail.inbox(address);
     let page = portal.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
-    let email = mail.wait_for(sent + 1).await.swap_remove(sent);
-    assert_eq!((email.from.as_str(), email.to), ("mfa@example.org", vec![address.to_owned()]));
-    let code = email.subject.split_whitespace().find(|word| word.bytes().all(|byte| byte.is_ascii_digit()));
-    portal.submit(&page, "/forms/sign-in/check", &[("code", code.expect("a code"))]).await
+    let code = inbox.next_code().await;
+    assert!(mail.received().iter().all(|email| email.from == "mfa@example.org"));
+    portal.submit(&page, "/forms/sign-in/check", &[("code", &code)]).await
 }
 
 /// Navigates to a page of the wiki with the gate cookie that the portal has set for the domain, if any.

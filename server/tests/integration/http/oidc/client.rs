@@ -331,6 +331,8 @@ pub struct LogoutReceiver {
     /// The status of its responses. It keeps only the tokens that it accepts.
     pub status: watch::Sender<StatusCode>,
     tokens: Mutex<mpsc::UnboundedReceiver<String>>,
+    /// The `sid` of each logout that was expected so far.
+    ended_sessions: Mutex<Vec<Value>>,
 }
 
 impl LogoutReceiver {
@@ -347,7 +349,7 @@ impl LogoutReceiver {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let uri = format!("http://{}/logout", listener.local_addr().expect("bound"));
         tokio::spawn(axum::serve(listener, axum::Router::new().route("/logout", post(receive))).into_future());
-        Self { uri, status, tokens: Mutex::new(tokens) }
+        Self { uri, status, tokens: Mutex::new(tokens), ended_sessions: Mutex::default() }
     }
 
     /// Returns the settings of an application that has this endpoint.
@@ -359,8 +361,16 @@ impl LogoutReceiver {
     /// Back-Channel Logout §2.6). Returns the token.
     pub async fn expect_logout(&self, app: &TestApp, client: &Client, tokens: &Tokens) -> String {
         app.services().holders.indexer.catch_up().await.expect("a store");
-        let token = within("a logout arrives", self.tokens.lock().await.recv()).await.expect("a token");
-        let (header, claims) = verify(&client.get(JWKS).await, &token).expect("a valid signature");
+        let mut ended_sessions = self.ended_sessions.lock().await;
+        // A logout is delivered again if the test advanced the clock before the worker had removed its job.
+        let (token, header, claims) = loop {
+            let token = within("a logout arrives", self.tokens.lock().await.recv()).await.expect("a token");
+            let (header, claims) = verify(&client.get(JWKS).await, &token).expect("a valid signature");
+            if !ended_sessions.contains(&claims["sid"]) {
+                break (token, header, claims);
+            }
+        };
+        ended_sessions.push(claims["sid"].clone());
         assert_eq!((text(&header["typ"]), &header["alg"]), ("logout+jwt", &tokens.header["alg"]));
         for name in ["iss", "aud", "sub", "sid"] {
             assert_eq!(text(&claims[name]), tokens.claims[name], "{name}");
