@@ -1,6 +1,6 @@
 //! The accept loop.
 
-use std::io::ErrorKind;
+use std::io::{ErrorKind, Write as _};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -126,7 +126,7 @@ impl Acceptor {
             }
             Admission::Rejected => {
                 activity.count_close(CloseReason::Rejected);
-                return self.reject(&stream, network);
+                return self.reject(stream, network);
             }
         };
         if self.registry.is_near_limit()
@@ -154,10 +154,11 @@ impl Acceptor {
         });
     }
 
-    fn reject(&self, stream: &TcpStream, network: Network) {
+    fn reject(&self, stream: TcpStream, network: Network) {
         if self.tls.is_none() {
-            // Best effort: the accept loop must not wait for a peer.
-            let _ = stream.try_write(TOO_MANY_CONNECTIONS);
+            // Best effort: the accept loop must not wait for a peer. tokio's `try_write` would fail, because the runtime
+            // does not know yet that a new socket is writable.
+            let _ = stream.into_std().and_then(|mut stream| stream.write_all(TOO_MANY_CONNECTIONS));
         }
         if let Some(suppressed) = self.rejection_log.permit() {
             let (open, ConnectionCaps { total: limit, per_network }) = (self.registry.count(), self.registry.caps());
