@@ -118,6 +118,14 @@ impl Postern {
         self
     }
 
+    /// Stops the clock of the server and of commands, so that a delay after wrong codes outlasts a slow test.
+    #[must_use]
+    pub fn with_frozen_clock(self) -> Self {
+        // Rounded up, so that the time is not before anything in the store.
+        self.process.set_clock(SystemClock.now().unix_secs() + 1);
+        self
+    }
+
     /// Creates an API client with one TOTP user. Also returns its API key and secret.
     pub async fn with_client(self) -> (Self, String, String) {
         let (services, store) = self.services().await;

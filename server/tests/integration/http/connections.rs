@@ -1,5 +1,6 @@
 //! Connection timeouts, connection limits and malformed HTTP.
 
+use std::io::Write as _;
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ use crate::http::headers::SECURITY_HEADERS;
 
 const CLOSED_METRIC: &str = "postern_connections_closed_total";
 
-/// A timeout that keeps tests fast without making them flaky under load.
+/// A timeout that a test waits for. No test may have to act before it ends.
 const SHORT_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// A raw HTTP/1.1 client.
@@ -30,6 +31,14 @@ impl Client {
             stream: TcpStream::connect(app.address).await.expect("the server accepts connections"),
             read: Vec::new(),
         }
+    }
+
+    /// Connects and sends without yielding. On a runtime with one thread, the server accepts only after that.
+    fn with_sent(app: &TestApp, bytes: &str) -> Self {
+        let mut stream = std::net::TcpStream::connect(app.address).expect("the server listens");
+        stream.write_all(bytes.as_bytes()).expect("the write succeeds");
+        stream.set_nonblocking(true).expect("an open socket");
+        Self { stream: TcpStream::from_std(stream).expect("a runtime"), read: Vec::new() }
     }
 
     /// Connects from another loopback address.
@@ -103,19 +112,16 @@ fn assert_common_headers(head: &str) {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test]
 async fn incomplete_header_times_out() {
     testkit::own_process!();
     let app = with_limits(ConnectionLimits { header: SHORT_TIMEOUT, ..ConnectionLimits::default() }, &[]).await;
     for partial in ["", "G", "GET /healthz HTTP/1.1\r\nHost: loc"] {
-        let mut client = Client::new(&app).await;
-        client.send(partial).await;
-        assert!(client.is_closed().await, "{partial:?}");
+        assert!(Client::with_sent(&app, partial).is_closed().await, "{partial:?}");
     }
     assert_eq!(closed_count(&app, "header_timeout").await, 3);
     // The header timeout also applies to later requests on a keep-alive connection.
-    let mut client = Client::new(&app).await;
-    client.send(&healthz(&app)).await;
+    let mut client = Client::with_sent(&app, &healthz(&app));
     assert!(client.response().await.is_some());
     client.send("GET /healthz HTTP/1.1\r\n").await;
     assert!(client.is_closed().await);
@@ -130,10 +136,8 @@ async fn idle_connection_times_out() {
         ConnectionLimits { idle: SHORT_TIMEOUT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
     let mut client = Client::new(&app).await;
-    for _ in 0..2 {
-        client.send(&healthz(&app)).await;
-        assert!(client.response().await.is_some());
-    }
+    client.send(&healthz(&app)).await;
+    assert!(client.response().await.is_some());
     assert!(client.is_closed().await);
     assert_eq!(closed_count(&app, "idle_timeout").await, 1);
 }
@@ -185,41 +189,35 @@ async fn connection_closes_at_request_limit() {
     assert!(client.is_closed().await);
 }
 
-#[tokio::test(flavor = "multi_thread")]
+/// Runs on one thread, so that a connection counts as idle by the time that its client has the response.
+#[tokio::test]
 async fn connection_limit_evicts_idle_connection_or_returns_503() {
     testkit::own_process!();
-    let app = with_limits(ConnectionLimits::default(), &[("POSTERN_LIMITS_CONNECTIONS", "8")]).await;
+    let limits = ConnectionLimits { body: Duration::from_hours(1), ..ConnectionLimits::default() };
+    let app = with_limits(limits, &[("POSTERN_LIMITS_CONNECTIONS", "8")]).await;
     let mut busy = Vec::new();
     for _ in 0..7 {
-        let mut client = Client::new(&app).await;
-        client.send("GET /healthz HTTP/1.1\r\n").await;
-        busy.push(client);
+        busy.push(busy_client(&app).await);
     }
     let mut idle = Client::new(&app).await;
     idle.send(&healthz(&app)).await;
     assert!(idle.response().await.is_some());
-    // The connection counts as idle only after its response is flushed, which may be a moment later.
-    let (mut new_client, mut rejected) = (Client::new(&app).await, 0);
-    new_client.send(&healthz(&app)).await;
-    while !new_client.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")) {
-        rejected += 1;
-        new_client = Client::new(&app).await;
-        new_client.send(&healthz(&app)).await;
-    }
+    busy.push(busy_client(&app).await);
     assert!(idle.is_closed().await);
-    new_client.send("GET /healthz HTTP/1.1\r\n").await;
-    // Retry until the server has read the partial request, which leaves all eight connections busy.
-    loop {
-        let request = healthz(&app).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
-        let response = raw(app.address, request.as_bytes()).await;
-        if response.starts_with("HTTP/1.1 503") {
-            assert!(response.contains("retry-after: 5") && response.contains("Too many connections"), "{response}");
-            break;
-        }
-        new_client = Client::new(&app).await;
-        new_client.send("GET /healthz HTTP/1.1\r\n").await;
-    }
-    assert!(closed_count(&app, "evicted").await >= 1 && closed_count(&app, "rejected").await > rejected);
+
+    let response = raw(app.address, b"").await;
+    assert!(response.starts_with("HTTP/1.1 503"), "{response}");
+    assert!(response.contains("retry-after: 5") && response.contains("Too many connections"), "{response}");
+    assert_eq!((closed_count(&app, "evicted").await, closed_count(&app, "rejected").await), (1, 1));
+}
+
+/// Returns a client whose request body the server is waiting for.
+async fn busy_client(app: &TestApp) -> Client {
+    let headers = "Content-Type: application/json\r\nContent-Length: 20\r\nExpect: 100-continue\r\n";
+    let mut client = Client::new(app).await;
+    client.send(&format!("POST /api/v1/otp HTTP/1.1\r\n{}{headers}\r\n", host(app))).await;
+    assert!(client.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 100")));
+    client
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -147,18 +147,23 @@ async fn stalled_stream_closes_connection_despite_other_active_streams() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_closes_at_idle_timeout_and_request_limit() {
+async fn connection_closes_at_idle_timeout() {
     testkit::own_process!();
     let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
-    let portal = Portal::open(ConnectionLimits { idle, header, requests: 2, ..ConnectionLimits::default() }).await;
+    let portal = Portal::open(ConnectionLimits { idle, header, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
-    read(get(&mut client, "/api/openapi.json", &[]).await.expect("a response")).await;
+    read(get(&mut client, "/healthz", &[]).await.expect("a response")).await;
     while client.ready().await.is_ok() {
         tokio::task::yield_now().await;
     }
     let metrics = Scrape::fetch(portal.app.metrics.expect("metrics are served")).await;
     assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "idle_timeout")]), 1);
+}
 
+#[tokio::test(flavor = "multi_thread")]
+async fn connection_closes_at_request_limit() {
+    let idle = Duration::from_hours(1);
+    let portal = Portal::open(ConnectionLimits { idle, requests: 2, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
     for _ in 0..2 {
         get(&mut client, "/healthz", &[]).await.expect("a response");

@@ -26,7 +26,9 @@ pub fn restore(postern: &Postern, file: &std::path::Path, flags: &[&str]) -> (i3
 
 /// Asserts that backup and restore migrate an account and an API client to another store.
 async fn assert_migrates(from: Postern, to: Postern) {
-    let (from, key, secret) = from.with_account().await.with_client().await;
+    let from = from.with_account().await;
+    let to = to.with_frozen_clock();
+    let (from, key, secret) = from.with_client().await;
     let from = from.running();
     let file = back_up(&from);
     let (status, output) = restore(&to, &file, &["--check"]);

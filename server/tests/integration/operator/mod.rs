@@ -88,22 +88,22 @@ fn exercise_commands(postern: &Postern) {
 
 #[tokio::test]
 async fn account_commands_work_with_a_running_portal_on_the_embedded_store() {
-    exercise_commands(&Postern::embedded().await.with_account().await.running());
+    exercise_commands(&Postern::embedded().await.with_account().await.with_frozen_clock().running());
 }
 
 #[tokio::test]
 async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
-    exercise_commands(&Postern::embedded().await.with_account().await);
+    exercise_commands(&Postern::embedded().await.with_account().await.with_frozen_clock());
 }
 
 #[tokio::test]
 async fn account_commands_work_with_a_running_portal_on_redis() {
-    exercise_commands(&Postern::redis().with_account().await.running());
+    exercise_commands(&Postern::redis().with_account().await.with_frozen_clock().running());
 }
 
 #[tokio::test]
 async fn account_commands_work_on_redis_while_no_portal_runs() {
-    exercise_commands(&Postern::redis().with_account().await);
+    exercise_commands(&Postern::redis().with_account().await.with_frozen_clock());
 }
 
 #[tokio::test]
