@@ -295,17 +295,6 @@ fn secret_fields_are_masked_empty_and_disable_autocomplete() {
 }
 
 #[test]
-fn sign_in_does_not_reveal_account_before_email_is_verified() {
-    for (name, html) in all_pages() {
-        let is_unverified = name.starts_with("sign-in-ask") || name.starts_with("sign-in-sent");
-        let reveals_account = ["There is no account", "There is an account", "Confirm your second factor"]
-            .iter()
-            .any(|phrase| html.contains(phrase));
-        assert!(!(is_unverified && reveals_account), "{name}");
-    }
-}
-
-#[test]
 fn trust_checkbox_precedes_the_controls_that_submit_its_form() {
     let pages = all_pages();
     let before_checkbox: Vec<_> =

@@ -3,9 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
-/// Store operations that the mail queue worker calls in the background.
-const WORKER_OPERATIONS: [&str; 3] = ["lease", "finish", "postpone"];
-
 type Labels = BTreeMap<String, String>;
 
 /// An unparsed sample value.
@@ -92,14 +89,6 @@ impl Scrape {
         };
         let matching = self.samples.iter().filter(|(sample, actual, _)| sample == name && has_labels(actual));
         matching.map(|(.., value)| parse_integer(value)).sum()
-    }
-
-    /// Returns the call count per store operation, excluding the mail queue worker's calls.
-    pub fn store_calls(&self) -> BTreeMap<String, u64> {
-        let count = |operation: &str| self.sum("postern_store_duration_seconds_count", &[("operation", operation)]);
-        let request_operations =
-            self.values("operation").into_iter().filter(|operation| !WORKER_OPERATIONS.contains(operation));
-        request_operations.map(|operation| (operation.to_owned(), count(operation))).collect()
     }
 
     pub fn kind(&self, name: &str) -> &str {

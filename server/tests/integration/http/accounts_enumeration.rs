@@ -1,20 +1,28 @@
 //! Account enumeration: known and unknown addresses get the same response. They also cause the same store calls, which
 //! dominate the response time.
 
-use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
-use testkit::app::{Backend, TestApp};
+use postern_app::backend::Settings;
+use postern_core::port::{Store, StoreDecorator, StoreError};
+use postern_core::rules::sign_up::SignUp;
+use postern_core::testing::MemoryStore;
+use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
-use testkit::prometheus::Scrape;
 
 use crate::http::accounts::{ADA, Owner, codes_sent_to, forms};
+use crate::http::helpers::{begin_totp, verify_totp};
+use crate::http::test_portal::TestPortal;
 
-/// An email address without an account. Same length as [`ADA`], so that response sizes are comparable.
+/// An email address without an account. All have the length of [`ADA`], so that response sizes are comparable.
 const UNKNOWN_ADDRESS: &str = "abe.tyler@example.org";
+const WITHOUT_SECOND_FACTOR: &str = "amy.baker@example.org";
+const DISABLED: &str = "ann.smith@example.org";
 
-/// Number of known/unknown email address pairs to compare.
-const ROUNDS: usize = 4;
+/// The status, location, size, text and header names of a response.
+type Observation = (u16, Option<String>, usize, String, Vec<String>);
 
 async fn open_sign_in(app: &TestApp) -> Browser {
     let mut browser = app.browser();
@@ -30,63 +38,102 @@ async fn submit_address(app: &TestApp, address: &str) -> (TestResponse, TestResp
 }
 
 /// Returns the observable parts of a response, with the address masked.
-fn observable_parts(response: &TestResponse, address: &str) -> (u16, Option<String>, usize, String, Vec<String>) {
-    let mut names: Vec<String> = response.headers.keys().map(ToString::to_string).collect();
+fn observable_parts(response: &TestResponse, address: &str) -> Observation {
+    let mut names: Vec<String> = response.headers.iter().map(|(name, _)| name.to_string()).collect();
     names.sort();
     (response.status, response.location(), response.body.len(), response.text().replace(address, "the address"), names)
 }
 
-/// Starts a portal with metrics. The hourly email limit is off, because it makes store calls in the background.
-async fn app_with_metrics(backend: Backend) -> TestApp {
-    TestApp::with(backend, &[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"), ("POSTERN_LIMITS_EMAILS_PER_HOUR", "0")]).await
+/// A store that records the name of each operation.
+#[derive(Default)]
+struct RecordingStore {
+    inner: MemoryStore,
+    calls: Mutex<Vec<&'static str>>,
 }
 
-async fn store_calls(app: &TestApp) -> BTreeMap<String, u64> {
-    Scrape::fetch(app.metrics.expect("metrics are served")).await.store_calls()
-}
-
-/// Counts the store calls during `action`, by operation.
-async fn count_store_calls<T>(app: &TestApp, action: impl Future<Output = T>) -> (BTreeMap<String, u64>, T) {
-    let before = store_calls(app).await;
-    let output = action.await;
-    let mut calls = store_calls(app).await;
-    for (operation, count) in &mut calls {
-        *count -= before.get(operation).copied().unwrap_or_default();
+impl RecordingStore {
+    fn take_calls(&self) -> Vec<&'static str> {
+        std::mem::take(&mut self.calls.lock().expect("no panic"))
     }
-    // Subtracts the periodic health check: one ping, and four loads for the store's identity and master key list.
-    let health_checks = calls.remove("ping").unwrap_or_default();
-    calls.entry("load".to_owned()).and_modify(|loads| *loads = loads.saturating_sub(4 * health_checks));
-    calls.retain(|_, count| *count > 0);
-    (calls, output)
+}
+
+impl StoreDecorator for RecordingStore {
+    fn inner(&self) -> &dyn Store {
+        &self.inner
+    }
+
+    async fn around<T: Send>(
+        &self,
+        operation: &'static str,
+        call: impl Future<Output = Result<T, StoreError>> + Send,
+    ) -> Result<T, StoreError> {
+        self.calls.lock().expect("no panic").push(operation);
+        call.await
+    }
+}
+
+/// Returns a store with an account for each address but [`UNKNOWN_ADDRESS`].
+async fn store_with_accounts() -> Arc<RecordingStore> {
+    let store = Arc::new(RecordingStore::default());
+    let portal = TestPortal::new(store.clone(), false).await;
+    for address in [ADA, WITHOUT_SECOND_FACTOR, DISABLED] {
+        let mut browser = portal.browser().await;
+        let page = browser.open("/sign-in").await;
+        let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
+        browser.submit(&page, forms::CHECK, &[("code", &portal.next_code().await)]).await.page(200, "Your account");
+        if address == ADA {
+            let code = begin_totp(&mut browser).await.code_at(portal.now());
+            assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
+        }
+    }
+    portal.portal.admin.disable(&DISABLED).await.expect("an account");
+    store
+}
+
+/// Takes every step of a sign-in that needs no access to the mailbox. Returns the response to each form, the page
+/// that follows it, and the store calls of both.
+async fn observe_sign_in(
+    portal: &TestPortal,
+    store: &RecordingStore,
+    address: &str,
+) -> Vec<(Observation, Observation, Vec<&'static str>)> {
+    let mut browser = portal.browser().await;
+    browser.open("/sign-in").await;
+    let mut observations = Vec::new();
+    for (form, fields) in [
+        (forms::SEND, &[("address", address)][..]),
+        (forms::RESEND, &[]),
+        // Codes have 6 or 8 digits, so this one is always wrong.
+        (forms::CHECK, &[("code", "1234567")]),
+    ] {
+        store.take_calls();
+        let response = browser.post_form(form, fields).await;
+        let page = browser.get("/sign-in").await;
+        page.page(200, "Enter the code from the email");
+        let calls = store.take_calls();
+        assert!(!calls.is_empty());
+        observations.push((observable_parts(&response, address), observable_parts(&page, address), calls));
+    }
+    observations
+}
+
+/// This portal has no background tasks, so every store call belongs to a request.
+#[tokio::test]
+async fn sign_in_has_same_responses_and_store_calls_for_every_address_until_it_is_verified() {
+    for sign_up in [SignUp::Open, SignUp::Closed] {
+        let store = store_with_accounts().await;
+        let settings = Settings { sign_up: sign_up.clone(), ..Settings::default() };
+        let portal = TestPortal::with_settings(store.clone(), settings).await;
+        // Resets the rate limits.
+        portal.clock.advance(Duration::from_hours(2));
+        let expected = observe_sign_in(&portal, &store, UNKNOWN_ADDRESS).await;
+        for address in [ADA, WITHOUT_SECOND_FACTOR, DISABLED] {
+            assert_eq!(observe_sign_in(&portal, &store, address).await, expected, "{address}, {sign_up:?}");
+        }
+    }
 }
 
 on_each_store! {
-    async fn known_and_unknown_addresses_get_same_response_and_store_calls(backend: Backend) {
-        testkit::own_process!();
-        let app = app_with_metrics(backend).await;
-        Owner::sign_up(&app, ADA).await;
-        let mut all_calls = Vec::new();
-        for pair in 0..ROUNDS {
-            // Let the email rate limits reset.
-            app.advance(725);
-            let mut addresses = [ADA, UNKNOWN_ADDRESS];
-            addresses.rotate_left(pair % 2);
-            let (mut responses, mut pair_calls) = (Vec::new(), Vec::new());
-            for address in addresses {
-                let (calls, (response, page)) = count_store_calls(&app, submit_address(&app, address)).await;
-                assert_eq!((response.status, response.location().as_deref()), (303, Some("/sign-in")));
-                page.page(200, "Enter the code from the email");
-                assert!(!calls.is_empty());
-                responses.push((observable_parts(&response, address), observable_parts(&page, address)));
-                pair_calls.push(calls);
-            }
-            assert_eq!(responses[0], responses[1]);
-            all_calls.push(pair_calls);
-        }
-        // Background polling for the shared log filter may add store calls to some pairs.
-        assert!(all_calls.iter().any(|pair| pair[0] == pair[1]), "{all_calls:?}");
-    }
-
     async fn wrong_code_gets_same_response_for_known_and_unknown_addresses(backend: Backend) {
         let app = TestApp::open(backend).await;
         Owner::sign_up(&app, ADA).await;

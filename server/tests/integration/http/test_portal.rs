@@ -62,6 +62,15 @@ impl TestPortal {
 
     /// Like [`Self::new`], with a custom blocking pool.
     pub async fn with_pool(store: Arc<dyn Store>, demo: bool, blocking_pool: Arc<dyn BlockingPool>) -> Self {
+        Self::assemble(store, Settings { is_demo: demo, ..Settings::default() }, blocking_pool).await
+    }
+
+    /// Builds a portal with custom settings.
+    pub async fn with_settings(store: Arc<dyn Store>, settings: Settings) -> Self {
+        Self::assemble(store, settings, Arc::new(InlinePool)).await
+    }
+
+    async fn assemble(store: Arc<dyn Store>, settings: Settings, blocking_pool: Arc<dyn BlockingPool>) -> Self {
         let _ = any_spawner::Executor::init_tokio();
         let config = Config::load(&ConfigSources::default()).unwrap_or_else(|errors| panic!("{errors}"));
         let clock = Arc::new(ManualClock::default());
@@ -73,7 +82,7 @@ impl TestPortal {
             on_email_queued: Arc::new(|| ()),
         };
         let origin = config.public_origin.as_str();
-        let settings = Settings { origin: origin.to_owned(), is_demo: demo, ..Settings::default() };
+        let settings = Settings { origin: origin.to_owned(), ..settings };
         let factors = factors::built_in(1);
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
