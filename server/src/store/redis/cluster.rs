@@ -11,7 +11,8 @@ use async_trait::async_trait;
 use fred::interfaces::ClusterInterface as _;
 use fred::prelude::{Config, Error, FredResult, Pool, Server, Value};
 use fred::types::cluster::{ClusterRouting, SlotRange};
-use futures::future::select_ok;
+use futures::FutureExt as _;
+use futures::future::{select_all, select_ok};
 use tokio::sync::{Notify, watch};
 use tokio::time::{sleep, timeout};
 
@@ -32,7 +33,8 @@ pub(super) struct Cluster {
 impl Cluster {
     /// Reads the slot table, and keeps it up to date for as long as it has a receiver.
     pub async fn discover(self: Arc<Self>) -> FredResult<watch::Receiver<Shards>> {
-        let slots = self.read_slots(&[]).await?;
+        let seeds = self.config.server.hosts();
+        let (slots, _) = select_ok(seeds.iter().map(|seed| Box::pin(self.ask_seed(seed)))).await?;
         let (sender, shards) = watch::channel(self.shards(&slots, &[]));
         tokio::spawn(async move {
             tokio::select! {
@@ -48,35 +50,33 @@ impl Cluster {
             sleep(RETRY_INTERVAL).await;
             let _ = timeout(REFRESH_INTERVAL, self.slot_moved.notified()).await;
             let known = shards.borrow().clone();
-            match self.read_slots(&known).await {
-                Ok(current) if current == slots => {}
-                Ok(current) => {
-                    slots = current;
-                    shards.send_replace(self.shards(&slots, &known));
-                }
-                Err(error) => tracing::debug!(reason = %describe(&error), "the slots of the cluster cannot be read"),
+            let current = self.wait_for_slots(&known).await;
+            if current != slots {
+                slots = current;
+                shards.send_replace(self.shards(&slots, &known));
             }
         }
     }
 
-    /// Asks the known primaries for the slot table, and if none of them has it, the nodes in the URL.
-    async fn read_slots(&self, known: &[Shard]) -> FredResult<Vec<SlotRange>> {
-        let (mut primaries, mut seeds) = (Vec::new(), Vec::new());
+    /// Asks the known primaries for the slot table until one has it, and if that takes long, also the nodes in the URL.
+    /// Each node is asked on its own schedule, so that one that does not respond cannot delay asking the others again.
+    async fn wait_for_slots(&self, known: &[Shard]) -> Vec<SlotRange> {
+        let seeds = self.config.server.hosts();
+        let mut queries = Vec::new();
         for shard in known {
-            primaries.push(Box::pin(async move { slots_according_to(&shard.server, &shard.pool.get()?).await }));
+            queries.push(retry(RETRY_INTERVAL, move || ask_primary(shard)).boxed());
         }
-        if !primaries.is_empty()
-            && let Ok((slots, _)) = select_ok(primaries).await
-        {
-            return Ok(slots);
+        for seed in &seeds {
+            let query = retry(REFRESH_INTERVAL, move || self.ask_seed(seed));
+            queries.push(sleep(REFRESH_INTERVAL).then(|()| query).boxed());
         }
-        for server in self.config.server.hosts() {
-            seeds.push(Box::pin(async move {
-                let connection = Connections::open(&self.config, &server, 1).await?;
-                slots_according_to(&server, &connection.pool).await
-            }));
-        }
-        Ok(select_ok(seeds).await?.0)
+        select_all(queries).await.0
+    }
+
+    /// Reads the slot table from a node in the URL, over a new connection.
+    async fn ask_seed(&self, server: &Server) -> FredResult<Vec<SlotRange>> {
+        let connection = Connections::open(&self.config, server, 1).await?;
+        slots_according_to(server, &connection.pool).await
     }
 
     /// Groups the slots by primary. Keeps the connections to primaries that are already `known`.
@@ -95,6 +95,24 @@ impl Cluster {
         }
         shards.into()
     }
+}
+
+/// Repeats a query until it succeeds, with a pause after each failure.
+async fn retry<F>(pause: Duration, query: impl Fn() -> F) -> Vec<SlotRange>
+where
+    F: Future<Output = FredResult<Vec<SlotRange>>>,
+{
+    loop {
+        match query().await {
+            Ok(slots) => return slots,
+            Err(error) => tracing::debug!(reason = %describe(&error), "the slots of the cluster cannot be read"),
+        }
+        sleep(pause).await;
+    }
+}
+
+async fn ask_primary(shard: &Shard) -> FredResult<Vec<SlotRange>> {
+    slots_according_to(&shard.server, &shard.pool.get()?).await
 }
 
 async fn slots_according_to(server: &Server, pool: &Pool) -> FredResult<Vec<SlotRange>> {

@@ -184,6 +184,33 @@ async fn hung_connection_to_a_cluster_node_is_replaced() {
     assert_hung_connection_is_replaced(&format!("redis-cluster://127.0.0.1:{}", server.port()), &proxy, 4).await;
 }
 
+/// While the cluster is down for a failover, the end of the outage shows only in the slot table of the other nodes.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
+    let server = RedisServer::start_cluster();
+    let frozen = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let url = format!("redis-cluster://{}?node=127.0.0.1:{}", frozen.local_addr().expect("bound"), server.port());
+    let _store = RedisStore::connect(&url).await.expect("a connection");
+    assert_eq!(server.cli(&["cluster", "delslots", "0"]), "OK");
+    let poll_count = || {
+        let statistics = server.cli(&["info", "commandstats"]);
+        let (_, rest) = statistics.split_once("cmdstat_cluster|slots:calls=").expect("a poll");
+        rest.split(',').next().and_then(|calls| calls.parse::<u32>().ok()).expect("a number")
+    };
+    let polls_during_one_connection = async {
+        loop {
+            let (mut connection, _) = frozen.accept().await.expect("a connection");
+            let before = poll_count();
+            let mut discarded = tokio::io::sink();
+            tokio::select! {
+                _ = tokio::io::copy(&mut connection, &mut discarded) => {}
+                () = until("the healthy node is polled", async || poll_count() >= before + 5) => return,
+            }
+        }
+    };
+    within("polls while a connection to the frozen node hangs", polls_during_one_connection).await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hung_connection_to_a_sentinel_is_replaced() {
     let (server, dir) = (RedisServer::start(), tempfile::tempdir().expect("a directory"));
