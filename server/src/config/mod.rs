@@ -192,6 +192,8 @@ settings! {
         pub write: Duration = computed(|_| Duration::from_secs(30)),
         /// How long unread input is discarded before closing, so that the peer still receives the response.
         pub linger: Duration = computed(|_| Duration::from_secs(2)),
+        /// How long an open connection may take to send one more request after shutdown has begun.
+        pub last_request: Duration = computed(|_| Duration::from_secs(1)),
         /// Maximum number of requests per connection: 1 to 1000000.
         pub requests: usize = setting("limits.requests_per_connection", "10000", integer(1..=1_000_000)),
         /// Maximum number of concurrent HTTP/2 streams per connection: 1 to 1000.

@@ -1,6 +1,6 @@
 //! The accept loop.
 
-use std::io::{ErrorKind, Write as _};
+use std::io::{self, ErrorKind, Write as _};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,6 +23,13 @@ use crate::telemetry::{RateLimit, metrics};
 
 /// The delay after `accept` fails, for example because no file descriptors are left.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
+
+/// Errors of `accept` that concern only one connection.
+const PEER_ERRORS: [ErrorKind; 3] =
+    [ErrorKind::ConnectionRefused, ErrorKind::ConnectionAborted, ErrorKind::ConnectionReset];
+
+/// More than the kernel queues for a listener. It keeps a flood of new connections from delaying shutdown.
+const MAX_BACKLOG: usize = 4096;
 
 const TOO_MANY_CONNECTIONS: &[u8] = b"HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\nretry-after: 5\r\n\
     cache-control: no-store\r\nx-content-type-options: nosniff\r\ncontent-type: text/plain; charset=utf-8\r\n\
@@ -60,10 +67,13 @@ impl Listener {
     }
 
     /// Serves until `shutdown`, then waits for requests in flight.
+    ///
+    /// A request may be on its way on any open connection, and a proxy cannot repeat it safely if the connection closes.
+    /// So each connection gets a short time for one last request.
     pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
         let Self { caps, limits, proxies, tls, is_main } = self;
         let mut acceptor = Acceptor {
-            server: Arc::new(Server { router, limits, shutdown: shutdown.clone() }),
+            server: Arc::new(Server { router, limits, shutdown: shutdown.clone(), closing: CancellationToken::new() }),
             proxies,
             registry: Registry::new(caps),
             tls,
@@ -73,8 +83,13 @@ impl Listener {
             rejection_log: RateLimit::default(),
         };
         CloseReason::register_metrics();
-        shutdown.run_until_cancelled(acceptor.run(socket)).await;
-        while acceptor.connections.join_next().await.is_some() {}
+        shutdown.run_until_cancelled(acceptor.run(&socket)).await;
+        if let Err(error) = acceptor.accept_backlog(socket) {
+            tracing::warn!(%error, "cannot accept the last connections");
+        }
+        let _ = timeout(limits.last_request, acceptor.wait_for_connections()).await;
+        acceptor.server.closing.cancel();
+        acceptor.wait_for_connections().await;
     }
 }
 
@@ -90,8 +105,7 @@ struct Acceptor {
 }
 
 impl Acceptor {
-    async fn run(&mut self, socket: TcpListener) {
-        let peer_errors = [ErrorKind::ConnectionRefused, ErrorKind::ConnectionAborted, ErrorKind::ConnectionReset];
+    async fn run(&mut self, socket: &TcpListener) {
         let error_log = RateLimit::default();
         loop {
             if self.is_main {
@@ -101,7 +115,7 @@ impl Acceptor {
                 Some(_) = self.connections.join_next() => {}
                 accepted = socket.accept() => match accepted {
                     Ok((stream, peer)) => self.admit(stream, peer),
-                    Err(error) if peer_errors.contains(&error.kind()) => {}
+                    Err(error) if PEER_ERRORS.contains(&error.kind()) => {}
                     Err(error) => {
                         if let Some(suppressed) = error_log.permit() {
                             tracing::error!(%error, suppressed, "cannot accept connections");
@@ -111,6 +125,28 @@ impl Acceptor {
                 },
             }
         }
+    }
+
+    /// Accepts the connections that the kernel has already established, and closes the socket, which would reset them.
+    fn accept_backlog(&mut self, socket: TcpListener) -> io::Result<()> {
+        // Asks the kernel directly, because the runtime may not know about the newest ones yet.
+        let socket = socket.into_std()?;
+        for _ in 0..MAX_BACKLOG {
+            match socket.accept() {
+                Ok((stream, peer)) => {
+                    stream.set_nonblocking(true)?;
+                    self.admit(TcpStream::from_std(stream)?, peer);
+                }
+                Err(error) if error.kind() == ErrorKind::WouldBlock => break,
+                Err(error) if PEER_ERRORS.contains(&error.kind()) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    async fn wait_for_connections(&mut self) {
+        while self.connections.join_next().await.is_some() {}
     }
 
     /// Spawns a task for a new connection if the limits allow it.
@@ -143,7 +179,7 @@ impl Acceptor {
             let Some(tls) = tls else { return server.serve(Box::new(stream), Protocol::Http1, peer, activity).await };
             let handshake = tokio::select! {
                 handshake = timeout(server.limits.header, tls.accept(stream)) => handshake,
-                () = server.shutdown.cancelled() => return,
+                () = server.closing.cancelled() => return,
                 _ = activity.closed() => return,
             };
             match handshake {

@@ -46,7 +46,10 @@ pub(super) enum Protocol {
 pub(super) struct Server {
     pub router: Router,
     pub limits: ConnectionLimits,
+    /// Cancelled when shutdown begins. From then on, each HTTP/1 response closes its connection.
     pub shutdown: CancellationToken,
+    /// Cancelled when the time for last requests is over. Closes each connection once it has no request in flight.
+    pub closing: CancellationToken,
 }
 
 impl Server {
@@ -101,7 +104,7 @@ impl Server {
         request.extensions_mut().insert(ConnectInfo(peer));
         request.extensions_mut().insert(Arc::clone(&in_flight));
         let mut response = self.router.clone().oneshot(request).await?;
-        if is_last && protocol == Protocol::Http1 {
+        if protocol == Protocol::Http1 && (is_last || self.shutdown.is_cancelled()) {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
         let is_event_stream =
@@ -119,7 +122,7 @@ impl Server {
         let mut connection = pin!(connection);
         let mut timer = pin!(sleep(Duration::MAX));
         // Use a child token to avoid lock contention between connections.
-        let shutdown = self.shutdown.child_token();
+        let closing = self.closing.child_token();
         let mut is_closing = false;
         loop {
             tokio::select! {
@@ -130,7 +133,7 @@ impl Server {
                     let deadline = (Instant::now() + grace).min(timer.deadline());
                     timer.as_mut().reset(deadline);
                 }
-                () = shutdown.cancelled(), if !is_closing => {}
+                () = closing.cancelled(), if !is_closing => {}
             }
             if !std::mem::replace(&mut is_closing, true) {
                 connection.as_mut().graceful_shutdown();

@@ -13,7 +13,7 @@ use postern_app::factors::FactorModule;
 use postern_core::port::Clock as _;
 use postern_core::testing::ManualClock;
 use tempfile::TempDir;
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
@@ -21,6 +21,7 @@ use crate::browser::Browser;
 use crate::process::{MASTER_KEY, Process};
 use crate::redis::RedisServer;
 use crate::smtp::{SmtpBehavior, SmtpServer};
+use crate::wait::until;
 
 /// The store backend under test.
 pub enum Backend {
@@ -209,6 +210,12 @@ impl TestApp {
         let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
         self.running.push(Running { router, services, stop, task });
         address
+    }
+
+    /// Begins a graceful shutdown of the first instance, and returns when it has stopped listening.
+    pub async fn begin_shutdown(&self) {
+        self.running[0].stop.cancel();
+        until("the listener is closed", async || TcpStream::connect(self.address).await.is_err()).await;
     }
 
     /// Stops every in-process instance and starts a new one with the same data.

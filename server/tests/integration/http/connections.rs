@@ -189,6 +189,31 @@ async fn connection_closes_at_request_limit() {
     assert!(client.is_closed().await);
 }
 
+#[tokio::test]
+async fn shutdown_serves_one_more_request_on_each_open_connection() {
+    let limits = ConnectionLimits { last_request: Duration::from_hours(1), ..ConnectionLimits::default() };
+    let app = with_limits(limits, &[]).await;
+    let request = healthz(&app);
+    let (start, rest) = request.split_at(10);
+    let mut accepted = Client::new(&app).await;
+    let mut sending = Client::with_sent(&app, start);
+    // Connections are accepted in order, so this response shows that the server has the first two.
+    let mut kept_alive = Client::with_sent(&app, &request);
+    assert!(kept_alive.response().await.is_some());
+    let in_backlog = Client::with_sent(&app, &request);
+    app.begin_shutdown().await;
+    accepted.send(&request).await;
+    sending.send(rest).await;
+    kept_alive.send(&request).await;
+    for (name, mut client) in
+        [("accepted", accepted), ("sending", sending), ("kept alive", kept_alive), ("in the backlog", in_backlog)]
+    {
+        let (head, _) = client.response().await.expect(name);
+        assert!(head.starts_with("HTTP/1.1 200") && head.contains("connection: close"), "{name}: {head}");
+        assert!(client.is_closed().await, "{name}");
+    }
+}
+
 /// Runs on one thread, so that a connection counts as idle by the time that its client has the response.
 #[tokio::test]
 async fn connection_limit_evicts_idle_connection_or_returns_503() {

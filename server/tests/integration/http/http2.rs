@@ -60,7 +60,11 @@ impl Portal {
 
     /// Connects with a flow-control window of `window` bytes per stream.
     async fn connect(&self, window: u32) -> SendRequest<Body> {
-        let stream = self.tls_handshake().await;
+        self.connect_over(self.open_socket().await, window).await
+    }
+
+    async fn connect_over(&self, socket: TcpStream, window: u32) -> SendRequest<Body> {
+        let stream = self.tls_handshake_over(socket).await;
         let mut client = http2::Builder::new(TokioExecutor::new());
         let client = client.initial_stream_window_size(window).handshake(TokioIo::new(stream)).await;
         let (client, connection) = client.expect("it speaks HTTP/2");
@@ -84,7 +88,14 @@ impl Portal {
     }
 
     async fn tls_handshake(&self) -> TlsStream<TcpStream> {
-        let stream = TcpStream::connect(self.app.address).await.expect("the server accepts connections");
+        self.tls_handshake_over(self.open_socket().await).await
+    }
+
+    async fn open_socket(&self) -> TcpStream {
+        TcpStream::connect(self.app.address).await.expect("the server accepts connections")
+    }
+
+    async fn tls_handshake_over(&self, stream: TcpStream) -> TlsStream<TcpStream> {
         let name = ServerName::try_from("localhost").expect("a name");
         self.tls.connect(name, stream).await.expect("a handshake")
     }
@@ -171,6 +182,16 @@ async fn connection_closes_at_request_limit() {
     while client.ready().await.is_ok() {
         tokio::task::yield_now().await;
     }
+}
+
+#[tokio::test]
+async fn shutdown_serves_a_connection_that_has_not_finished_its_handshake() {
+    let limits = ConnectionLimits { last_request: Duration::from_hours(1), ..ConnectionLimits::default() };
+    let portal = Portal::open(limits).await;
+    let socket = portal.open_socket().await;
+    portal.app.begin_shutdown().await;
+    let mut client = portal.connect_over(socket, WINDOW).await;
+    assert_eq!(get(&mut client, "/healthz", &[]).await.expect("a response").status(), StatusCode::OK);
 }
 
 #[tokio::test(flavor = "multi_thread")]

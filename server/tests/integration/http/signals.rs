@@ -150,6 +150,14 @@ async fn draining_server_fails_readyz_but_serves_until_second_signal() {
     assert!(log.iter().any(|line| line.contains("draining")), "{log:#?}");
 }
 
+#[test]
+fn shutdown_closes_a_connection_that_sends_no_request() {
+    let mut process = Process::start(&[("POSTERN_LIMITS_HEADER_TIMEOUT", "1h")]);
+    let _silent = std::net::TcpStream::connect(process.address).expect("a connection");
+    let log = process.stop();
+    assert!(!log.iter().any(|line| line.contains("stopping with requests in flight")), "{log:#?}");
+}
+
 #[tokio::test]
 async fn startup_disables_core_dumps_and_raises_open_file_limit() {
     let mut process = Process::start(&[]);
