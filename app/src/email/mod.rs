@@ -13,4 +13,4 @@ pub(crate) use notification::{AccountChange, ChangeOrigin, Notification};
 pub use outbox::DemoOutbox;
 pub use queue::EmailQueue;
 pub use template::{CodeForm, Sender, test};
-pub(crate) use template::{Envelope, api_key, email_code, invitation, restored};
+pub(crate) use template::{Envelope, api_key, email_code, invitation};

@@ -10,10 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use super::notification::{Digest, Notification};
 use super::outbox::DemoOutbox;
-use super::template::Sender;
+use super::template::{self, Sender};
 use crate::backend::Backend;
+use crate::i18n;
 use postern_core::engine::{InternalError, Result};
-use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
+use postern_core::factor::email_code::address_of;
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Holder, Network, Refusal, SendLimit, Timestamp};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
@@ -46,6 +48,15 @@ struct DigestJob {
     period_end: Timestamp,
 }
 
+/// Queued job that tells an account's owner about a restore.
+#[derive(Serialize, Deserialize)]
+struct RestoreNoticeJob {
+    account: Key,
+    /// The time of the backup.
+    as_of: Timestamp,
+    restored_at: Timestamp,
+}
+
 /// Queues outgoing emails and enforces their rate limits.
 #[derive(Clone)]
 pub struct EmailQueue {
@@ -71,16 +82,50 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Decrypts a queued job and returns its email, or `None` for an expired digest.
+    /// Decrypts a queued job and returns its email, or `None` if the job is obsolete.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable or the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
-        match (self.backend.records.open(&email_job_key(), &job.value), job.id.lane) {
-            (Err(InternalError::Unreadable { .. }), Lane::Bulk) => self.render_digest(&job.value).await,
+        let records = &self.backend.records;
+        match (records.open(&email_job_key(), &job.value), job.id.lane) {
+            (Err(InternalError::Unreadable { .. }), Lane::Bulk) => {
+                match records.open(&restore_notice_job_key(), &job.value) {
+                    Ok(notice) => self.render_restore_notice(notice).await,
+                    Err(_) => self.render_digest(&job.value).await,
+                }
+            }
             (email, _) => email.map(Some),
         }
+    }
+
+    /// Queues an email about a restore for the account with this key. `as_of` is the time of the backup.
+    ///
+    /// The recipient is looked up at delivery. A restore undoes later changes, and the operator repeats them before
+    /// starting the server: somebody who has left must not be invited to sign in again.
+    pub(crate) async fn enqueue_restore_notice(
+        &self,
+        account: Key,
+        as_of: Timestamp,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let notice = RestoreNoticeJob { account, as_of, restored_at: now };
+        let value = self.backend.records.seal(&restore_notice_job_key(), &notice)?;
+        let job = NewJob { lane: Lane::Bulk, value, due: now, expires_at: now + NOTIFICATION_LIFETIME + EXPIRY_GRACE };
+        Ok(self.backend.store.enqueue(job, now).await?)
+    }
+
+    /// Renders the email about a restore, or returns `None` if its account is disabled or deleted.
+    async fn render_restore_notice(&self, notice: RestoreNoticeJob) -> Result<Option<Email>, InternalError> {
+        let RestoreNoticeJob { account, as_of, restored_at } = notice;
+        let Some((holder, _)) = self.backend.records.load::<Holder>(&account, self.backend.now()).await? else {
+            return Ok(None);
+        };
+        let Some(account) = holder.account.as_ref().filter(|_| !holder.is_disabled()) else { return Ok(None) };
+        let render =
+            |to| i18n::with_language(account.language, || template::restored(self.sender(), to, as_of, restored_at));
+        Ok(address_of(&holder)?.map(render))
     }
 
     /// Queues a notification, or adds it to the digest if too many of its kind were sent. `merge_links` combines
@@ -252,6 +297,10 @@ fn email_job_key() -> Key {
 
 fn digest_job_key() -> Key {
     Key::new("letters", "digest")
+}
+
+fn restore_notice_job_key() -> Key {
+    Key::new("letters", "restore-notice")
 }
 
 fn digest_key(slot: &str, period_end: Timestamp) -> Key {

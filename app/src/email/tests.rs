@@ -122,7 +122,7 @@ fn samples() -> Vec<Sample> {
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
         ("Invitation", invitation(sender(), ada(), at()), "/sign-in", None),
-        ("Restored", super::restored(sender(), ada(), at(), at()), "/sign-in", None),
+        ("Restored", super::template::restored(sender(), ada(), at(), at()), "/sign-in", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];
     let others = others.into_iter().map(|(name, email, path, code)| {

@@ -35,7 +35,7 @@ pub use invitations::Invitee;
 pub use links::Links;
 pub(crate) use links::{RECOVER, RecoveryTicket, ReportTicket, recovery_ticket_key, report_ticket_key};
 pub use notifier::Notifier;
-pub(crate) use notifier::{deletion_notifications, language_of};
+pub(crate) use notifier::deletion_notifications;
 pub use repository::HolderRepository;
 pub(crate) use service::TOMBSTONE_LOG_LIMITS;
 pub use service::{FACTOR_NAME_FIELD, HolderServices, Holders, checked_display_name, checked_name};

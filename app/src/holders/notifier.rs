@@ -88,7 +88,7 @@ impl Notifier {
 }
 
 /// Returns the account's language, falling back to the request's.
-pub fn language_of(holder: &Holder) -> Language {
+fn language_of(holder: &Holder) -> Language {
     holder.account.as_ref().map_or_else(i18n::current, |account| account.language)
 }
 

@@ -2,6 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
+pub use postern_core::factor::email_code::address_of;
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
@@ -168,12 +169,6 @@ impl Privileges {
     pub fn exceed(self, before: Self) -> bool {
         self.level > before.level || self.fresh_grade > before.fresh_grade || self.last_proof_at > before.last_proof_at
     }
-}
-
-/// Returns the user's verified email address.
-pub fn address_of(holder: &Holder) -> Result<Option<EmailAddress>, Unreadable> {
-    let state = holder.find_by_kind(&KIND).map(|record| State::read(&record.state));
-    Ok(state.transpose()?.map(|state| state.address))
 }
 
 /// Returns whether this is the user's email address, after normalisation.

@@ -17,13 +17,12 @@ use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
 use crate::holders::keys::{HOLDER, deletions_key};
-use crate::holders::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of, language_of};
-use crate::{email, i18n};
+use crate::holders::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{EmailAddress, Holder, Timestamp};
 use postern_core::port::{
-    Content, Entropy, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
+    Content, Entropy, Expect, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
 };
 use postern_core::seal::{MasterBytes, Sealer};
 
@@ -458,7 +457,7 @@ impl RestorePlan {
 
 impl Maintenance {
     /// Adds missing index entries to a restored store, rebuilds its directory and, except after a migration, queues an
-    /// email to every account. `as_of` is the time of the snapshot.
+    /// email to every account that is enabled when the email is sent. `as_of` is the time of the snapshot.
     ///
     /// # Errors
     ///
@@ -479,9 +478,10 @@ impl Maintenance {
 
     async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
         let Some(holder) = self.backend.records.decrypt_scanned::<Holder>(&value)? else { return Ok(()) };
-        let Some(to) = holder.account.as_ref().and(address_of(&holder)?) else { return Ok(()) };
-        let email = i18n::with_language(language_of(&holder), || email::restored(self.emails.sender(), to, as_of, now));
-        Ok(self.emails.enqueue(Lane::Bulk, &email).await?)
+        if holder.account.is_some() {
+            self.emails.enqueue_restore_notice(value.key, as_of, now).await?;
+        }
+        Ok(())
     }
 }
 

@@ -31,6 +31,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("outbox", 32 * KIB, "one email of the demo; a log keeps 20"),
     ("letter", 32 * KIB, "one email in the queue, text and HTML"),
     ("digest", 64 * KIB, "notifications that are sent as one email, and the job that sends it"),
+    ("restore-notice", KIB, "a queued email about a restore: the key of an account and two times"),
     ("this-was-not-me", KIB, "the contents of a link in an email"),
     ("recovery-link", KIB, "the contents of a recovery link"),
     ("address-cookie", KIB, "the address with which a browser last signed in"),

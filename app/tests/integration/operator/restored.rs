@@ -142,6 +142,25 @@ async fn restore_keeps_newer_account_records_and_notifies_owners() {
 }
 
 #[tokio::test]
+async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
+    let app = TestApp::open().await;
+    for name in [ADA, BOB, EVE, "left-earlier@example.org", "moved@example.org"] {
+        app.account(name).await;
+    }
+    app.portal.admin.disable(&address("left-earlier@example.org")).await.expect("done");
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
+    let admin = &restored.portal.admin;
+    admin.disable(&address(BOB)).await.expect("done");
+    admin.delete_account(&address(EVE)).await.expect("done");
+    admin.set_address(&address("moved@example.org"), &address("new@example.org")).await.expect("done");
+    let mut emails = restored.emails().await;
+    emails.retain(|email| email.text.expose().contains("from a backup"));
+    let mut recipients: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
+    recipients.sort();
+    assert_eq!(recipients, [ADA, "new@example.org"]);
+}
+
+#[tokio::test]
 async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_revocations() {
     let (app, backup) = changed_after_backup().await;
     let (expected, before) = (accounts(&app).await, app.store.snapshot());
