@@ -96,6 +96,7 @@ actions! {
     SignedOut "session.signed_out",
     TrustRevoked "session.trust_revoked",
     SigningKeysRotated "signing_key.rotated",
+    StoreRestored "store.restored",
 }
 
 impl Action {

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
+use postern_app::audit::Action;
 use postern_app::factors;
 use postern_app::maintenance::{RestorePlan, RestoreReport, Restorer, Snapshot, undo_move};
 use postern_app::vault::Vaults;
@@ -18,6 +19,7 @@ use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::config::Config;
 use crate::store::{self, EmbeddedStore, OpenStore};
+use crate::{indexing, process};
 
 /// Subdirectory of the data directory in which the restored store is built.
 const STAGING_DIR: &str = "restoring";
@@ -259,7 +261,15 @@ impl Restore<'_> {
         drop(bar);
         let _spinner = progress::spinner("Updating indexes");
         let portal = app::open_services_on_store(&self.staging_config(), target, &self.master_keys).await?;
+        let source = match (report.is_move, report.used_newer_store) {
+            (true, _) => "migration",
+            (false, true) => "backup and newer store",
+            (false, false) => "backup",
+        };
+        let event = portal.admin.for_command(&process::current_user_name()).event(Action::StoreRestored);
+        portal.holders.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
         portal.maintenance.complete_restore(&report, as_of).await?;
+        indexing::flush(&portal.holders).await;
         Ok((report, portal.maintenance.store_identity().to_owned()))
     }
 }
@@ -272,7 +282,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         );
         return;
     }
-    println!("Every account gets an email when the portal starts.");
+    println!("Every enabled account gets an email when the portal starts.");
     println!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
     println!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
     println!("Records that stay deleted: {}", report.deleted_records);
@@ -291,12 +301,17 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         }
     }
     println!(
-        "Accounts taken from the backup: {}. Their recovery codes, app passwords and trusted browsers are revoked.\n\
+        "Accounts taken from the backup: {}. Their recovery codes, app passwords, admin tokens and trusted browsers are \
+         revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost:\n\
+         - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
          - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
          - An account that enrolled its first second factor later opens with an email code alone.\n\
-         - Disabled, rotated or deleted API keys, their removed users, and used invitations may work again.\n\
-         Repeat these changes; `postern accounts list` and `postern clients list` show the current state.",
+         - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work again.\n\
+         - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in use \
+         again.\n\
+         Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
+         `postern accounts list`, `postern clients list` and `postern apps list` show the current state.",
         report.accounts_from_backup.len()
     );
     if !report.used_newer_store {

@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use data_encoding::BASE64;
 use postern::platform::SystemClock;
+use postern::process::current_user_name;
 use postern_core::port::Clock as _;
-use serde_json::json;
+use serde_json::{Value, json};
 use testkit::operator::{ADA, MASTER, Postern};
 
 /// Saves a backup of a running portal, and returns its path.
@@ -108,6 +109,25 @@ async fn restore_preserves_later_revocations_unless_discard_newer_is_set() {
         assert!(status == 0 && output.contains("may have come back"), "{output}");
         replace();
         assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
+    }
+}
+
+#[tokio::test]
+async fn restore_from_a_backup_alone_warns_of_undone_revocations_and_is_audited() {
+    let file_owner = Postern::embedded().await.with_account().await;
+    let file = back_up(&file_owner);
+    for postern in [Postern::without_store(), Postern::redis()] {
+        let (status, output) = restore(&postern, &file, &[]);
+        assert_eq!(status, 0, "{output}");
+        for warning in ["enabled again", "roles", "signing keys", "before you start the portal"] {
+            assert!(output.contains(warning), "{warning}: {output}");
+        }
+        let export = postern.process.command(&["audit", "export", "--action", "store"]).output();
+        let event: Value = serde_json::from_slice(&export.expect("the binary is built").stdout).expect("one event");
+        assert_eq!((&event["action"], &event["actor"]), (&json!("store.restored"), &json!(current_user_name())));
+        assert!(event["detail"].as_str().is_some_and(|detail| detail.starts_with("backup, as of 20")), "{event}");
+        let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
+        assert_eq!(status, 0, "{output}");
     }
 }
 
