@@ -24,6 +24,9 @@ impl PublicOrigin {
         let url = Url::parse(text.trim()).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
         let url = url.ok_or_else(|| expected("a URL such as https://mfa.example.org", text))?;
         let ascii = url.origin().ascii_serialization();
+        if url.path() != "/" {
+            return Err(expected("an origin without a path, because Postern needs a host of its own", text));
+        }
         if url.as_str().strip_suffix('/') != Some(&ascii) {
             return Err(expected("only scheme, host and port", text));
         }
@@ -98,7 +101,7 @@ mod tests {
             ("http://[::1]:3000", "or localhost"),
             ("https://192.0.2.1", "expected a host name"),
             ("http://mfa.example.org", "expected https://mfa.example.org"),
-            ("https://mfa.example.org/portal", "only scheme, host and port"),
+            ("https://mfa.example.org/portal", "needs a host of its own"),
             ("https://user@mfa.example.org", "only scheme, host and port"),
             ("https://mfa.example.org?x", "only scheme, host and port"),
             ("https://mfa.example.org.", "without a trailing dot"),

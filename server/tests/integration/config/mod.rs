@@ -188,7 +188,7 @@ fn all_errors_are_reported_with_key_and_source() {
         &["totp.step (", "p.toml line 5)", "unknown setting"],
         &["portal.name (", "p.toml line 7)", "type float"],
         &["POSTERN_ADRESS (environment POSTERN_ADRESS)", "did you mean POSTERN_ADDRESS?"],
-        &["public_origin (flag --public-origin)", "only scheme, host and port"],
+        &["public_origin (flag --public-origin)", "needs a host of its own"],
         &["master_key (environment POSTERN_MASTER_KEY)", "key 1 has 5 bytes, not 32"],
         &["smtp.url (", "p.toml line 9)", "mail.example.org unencrypted", "?tls=required"],
         &["mail.from (default)", "required with smtp.url"],
