@@ -89,8 +89,8 @@ impl ClientRequest {
             return Err(InvalidRequest.because("the body must be application/x-www-form-urlencoded"));
         }
         let basic = basic_credentials(headers);
-        if basic.is_none() && headers.contains_key(header::AUTHORIZATION) {
-            return Err(InvalidClient.because("the Authorization header must have Basic credentials"));
+        if basic.is_none() && tries_basic(headers) {
+            return Err(InvalidClient.because("the Basic credentials are malformed or repeated"));
         }
         Ok(Self { form: Parameters::parse(body), basic })
     }
@@ -101,9 +101,18 @@ impl ClientRequest {
     }
 }
 
+/// Returns whether a request uses the `Basic` scheme. Other schemes are ignored, because the HTTP interceptors of
+/// browser applications add their access token to every request.
+fn tries_basic(headers: &HeaderMap) -> bool {
+    headers.get_all(header::AUTHORIZATION).iter().any(|value| {
+        let scheme = value.as_bytes().split(|byte| *byte == b' ').next().unwrap_or_default();
+        scheme.eq_ignore_ascii_case(b"basic")
+    })
+}
+
 /// Only a client that tried the header is challenged (RFC 6749 §5.2). A browser would otherwise ask for a password.
 fn basic_challenge(headers: &HeaderMap) -> Option<&'static str> {
-    headers.contains_key(header::AUTHORIZATION).then_some("Basic realm=\"OpenID Connect\"")
+    tries_basic(headers).then_some("Basic realm=\"OpenID Connect\"")
 }
 
 /// Renders a result. `challenge` is the `WWW-Authenticate` header of a 401.

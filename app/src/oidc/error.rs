@@ -65,6 +65,12 @@ impl OAuthError {
         Self { value: Some(value.into()), ..self }
     }
 
+    /// Returns the 421 response for a request with an unknown `Host`. `origin` is the public origin.
+    pub fn wrong_host(origin: &str) -> Response {
+        let description = format!("this host name is unknown: use {origin}, or add the name to clients.hosts");
+        (StatusCode::MISDIRECTED_REQUEST, ErrorCode::InvalidRequest.because(description)).into_response()
+    }
+
     /// Returns the response for a request that failed before or outside the protocol, with this status.
     pub fn response_for_status(status: StatusCode) -> Response {
         let code = match status {

@@ -136,8 +136,8 @@ settings! {
         pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
         /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
         pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
-        /// Additional host names, such as `mfa-api`, that serve only `/api/v1/mfa`, `/api/v1/vault` and
-        /// `/api/v1/quorum`.
+        /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
+        /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
         pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
         /// Value of `x-api-key` that is required to request and activate API keys: at least 16 characters. If unset,
         /// anyone can request one.

@@ -55,6 +55,7 @@ pub fn render(response: Response, site: &Site, uri: &Uri, format: ErrorFormat) -
     let target = uri.path_and_query().map_or("/", PathAndQuery::as_str);
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),
+        ErrorFormat::OAuth if status == StatusCode::MISDIRECTED_REQUEST => OAuthError::wrong_host(&site.origin),
         ErrorFormat::OAuth => OAuthError::response_for_status(status),
         ErrorFormat::Page if status == StatusCode::MISDIRECTED_REQUEST => other_host(site).into_response(),
         ErrorFormat::Page => error_page(&response).reply(status, site, target).into_response(),

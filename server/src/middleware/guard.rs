@@ -14,7 +14,7 @@ use crate::{assets, health};
 /// Maximum length of the request path and query (RFC 9110 §4.1).
 const MAX_TARGET_BYTES: usize = 8_000;
 const MAX_LOGGED_HOST_BYTES: usize = 100;
-/// The APIs that are also served under `clients.hosts`.
+/// The APIs that are also served under `clients.hosts`, besides [`oidc::path::API`].
 const SERVICE_APIS: [&str; 3] = ["/api/v1/mfa", "/api/v1/vault", "/api/v1/quorum"];
 const FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
@@ -53,11 +53,15 @@ impl Guard {
             return true;
         }
         let Some(host) = host else { return false };
-        let is_internal = self.is_local_address(host)
-            || self.internal_hosts.iter().any(|name| name.eq_ignore_ascii_case(without_port(host)));
-        let has_prefix =
-            |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-        matches_origin(host, &self.origin) || (is_internal && SERVICE_APIS.into_iter().any(has_prefix))
+        matches_origin(host, &self.origin) || (is_called_by_programs(path) && self.is_internal_host(host))
+    }
+
+    /// Compares `host[:port]` with `clients.hosts`, ignoring case, a trailing dot and the port.
+    fn is_internal_host(&self, host: &str) -> bool {
+        let name = without_trailing_dot(without_port(host));
+        let is_listed =
+            self.internal_hosts.iter().any(|listed| without_trailing_dot(listed).eq_ignore_ascii_case(name));
+        is_listed || self.is_local_address(host)
     }
 
     /// Returns whether `host` is a loopback IP address and the public origin is localhost.
@@ -78,6 +82,11 @@ impl Guard {
     }
 }
 
+fn is_called_by_programs(path: &str) -> bool {
+    let has_prefix = |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    SERVICE_APIS.into_iter().any(has_prefix) || oidc::path::API.contains(&path)
+}
+
 /// Returns the requested host; `None` where there is none or more than one (RFC 9112 §3.2).
 fn requested_host(request: &Parts) -> Option<&str> {
     let mut hosts = request.headers.get_all(header::HOST).iter();
@@ -94,7 +103,11 @@ fn matches_origin(host: &str, origin: &PublicOrigin) -> bool {
     let default_port = if origin.is_https() { "443" } else { "80" };
     let port = if port == default_port { "" } else { port };
     let expected_port = origin.authority().split_once(':').map_or("", |(_, port)| port);
-    name.strip_suffix('.').unwrap_or(name).eq_ignore_ascii_case(origin.host()) && port == expected_port
+    without_trailing_dot(name).eq_ignore_ascii_case(origin.host()) && port == expected_port
+}
+
+fn without_trailing_dot(name: &str) -> &str {
+    name.strip_suffix('.').unwrap_or(name)
 }
 
 fn without_port(host: &str) -> &str {

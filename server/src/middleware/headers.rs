@@ -65,11 +65,12 @@ const CLEAR_STORAGE: (HeaderName, HeaderValue) =
 
 const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");
 
-/// Lets scripts of any origin call an endpoint, but without cookies.
+/// Lets scripts of any origin call an endpoint, but without cookies. Client libraries and tracing add headers of their
+/// own, so all are allowed. The wildcard does not cover `Authorization` (Fetch Standard, "CORS protocol").
 const CORS: [(HeaderName, HeaderValue); 3] = [
     (header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*")),
-    (header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("authorization, content-type")),
-    (header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("www-authenticate")),
+    (header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("authorization, *")),
+    (header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("www-authenticate, retry-after")),
 ];
 
 /// Adds the security headers to the response to a request for `path`.

@@ -244,7 +244,7 @@ async fn only_endpoints_for_programs_allow_other_origins() {
         let actual = request(method);
         let (preflight, actual) = (http.send(preflight).await, http.send(actual).await);
         assert_eq!(preflight.status, 204, "{path}");
-        assert!(preflight.header("access-control-allow-headers").is_some_and(|names| names.contains("authorization")));
+        assert_eq!(preflight.header("access-control-allow-headers"), Some("authorization, *"));
         assert!(matches!(actual.status, 200 | 400 | 401), "{actual:?}");
         for response in [preflight, actual] {
             assert_eq!(response.header("access-control-allow-origin"), Some("*"), "{path}");
@@ -256,6 +256,64 @@ async fn only_endpoints_for_programs_allow_other_origins() {
     }
     let forged = browser.request(Method::POST, "/forms/oidc/logout").header("origin", "https://app.example");
     assert_eq!(browser.send(forged.form(&[("state", "x")])).await.status, 403);
+}
+
+#[tokio::test]
+async fn internal_host_serves_endpoints_for_programs_with_public_issuer() {
+    let hosts = ("POSTERN_CLIENTS_HOSTS", "postern, stack_postern_1, postern.auth.svc, 172.18.0.2, [fd00::2]");
+    let app = TestApp::with(Backend::Embedded, &[hosts]).await;
+    let public = Client::register(&app, settings("Wiki")).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let via = |host: &str| {
+        let mut client = public.clone();
+        client.http.origin = format!("http://{host}");
+        client
+    };
+    for host in
+        ["postern:3000", "Postern", "stack_postern_1:80", "postern.auth.svc.:3000", "172.18.0.2:3000", "[fd00::2]:3000"]
+    {
+        let internal = via(host);
+        let code = public.code(&mut browser, &[]).await;
+        let tokens = public.accept(&internal.redeem(&code, &[]).await).await;
+        assert_eq!(internal.get(DISCOVERY).await, public.get(DISCOVERY).await);
+        assert_eq!(internal.get(JWKS).await, public.get(JWKS).await);
+        internal.userinfo(&tokens.access).await.expect(200);
+        internal.post(REVOKE, &[("token", &tokens.access)]).await.expect(200);
+        for page in [AUTHORIZE, LOGOUT, "/oidc/continue", "/sign-in"] {
+            assert_eq!(internal.http.clone().get(page).await.status, 421, "{host}{page}");
+        }
+    }
+    let unknown = via("other:3000").redeem("code", &[]).await;
+    assert_error(&unknown, 421, "invalid_request");
+    assert!(unknown.body.contains(&app.origin) && unknown.body.contains("clients.hosts"), "{}", unknown.body);
+}
+
+#[tokio::test]
+async fn token_requests_work_with_the_headers_that_libraries_add() {
+    const FORM: &str = "application/x-www-form-urlencoded";
+    let (app, _, mut browser) = portal().await;
+    let client = Client::register_public(&app, settings("Board")).await;
+    let post = async |code: &str, headers: Pairs<'_>| {
+        let form = url("", &client.redemption(code, &[VERIFIER, ("client_id", &client.id)]));
+        let request = client.http.request(Method::POST, TOKEN).body(form[1..].to_owned());
+        let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+        client.http.clone().send(request).await
+    };
+    let variants: [Pairs<'_>; 7] = [
+        &[("content-type", "application/x-www-form-urlencoded;charset=UTF-8")],
+        &[("content-type", "Application/X-WWW-Form-URLEncoded; charset=ISO-8859-1"), ("accept", "text/html")],
+        &[("content-type", FORM), ("origin", "null"), ("sec-fetch-site", "cross-site")],
+        &[("content-type", FORM), ("origin", "capacitor://localhost"), ("cookie", "postern=stale")],
+        &[("content-type", FORM), ("authorization", "Bearer postern_at_expired")],
+        &[("content-type", FORM), ("authorization", "")],
+        &[("content-type", FORM), ("dpop", "a.b.c"), ("x-forwarded-host", "board.example.org")],
+    ];
+    for headers in variants {
+        let response = post(&client.code(&mut browser, &PKCE).await, headers).await;
+        assert_eq!(response.status, 200, "{headers:?}: {}", response.body);
+    }
+    let code = client.code(&mut browser, &PKCE).await;
+    assert_error(&post(&code, &[("content-type", FORM), ("authorization", "Basic !")]).await, 401, "invalid_client");
 }
 
 #[tokio::test]
