@@ -226,7 +226,7 @@ impl AdminService {
         now: Timestamp,
     ) -> Result<Vec<Reason>> {
         let mut reasons = Vec::new();
-        for (limit, key, window) in self.emails.send_limits(address, source) {
+        for (limit, key, window) in self.email_codes.sign_in_limits(address, source, now).await? {
             if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }

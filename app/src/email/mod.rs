@@ -12,5 +12,6 @@ pub use notification::ReportEffects;
 pub(crate) use notification::{AccountChange, ChangeOrigin, Notification};
 pub use outbox::DemoOutbox;
 pub use queue::EmailQueue;
+pub(crate) use queue::Limit;
 pub use template::{CodeForm, Sender, test};
 pub(crate) use template::{Envelope, api_key, email_code, invitation};

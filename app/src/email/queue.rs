@@ -35,7 +35,7 @@ const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
 const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
 const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
-/// How many more codes a network may request for invited addresses, once it has reached its ordinary limit.
+/// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary limit.
 const INVITEES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
 
 /// A rate limit's kind, counter key and window.
@@ -215,11 +215,29 @@ impl EmailQueue {
     /// Counts a request from a network that is over its limit, and whose email is sent only if the address is invited.
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
     pub(crate) async fn count_invitee_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
+        self.count_against_limits(self.invitee_limits(to, network), now).await
+    }
+
+    /// Returns the rate limits of [`Self::count_invitee_send`]. The global limit has a separate counter here, because a
+    /// few networks could otherwise use up everybody's emails.
+    pub(crate) fn invitee_limits(&self, to: &EmailAddress, network: Network) -> Vec<Limit> {
         let windows = self.backend.network_windows(network, "invitee-sends", INVITEES_PER_NETWORK);
         let mut limits: Vec<Limit> = windows.map(|(key, window)| (SendLimit::Network, key, window)).collect();
         let is_per_address = |(limit, ..): &Limit| matches!(limit, SendLimit::AddressAndNetwork | SendLimit::Address);
         limits.extend(self.send_limits(to, Some(network)).into_iter().filter(is_per_address));
-        self.count_against_limits(limits, now).await
+        if let Some((_, window)) = self.global_limit() {
+            limits.push((SendLimit::Portal, Key::new("letters", "invitee-sends"), window));
+        }
+        limits
+    }
+
+    /// Returns whether a network, or its IPv6 /48, has reached its ordinary limit.
+    pub(crate) async fn is_network_over_limit(&self, network: Network, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.backend.network_limited_until(network, "sends", &self.network_window(), now).await?.is_some())
+    }
+
+    fn network_window(&self) -> Window {
+        Window { limit: self.backend.settings.emails_per_network, span: HOUR }
     }
 
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
@@ -243,9 +261,8 @@ impl EmailQueue {
     pub(crate) fn send_limits(&self, to: &EmailAddress, network: Option<Network>) -> Vec<Limit> {
         let mut limits = Vec::new();
         if let Some(network) = network {
-            let per_network = Window { limit: self.backend.settings.emails_per_network, span: HOUR };
             let limit_kinds = [SendLimit::Network, SendLimit::Site].into_iter();
-            let windows = limit_kinds.zip(self.backend.network_windows(network, "sends", per_network));
+            let windows = limit_kinds.zip(self.backend.network_windows(network, "sends", self.network_window()));
             limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
             let pair_slot = self.address_and_network_slot(to, network);
             limits.push((SendLimit::AddressAndNetwork, Key::new(pair_slot, "sends"), PER_ADDRESS_AND_NETWORK));

@@ -12,7 +12,7 @@ use postern_core::model::Refusal;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     CodeResent,
-    /// The network is over its limit, so the code was sent only if the address has an invitation.
+    /// The network is over its limit, so the code was sent only if the address has an account or is invited.
     CodeSentIfInvited,
     AnotherAddress,
     AddressVerified,

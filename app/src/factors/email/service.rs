@@ -4,16 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::backend::Backend;
-use crate::email::{self, CodeForm, EmailQueue, Envelope};
+use crate::email::{self, CodeForm, EmailQueue, Envelope, Limit};
 use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_address, keys, log_result, set_address};
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionHandle, Timestamp,
-    Visit,
+    Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionHandle,
+    Timestamp, Visit,
 };
 use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, SideEffects, Window, Write};
 use postern_core::rules::limits;
+use postern_core::rules::sign_up::SignUp;
 use postern_core::rules::throttle::Attempt;
 
 /// Limits a session to one email every 30 seconds.
@@ -29,7 +30,8 @@ pub struct SendReceipt {
     pub to: EmailAddress,
     pub expires_at: Timestamp,
     pub resend_at: Timestamp,
-    /// Whether the network is over its limit, so that the code was sent only if the address has an invitation.
+    /// Whether the network is over its limit, so that the code was sent only if the address has an account, has an
+    /// invitation or is on the allow list for sign-up.
     pub is_for_invitees_only: bool,
 }
 
@@ -68,7 +70,7 @@ impl EmailCodes {
         let is_for_invitees_only = match self.apply_rate_limits(visit, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
-            })) if purpose == Purpose::SignIn && self.holders.invitations.is_period_open().await? => {
+            })) if purpose == Purpose::SignIn && self.expects_invitees().await? => {
                 self.emails.count_invitee_send(&to, visit.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
@@ -101,10 +103,35 @@ impl EmailCodes {
         Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_invitees_only })
     }
 
+    /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
+    /// knows. With open sign-up it knows no newcomers, unless they were invited.
+    async fn expects_invitees(&self) -> Result<bool, InternalError> {
+        Ok(self.backend.settings.sign_up != SignUp::Open || self.holders.invitations.is_period_open().await?)
+    }
+
+    /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
+    pub(crate) async fn sign_in_limits(
+        &self,
+        to: &EmailAddress,
+        network: Option<Network>,
+        now: Timestamp,
+    ) -> Result<Vec<Limit>, InternalError> {
+        if let Some(network) = network
+            && self.emails.is_network_over_limit(network, now).await?
+            && self.expects_invitees().await?
+        {
+            return Ok(self.emails.invitee_limits(to, network));
+        }
+        Ok(self.emails.send_limits(to, network))
+    }
+
     /// Makes both lookups in every case, so that the time taken reveals little.
     async fn is_invited_or_member(&self, address: &EmailAddress) -> Result<bool> {
         let is_invited = self.holders.invitations.find_valid(address).await?.is_some();
-        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.is_some() || is_invited)
+        let has_account = self.holders.index.find_by_address(address, self.backend.now()).await?.is_some();
+        let sign_up = &self.backend.settings.sign_up;
+        let is_listed = matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address);
+        Ok(has_account || is_invited || is_listed)
     }
 
     /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email

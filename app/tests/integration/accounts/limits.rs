@@ -1,10 +1,15 @@
 //! Email rate limits must not let strangers lock an owner out.
 
+use std::net::{IpAddr, Ipv4Addr};
+
 use postern_app::backend::Settings;
-use postern_core::model::{DeviceId, Refusal, SendLimit};
+use postern_core::model::{DeviceId, Language, Refusal, SendLimit};
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
+
+const OFFICE: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 7));
 
 /// Requests sign-in codes for Ada until her address is rate limited.
 async fn flood_address(app: &TestApp) {
@@ -112,4 +117,65 @@ async fn sign_in_email_flood_does_not_block_step_up_emails() {
     flood_address(&app).await;
     app.advance(MINUTE);
     ada.request_code(ADA).await.done();
+}
+
+/// Uses up the office's ordinary limit.
+async fn exhaust_office_limit(app: &TestApp) {
+    for number in 0..20 {
+        app.visitor_from(OFFICE).await.request_sign_in(&format!("guest{number}@example.net")).await.done();
+    }
+}
+
+#[tokio::test]
+async fn two_hundred_listed_colleagues_sign_up_from_one_address_without_invitations() {
+    let sign_up = SignUp::Listed(vec![AllowListEntry::parse("example.org").expect("a domain")]);
+    let app = TestApp::with(Settings { sign_up, ..Settings::default() }).await;
+    for number in 0..200 {
+        app.visitor_from(OFFICE).await.sign_in(&format!("person{number}@example.org")).await;
+        app.advance(HOUR / 250);
+    }
+    let sent = app.emails().await.len();
+    app.visitor_from(OFFICE).await.request_sign_in("eve@example.net").await.done();
+    assert_eq!(app.emails().await.len(), sent, "the network's limit still applies to others");
+}
+
+#[tokio::test]
+async fn network_over_its_limit_gets_codes_for_accounts_and_cannot_tell_them_from_strangers() {
+    let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
+    let csv = format!("address\n{ADA}");
+    app.portal.admin.import_invitations(&csv, &[], Language::English).await.done();
+    app.visitor().await.sign_in(ADA).await;
+    app.advance(HOUR * 24 * 8);
+    exhaust_office_limit(&app).await;
+
+    let mut observations = Vec::new();
+    for (address, emails) in [(ADA, 5), (BOB, 0)] {
+        let emails_before = app.emails().await.len();
+        let mut observed = Vec::new();
+        for _ in 0..6 {
+            let visitor = app.visitor_from(OFFICE).await;
+            let calls_before = app.store.calls();
+            let answer = match visitor.request_sign_in(address).await {
+                Ok(receipt) => Ok((receipt.is_for_invitees_only, receipt.expires_at, receipt.resend_at)),
+                refused => Err(refused.refusal()),
+            };
+            observed.push((answer, app.store.calls() - calls_before));
+        }
+        assert_eq!(app.emails().await.len() - emails_before, emails, "{address}");
+        observations.push(observed);
+    }
+    assert_eq!(observations[0], observations[1]);
+}
+
+#[tokio::test]
+async fn codes_beyond_the_network_limit_have_a_global_limit_of_their_own() {
+    let app =
+        TestApp::with(Settings { sign_up: SignUp::Closed, emails_per_hour: Some(21), ..Settings::default() }).await;
+    exhaust_office_limit(&app).await;
+    for number in 0..21 {
+        app.visitor_from(OFFICE).await.request_sign_in(&format!("person{number}@example.org")).await.done();
+    }
+    let refusal = app.visitor_from(OFFICE).await.request_sign_in(ADA).await.refusal();
+    assert!(matches!(refusal, Refusal::TooManySends { limit: SendLimit::Portal, .. }), "{refusal:?}");
+    app.visitor().await.request_sign_in(ADA).await.done();
 }
