@@ -41,7 +41,7 @@ for (const algorithm of ALGORITHMS) {
       const scanned = scan(await page.screenshot({ fullPage: true }));
       const key = await totp.key();
       expect(await totp.link()).toBe(scanned);
-      expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor\?secret=[A-Z2-7]+&issuer=Postern&/);
+      expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor%20%28[0-9A-F]{4}%29\?secret=[A-Z2-7]+&issuer=Postern&/);
       expect(key).toMatch(/^([A-Z2-7]{4} )*[A-Z2-7]{1,4}$/);
       const app = TotpApp.fromUri(scanned);
       expect(app.setting).toEqual(setting);
@@ -72,6 +72,6 @@ test("QR code scans in the dark theme on a phone and contains the confirmed addr
   await visitor.totp.open();
   await visitor.totp.choose();
   const scanned = scan(await visitor.totp.qr.screenshot());
-  expect(scanned).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org?");
+  expect(scanned).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org%20%28");
   expect(await visitor.totp.link()).toBe(scanned);
 });

@@ -12,7 +12,7 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
   const shown = visitor.monitor.document(page);
   expect(scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
   expect(count(shown.body, app.key)).toBe(1);
-  expect(count(shown.body, `otpauth://totp/Postern:ada@example.org?secret=${app.key}&amp;`)).toBe(1);
+  expect(count(shown.body, `?secret=${app.key}&amp;`)).toBe(1);
   expect(count(text(shown.body), grouped(app.key))).toBe(1);
 
   const before = visitor.monitor.responses.length;

@@ -24,7 +24,7 @@ test("QR code in a file, a screenshot or the clipboard fills the entry form", as
   await picture.setInputFiles({ name: "screen.png", mimeType: "image/png", buffer: screenshot });
   await vault.expectStatus("Read.");
   await expect(form.getByLabel("Setup key")).toHaveValue(enrolled);
-  await expect(form.getByLabel("Account")).toHaveValue("ada@example.org");
+  await expect(form.getByLabel("Account")).toHaveValue(/^ada@example\.org \([0-9A-F]{4}\)$/);
   await vault.clickButton("Add");
   await vault.expectStatus("Added.");
   await vault.expectCode("Postern", new TotpApp(enrolled));

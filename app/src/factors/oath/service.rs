@@ -2,12 +2,14 @@
 
 use std::marker::PhantomData;
 
+use data_encoding::HEXUPPER;
+
 use crate::holders::{Holders, Passed, VisitState, checked_name};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
-use postern_core::factor::{Submission, email_code};
+use postern_core::factor::{Submission, email_code, hotp, totp};
 use postern_core::model::{
     Code, FactorId, FactorKind, FactorRecord, FactorState, Holder, Refusal, Secret, Timestamp, Visit,
 };
@@ -83,7 +85,7 @@ impl<S: OathSetting> OathService<S> {
     }
 
     /// Begins an enrolment with a random secret, replacing an unconfirmed one. `account` is the label in the
-    /// authenticator app, by default the email address.
+    /// authenticator app. By default it is the email address, with an addition if another key could have that label.
     ///
     /// # Errors
     ///
@@ -109,7 +111,7 @@ impl<S: OathSetting> OathService<S> {
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
         let secret = setting.format().algorithm.new_secret(|bytes| self.holders.backend.entropy.fill(bytes));
         let state = |holder: &Holder| {
-            let account = account.clone().map_or_else(|| default_account_label(holder), Ok)?;
+            let account = account.clone().map_or_else(|| self.default_label(holder, &name), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
         self.read(&self.holders.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
@@ -156,13 +158,45 @@ impl<S: OathSetting> OathService<S> {
         Ok(if confirmed.is_empty() { Status::None } else { Status::Enrolled(confirmed) })
     }
 
+    /// Returns a label that no other key has, because some apps replace an entry that has the same label.
+    fn default_label(&self, holder: &Holder, name: &str) -> Result<String> {
+        let owner = match holder.find_by_kind(&email_code::KIND) {
+            Some(email) => email_code::State::read(&email.state)?.address.to_string(),
+            None => "visitor".to_owned(),
+        };
+        if holder.account.is_none() {
+            // The same person may have keys in an account, which this session cannot see.
+            let mut tag = [0; 2];
+            self.holders.backend.entropy.fill(&mut tag);
+            return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
+        }
+        let taken = lowercase_labels(holder)?;
+        // A label cannot contain a colon.
+        let name = name.replace(':', "");
+        let mut label = owner.clone();
+        let mut number = 1;
+        while taken.contains(&label.to_lowercase()) {
+            label = if number == 1 { format!("{owner} ({name})") } else { format!("{owner} ({name} {number})") };
+            number += 1;
+        }
+        Ok(label)
+    }
+
     fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
         let (setting, provisioning) = S::read(&record.state, self.holders.backend.name())?;
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
     }
 }
 
-fn default_account_label(holder: &Holder) -> Result<String> {
-    let Some(email) = holder.find_by_kind(&email_code::KIND) else { return Ok("visitor".to_owned()) };
-    Ok(email_code::State::read(&email.state)?.address.to_string())
+/// Returns the labels of all TOTP and HOTP keys, including suspended ones.
+fn lowercase_labels(holder: &Holder) -> Result<Vec<String>> {
+    let mut labels = Vec::new();
+    for factor in holder.all_factors() {
+        if factor.kind == totp::KIND {
+            labels.push(totp::State::read(&factor.state)?.account.to_lowercase());
+        } else if factor.kind == hotp::KIND {
+            labels.push(hotp::State::read(&factor.state)?.account.to_lowercase());
+        }
+    }
+    Ok(labels)
 }

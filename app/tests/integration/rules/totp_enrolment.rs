@@ -135,9 +135,9 @@ async fn secret_length_matches_hash_output_length() {
 async fn uri_label_defaults_to_verified_email_or_placeholder() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:visitor?"));
+    assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:visitor%20%28"));
     ada.verify_address(ADA).await;
-    assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:Ada.Byron@Example.org?"));
+    assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:Ada.Byron@Example.org%20%28"));
     let named = app.portal.totp.begin_enrolment(&ada.visit, Setting::default(), Some(" CI robot ")).await.done();
     assert!(named.provisioning.uri.expose().starts_with("otpauth://totp/Postern:CI%20robot?"));
     for bad in ["", "   ", "a\nb", &"x".repeat(129)] {
