@@ -128,6 +128,7 @@ impl<'a> Challenge<'a> {
             key_options: self.flow.key_options,
             origin: self.origin,
             has_alternatives,
+            is_sign_in: self.flow.page == Page::SignIn,
             trust_days: self.trust_days,
         });
         if self.is_first_factor(choice) {

@@ -59,6 +59,8 @@ pub struct ChallengeRequest<'a> {
     pub origin: &'a str,
     /// Whether another factor can be used instead.
     pub has_alternatives: bool,
+    /// Whether the challenge belongs to a sign-in rather than a step-up.
+    pub is_sign_in: bool,
     /// Duration of the "trust this browser" option in days. `None` hides the option.
     pub trust_days: Option<u64>,
 }

@@ -11,9 +11,16 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
     let text =
         if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
+    let advice = match (request.has_alternatives, request.is_sign_in) {
+        (true, _) => t!("webauthn-challenge-unsupported", "others"),
+        (false, true) => t!("webauthn-challenge-unsupported", "sign-in"),
+        // A step-up may need a key, so that another factor would not help.
+        (false, false) => t!("webauthn-challenge-unsupported", "step-up"),
+    };
+    let unsupported = Message::new(t!("webauthn-challenge-unsupported"), advice);
     let banner = view! {
         <NoScript>{text}</NoScript>
-        <ScriptNotes note origin=request.origin />
+        <ScriptNotes note origin=request.origin unsupported />
     };
     let form = view! {
         <p>{t!("webauthn-challenge-text")}</p>
@@ -117,13 +124,16 @@ pub fn ScriptNotes(
     /// Whether to include the registration-only error messages.
     #[prop(optional)]
     registers: bool,
+    /// What a browser without WebAuthn shows, such as the web view of an app.
+    #[prop(default = message!("webauthn-browser-unsupported"))]
+    unsupported: Message,
 ) -> impl IntoView {
     let wrong_origin = t!("webauthn-browser-elsewhere", "text", origin = origin);
     let mut errors = vec![
         ("cancelled", message!("webauthn-browser-cancelled")),
         ("pin", message!("webauthn-browser-pin")),
         ("elsewhere", Message::new(t!("webauthn-browser-elsewhere"), wrong_origin)),
-        ("unsupported", message!("webauthn-browser-unsupported")),
+        ("unsupported", unsupported),
         ("often", message!("webauthn-browser-rate-limited")),
         ("away", message!("webauthn-browser-unavailable")),
         ("failed", message!("webauthn-browser-failed")),
