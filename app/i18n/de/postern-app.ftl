@@ -2349,6 +2349,8 @@ admin-refusal-other = Die Anfrage wurde abgelehnt ({ $code }).
 
 oidc-returning = Zurück zu { $name }
     .text = Wenn nichts passiert, verwenden Sie die Schaltfläche.
+oidc-completed = Sie sind angemeldet
+    .text = Sie haben sich bereits bei { $name } angemeldet.
 oidc-bad-request = Dieser Anmeldelink funktioniert nicht
     .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
 account-session-timed-out = Diese Sitzung ist abgelaufen. In Anwendungen, die Sie damit geöffnet haben, sind Sie möglicherweise noch angemeldet.

@@ -2366,6 +2366,8 @@ admin-refusal-other = The request was refused ({ $code }).
 
 oidc-returning = Returning to { $name }
     .text = If nothing happens, use the button.
+oidc-completed = You are signed in
+    .text = You have already signed in to { $name }.
 oidc-bad-request = This sign-in link does not work
     .text = The application that sent you here is not set up correctly, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
 account-session-timed-out = This session has timed out. Applications that you opened with it may still be signed in.

@@ -2361,6 +2361,8 @@ admin-refusal-other = La requête a été refusée ({ $code }).
 
 oidc-returning = Retour vers { $name }
     .text = Si rien ne se passe, utilisez le bouton.
+oidc-completed = Connexion réussie
+    .text = Votre connexion à { $name } est déjà établie.
 oidc-bad-request = Ce lien de connexion ne fonctionne pas
     .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
 account-session-timed-out = Cette session a expiré. Les applications que vous avez ouvertes avec elle sont peut-être encore connectées.

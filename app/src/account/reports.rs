@@ -131,10 +131,11 @@ impl Reports {
         self.holders.index.renew_entries(id, &holder, now).await?;
         if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = holder.sign_in_epoch().unwrap_or_default();
-            let expires_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let session = self.holders.with_time_to_sign_in(visit).session;
+            let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { holder: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
-            return Ok(Some(Session { pending: Some(pending), ..visit.session.clone() }));
+            return Ok(Some(Session { pending: Some(pending), ..session }));
         }
         let owner = self.holders.account_visit(visit, id, now);
         self.holders

@@ -83,7 +83,7 @@ async fn load_page() -> UiResult {
     Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
 }
 
-/// Renders the page for a return address that is missing or too old.
+/// Renders the page for a return address that is missing or cannot be decrypted.
 pub fn expired_link(site: &Site) -> Reply {
     let home = format!("{}{}", site.origin, Page::Overview);
     Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home).reply(site).status(StatusCode::GONE)

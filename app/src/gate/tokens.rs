@@ -1,7 +1,8 @@
 //! Tokens that the gate issues to browsers.
 //!
 //! - A *pass* is an encrypted cookie for all hosts of a domain. It identifies a session, to the gate only.
-//! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes.
+//! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
+//!   grants nothing, so it does not expire.
 //! - A one-time *code* is exchanged for the pass on domains for which the portal cannot set cookies.
 
 use std::cmp::Reverse;
@@ -34,7 +35,7 @@ const NONCE_COOKIE: &str = "__Host-postern-gate-start";
 /// Path prefix on protected hosts where a one-time code is exchanged for the gate cookie.
 pub const CODE_PATH: &str = "/postern-gate/pass/";
 
-const TICKET_TTL: Duration = Duration::from_hours(1);
+const NONCE_TTL: Duration = Duration::from_hours(1);
 const CODE_TTL: Duration = Duration::from_mins(2);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -82,7 +83,7 @@ impl PassCookie {
 }
 
 pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
-    cookies::build(NONCE_COOKIE, nonce, TICKET_TTL, true).to_string().try_into().ok()
+    cookies::build(NONCE_COOKIE, nonce, NONCE_TTL, true).to_string().try_into().ok()
 }
 
 /// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
@@ -94,7 +95,6 @@ pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
 pub struct Ticket {
     pub request: ApplicationRequest,
     pub pass: PassState,
-    issued_at: Timestamp,
 }
 
 /// The stored data for which a one-time code is exchanged.
@@ -153,11 +153,11 @@ impl Tokens {
     }
 
     pub fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
-        self.encrypt("gate-return", &Ticket { request, pass, issued_at: self.backend.now() })
+        self.encrypt("gate-return", &Ticket { request, pass })
     }
 
     pub fn read_ticket(&self, text: &str) -> Option<Ticket> {
-        self.decrypt::<Ticket>("gate-return", text).filter(|ticket| self.backend.now() < ticket.issued_at + TICKET_TTL)
+        self.decrypt("gate-return", text)
     }
 
     /// Returns the nonce from the request's cookie, or generates a new one.

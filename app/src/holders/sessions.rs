@@ -144,6 +144,25 @@ impl Holders {
         Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
     }
 
+    /// Returns `visit` with a session that outlasts an email code and a second factor. The caller must save it.
+    ///
+    /// A visitor's session is never extended, because its factors would be too. If it ends too soon, it begins again
+    /// without them, which the sign-in would delete anyway. It keeps its handle, and so its rate limits and notes.
+    pub(crate) fn with_time_to_sign_in(&self, visit: &Visit) -> Visit {
+        let now = self.backend.now();
+        let needed_until = now + limits::EMAIL_CODE_LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
+        if visit.is_signed_in() || needed_until <= visit.session.expires_at {
+            return visit.clone();
+        }
+        let session = Session {
+            holder: self.backend.entropy.id(),
+            started_at: now,
+            expires_at: now + limits::VISITOR_SESSION_LIFETIME,
+            ..visit.session.clone()
+        };
+        Visit { session, ..visit.clone() }
+    }
+
     /// Loads the current session and user state.
     ///
     /// # Errors

@@ -201,7 +201,10 @@ impl Application {
 
     /// Returns the page at which people open the application. A native application has none.
     pub(super) fn start_url(&self) -> Option<String> {
-        let first = self.settings.redirect_uris.iter().filter_map(|uri| parse_uri(uri)).find(is_web);
+        // A program that listens on any loopback port does so only during a sign-in (RFC 8252 §7.3).
+        let has_fixed_port = |uri: &&String| split_loopback(uri).is_none_or(|loopback| loopback.has_port);
+        let first =
+            self.settings.redirect_uris.iter().filter(has_fixed_port).filter_map(|uri| parse_uri(uri)).find(is_web);
         self.settings.url.clone().or_else(|| Some(format!("{}/", first?.origin().ascii_serialization())))
     }
 

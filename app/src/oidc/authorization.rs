@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret, Timestamp, Visit};
 use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
@@ -17,6 +18,7 @@ use super::token::{Token, TokenKind};
 use crate::audit::{Action, AuditEvent};
 use crate::gate::{self, GateRefusal, PassState, check_session};
 use crate::holders::VisitState;
+use crate::ui::PendingId;
 
 impl Provider {
     /// Returns the application of an authorization request, and where its response goes.
@@ -83,6 +85,7 @@ impl Provider {
             epoch: state.holder().sign_in_epoch().unwrap_or_default(),
             authentication,
             nonce: request.nonce.clone(),
+            pending_id: request.pending_id,
             code: Code { hash: code.hash(), redirect_uri, challenge, expires_at: state.now + CODE_LIFETIME },
             last_exchange: None,
             access_tokens: Vec::new(),
@@ -93,6 +96,12 @@ impl Provider {
         self.record_grant(visit, application, grant.expires_at).await.map_err(signed_out)?;
         self.grants.update(session.holder, |grants, _| grants.push(grant.clone())).await?;
         Ok(code.to_text(&self.backend.lookup))
+    }
+
+    /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
+    pub(super) async fn is_completed(&self, visit: &Visit, id: PendingId) -> Result<bool, InternalError> {
+        let Some((_, grants)) = self.grants.load(visit.session.holder).await? else { return Ok(false) };
+        Ok(grants.iter().any(|grant| grant.pending_id == Some(id) && grant.is_redeemed()))
     }
 
     /// Keeps the session listed until the grant expires, and audits its first access to the application.

@@ -12,6 +12,7 @@ use super::claims::{Authentication, Scope, Scopes};
 use super::token::Hash;
 use crate::backend::Settings;
 use crate::gate::check_account;
+use crate::ui::PendingId;
 
 pub(super) const CODE_LIFETIME: Duration = Duration::from_mins(1);
 /// The lifetime of access tokens and ID tokens.
@@ -35,6 +36,9 @@ pub(super) struct Grant {
     pub authentication: Authentication,
     pub scopes: Scopes,
     pub nonce: Option<String>,
+    /// Identifies the request, if it had to wait for a sign-in, step-up or enrolment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pending_id: Option<PendingId>,
     pub code: Code,
     /// `None` until the code is redeemed.
     pub last_exchange: Option<Exchange>,

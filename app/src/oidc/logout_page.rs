@@ -24,6 +24,7 @@ pub fn routes() -> Routes {
         .page_with(SessionPolicy::Start, LOGOUT, load_page)
         .route(LOGOUT, redirect_post(LOGOUT))
         .form::<Confirm>(Page::SignIn, &[])
+        .without_expiry()
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.

@@ -22,9 +22,9 @@ use crate::gate::{self, GateRefusal, RefusalPage, RefusedUser};
 use crate::i18n::support_contact;
 use crate::ui::path::MAX_URL_LEN;
 use crate::ui::prelude::*;
-use crate::ui::{Destination, Follow, Notice, PendingAuthorization, ReturnAddress, Site};
+use crate::ui::{Destination, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
 
-/// How long somebody may take to sign in.
+/// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
 const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
 
 pub fn routes() -> Routes {
@@ -56,32 +56,43 @@ pub(super) fn query_parameters() -> Parameters {
 }
 
 async fn begin() -> UiResult {
-    handle(&query_parameters(), site().now(), false).await
+    handle(&query_parameters(), None).await
 }
 
 /// The parameters come from the encrypted return address, so the browser cannot have changed them.
 async fn resume() -> UiResult {
-    let site = site();
     match ReturnAddress::current().map(|address| address.destination) {
-        Some(Destination::Authorization(pending)) if site.now() < pending.requested_at + REQUEST_LIFETIME => {
-            handle(&Parameters::parse(pending.query.as_bytes()), pending.requested_at, true).await
+        Some(Destination::Authorization(pending)) => {
+            handle(&Parameters::parse(pending.query.as_bytes()), Some(pending)).await
         }
-        _ => Ok(gate::expired_link(&site)),
+        _ => Ok(gate::expired_link(&site())),
     }
 }
 
-async fn handle(parameters: &Parameters, requested_at: Timestamp, is_resumed: bool) -> UiResult {
+async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) -> UiResult {
     let (context, provider) = context::<Provider>()?;
     let (application, callback) = match provider.find_callback(parameters, context.visit.network).await {
         Ok(found) => found,
         Err(UseCaseError::Refused(error)) => return Ok(error_page(&context.app, &error)),
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
     };
+    let now = context.app.now();
+    let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
+    let pending_id = resumed.map(|pending| pending.id);
+    if let Some(id) = pending_id
+        && provider.is_completed(&context.visit, id).await?
+    {
+        return Ok(completed_page(&context.app, &application));
+    }
+    // The application then sends a new request. A native application has no page to go to, and gets its response.
+    if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
+        return Ok(return_notice(&application.settings.name, url).reply(&context.app));
+    }
     let flow =
-        Flow { context: &context, provider: &provider, application: &application, callback, requested_at, is_resumed };
+        Flow { context: &context, provider: &provider, application: &application, callback, requested_at, pending_id };
     let request = provider.read_request(parameters, &application, &flow.callback).await;
     match provider.record_if_refused(&application, context.visit.network, request).await {
-        Ok(request) => flow.decide(parameters, &request).await,
+        Ok(request) => flow.decide(parameters, &AuthorizationRequest { pending_id, ..request }).await,
         Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
     }
@@ -94,8 +105,8 @@ struct Flow<'a> {
     application: &'a Application,
     callback: Callback,
     requested_at: Timestamp,
-    /// Whether one of the portal's pages led here.
-    is_resumed: bool,
+    /// Set if one of the portal's pages led here.
+    pending_id: Option<PendingId>,
 }
 
 impl Flow<'_> {
@@ -131,7 +142,8 @@ impl Flow<'_> {
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
         let (site, settings) = (&self.context.app, &self.application.settings);
         let (application, query) = (settings.name.clone(), parameters.authorization_query());
-        let pending = PendingAuthorization { application, query, requested_at: self.requested_at };
+        let id = self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id());
+        let pending = PendingAuthorization { id, application, query, requested_at: self.requested_at };
         let address = ReturnAddress::new(site, Destination::Authorization(pending))?;
         address.clone().set_current();
         if let GateRefusal::SignIn(_) = refusal {
@@ -158,7 +170,11 @@ impl Flow<'_> {
             return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);
         }
         let location = with_query(redirect_uri, fields);
-        if self.is_resumed { return_notice(name, location).reply(site) } else { Reply::redirect_to(&location) }
+        if self.pending_id.is_some() {
+            return_notice(name, location).reply(site)
+        } else {
+            Reply::redirect_to(&location)
+        }
     }
 }
 
@@ -166,6 +182,17 @@ impl Flow<'_> {
 pub(super) fn return_notice(name: &str, href: String) -> Notice {
     let (heading, text) = (t!("oidc-returning", name = name), t!("oidc-returning", "text"));
     Notice { follow: Follow::Automatically, ..Notice::new(heading, text, t!("gate-open", host = name), href) }
+}
+
+/// Renders the page that Back leads to after a sign-in. The application would refuse a second response with the same
+/// `state`. The page does not go on by itself, so that Back can lead further.
+fn completed_page(site: &Site, application: &Application) -> Reply {
+    let name = &application.settings.name;
+    let (link, href) = match application.start_url() {
+        Some(url) => (t!("gate-open", host = name), url),
+        None => (t!("gate-account"), format!("{}{}", site.origin, Page::Account)),
+    };
+    Notice::new(t!("oidc-completed"), t!("oidc-completed", "text", name = name), link, href).reply(site)
 }
 
 /// Renders the page for a request that names no registered redirect URI.

@@ -11,6 +11,7 @@ use super::claims::{Scope, Scopes, acr};
 use super::error::ErrorCode::{InvalidRequest, RequestNotSupported, RequestUriNotSupported, UnsupportedResponseType};
 use super::error::OAuthError;
 use super::token::Hash;
+use crate::ui::PendingId;
 
 /// The parameters of an authorization request that have an effect.
 const AUTHORIZATION_PARAMETERS: [&str; 13] = [
@@ -140,6 +141,8 @@ pub struct AuthorizationRequest {
     pub(super) is_silent: bool,
     /// The account that `id_token_hint` names.
     pub(super) subject: Option<HolderId>,
+    /// Set if the request has waited for a sign-in, step-up or enrolment.
+    pub(super) pending_id: Option<PendingId>,
 }
 
 impl AuthorizationRequest {
@@ -182,6 +185,7 @@ impl AuthorizationRequest {
             max_age: if prompts.contains(&"login") { Some(Duration::ZERO) } else { max_age },
             is_silent: prompts == ["none"],
             subject: None,
+            pending_id: None,
         })
     }
 }

@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::extract::FromRequestParts;
 use axum::response::Response;
+use http::header;
 use http::request::Parts;
-use http::{Method, header};
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{EmailAddress, Network, Refusal, Visit};
 use postern_core::rules::features::Availability;
@@ -55,13 +55,13 @@ impl LazySession {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn commit(&self, method: &Method, response: &mut Response) -> Result<(), InternalError> {
+    pub async fn commit(&self, response: &mut Response) -> Result<(), InternalError> {
         let Some(session) = self.loaded().take() else { return Ok(()) };
         if response.status().is_server_error() {
             response.headers_mut().remove(header::SET_COOKIE);
             return Ok(());
         }
-        session.commit(method, response.headers_mut()).await
+        session.commit(response.headers_mut()).await
     }
 }
 

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use cookie::Cookie;
-use http::{HeaderMap, Method};
+use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
@@ -308,10 +308,10 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the store is unavailable. No cookie is set then.
-    pub async fn commit(self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
+    pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
         let State { session, cookies, is_being_rotated } = std::mem::take(&mut *self.state());
         let new_id = match session {
-            Some(session) if !is_being_rotated => self.save(session, method).await?,
+            Some(session) if !is_being_rotated => self.save(session).await?,
             _ => None,
         };
         let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
@@ -322,7 +322,7 @@ impl CurrentSession {
     }
 
     /// Saves the session if modified. Returns the new ID if one was created.
-    async fn save(&self, mut session: Session, method: &Method) -> Result<Option<Id>, InternalError> {
+    async fn save(&self, mut session: Session) -> Result<Option<Id>, InternalError> {
         let Inner { sessions, stored, presented_ids, elevation, .. } = &*self.0;
         if !stored.is_modified() && !elevation.occurred() {
             return Ok(None);
@@ -337,7 +337,7 @@ impl CurrentSession {
             Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),
             // This request raced with an ID rotation and must not overwrite the new cookie.
-            None if method.is_safe() && sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
+            None if sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
             None => stored.save().await.map(|()| stored.id()),
         };
         new_id.map_err(to_internal_error)

@@ -33,7 +33,7 @@ fn already_signed_in() -> Problem {
 
 /// Start to sign in with a passkey
 ///
-/// The challenge is single-use and valid for 5 minutes. A request without a cookie starts a session; send the returned
+/// The challenge is single-use and valid for 5 minutes. A request without a valid session starts one; send the returned
 /// cookie with the next request.
 #[utoipa::path(
     post,
@@ -48,7 +48,7 @@ fn already_signed_in() -> Problem {
     ),
 )]
 async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let visit = ActiveSession::of(&request, StartSession::WithoutCookie).await?.visit;
+    let visit = ActiveSession::of(&request, StartSession::Always).await?.visit;
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }

@@ -37,6 +37,7 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
         .form::<ResendCode>(PAGE, &[])
         .form::<Cancel>(PAGE, &[])
         .form::<VerifyPasskey>(PAGE, &[])
+        .without_expiry()
 }
 
 async fn load_page() -> UiResult {
@@ -91,17 +92,23 @@ async fn send_code(address: Input) -> UiResult {
         return Ok(already_signed_in());
     }
     let address = address.required()?;
-    if context.visit.session.pending.is_some() {
-        context.session.update(&sign_in.cancel(&context.visit).await?).await?;
+    let mut visit = context.visit.clone();
+    if visit.session.pending.is_some() {
+        visit.session = sign_in.cancel(&visit).await?;
+        context.session.update(&visit.session).await?;
     }
-    let receipt = sign_in.email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
+    let visit = sign_in.holders.with_time_to_sign_in(&visit);
+    let receipt = sign_in.email_codes.send(&visit, CodeForm::SignIn, address).await?;
+    context.session.update(&visit.session).await?;
     Ok(if receipt.is_for_invitees_only { Reply::done(Outcome::CodeSentIfInvited, PAGE) } else { Reply::redirect(PAGE) })
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    let receipt = sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
+    let visit = sign_in.holders.with_time_to_sign_in(&context.visit);
+    let receipt = sign_in.email_codes.resend(&visit, CodeForm::SignIn).await?;
+    context.session.update(&visit.session).await?;
     Ok(Reply::done(if receipt.is_for_invitees_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent }, PAGE))
 }
 

@@ -5,7 +5,7 @@ use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::Recover, load_page).form::<Recover>(Page::Recover, &[])
+    Routes::new().page(Page::Recover, load_page).form::<Recover>(Page::Recover, &[]).without_expiry()
 }
 
 async fn load_page() -> UiResult {

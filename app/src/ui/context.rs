@@ -130,6 +130,19 @@ pub fn query(name: &str) -> Option<String> {
     found.map(|(_, value)| value.into_owned())
 }
 
+/// How a page or form gets its session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SessionPolicy {
+    /// Starts a session if the browser has none.
+    Start,
+    /// Requests without a live session get 401.
+    Required,
+    /// The handler loads or starts the session itself.
+    Optional,
+    /// No session. Form submissions are deduplicated per network.
+    Anonymous,
+}
+
 /// A request with a live session.
 #[derive(Clone)]
 pub struct RequestContext {

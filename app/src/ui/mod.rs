@@ -37,7 +37,7 @@ pub(crate) mod samples;
 mod submission;
 
 pub(crate) use context::current_session;
-pub use context::{Assets, RequestContext, Script, Site, SiteData, context, query, request, site};
+pub use context::{Assets, RequestContext, Script, SessionPolicy, Site, SiteData, context, query, request, site};
 pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
@@ -50,10 +50,10 @@ pub use refused_form::ActionSummary;
 pub(crate) use refused_form::RefusedForm;
 pub use reply::{Reply, UiError, UiResult, extract};
 pub(crate) use return_address::{
-    ApplicationRequest, Destination, PendingAuthorization, ReturnAddress, return_application, sign_in_first,
+    ApplicationRequest, Destination, PendingAuthorization, PendingId, ReturnAddress, return_application, sign_in_first,
     with_return_address,
 };
-pub use routes::{Routes, ServerForm, SessionPolicy};
+pub use routes::{Routes, ServerForm};
 
 /// Common imports for pages.
 pub mod prelude {

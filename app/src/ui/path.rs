@@ -147,9 +147,6 @@ pub const SIGN_OUT: &str = "/forms/sign-out";
 pub const DELETE_ACCOUNT: &str = "/forms/account/delete";
 pub const END_SESSION: &str = "/forms/session/end";
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
-pub const REPORT_CHANGE: &str = "/forms/not-me";
-pub const RESTORE_ADDRESS: &str = "/forms/not-me/restore";
-pub const RECOVER: &str = "/forms/recover";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 /// The routes that take a file: they accept large bodies, and the forms among them are `multipart/form-data`.

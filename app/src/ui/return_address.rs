@@ -30,12 +30,17 @@ pub enum Destination {
 /// An authorization request that waits for a sign-in, step-up or enrolment.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct PendingAuthorization {
+    #[serde(default)]
+    pub id: PendingId,
     /// The name of the application.
     pub application: String,
     /// The request's parameters, URL-encoded.
     pub query: String,
     pub requested_at: Timestamp,
 }
+
+/// Random bytes by which a [`PendingAuthorization`] is recognised once it has been completed.
+pub type PendingId = [u8; 16];
 
 /// A request that the gate has interrupted.
 #[derive(Clone, Serialize, Deserialize)]

@@ -26,12 +26,12 @@ use serde::de::DeserializeOwned;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
-use super::context::{RequestContext, Site, provide_request, request};
+use super::context::{RequestContext, SessionPolicy, Site, provide_request, request};
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
 use super::multipart;
-use super::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS, UPLOADS};
+use super::path::{Page, UPLOADS};
 use super::pending_step_up::handle_refusal;
 use super::refused_form::{ActionSummary, RefusedForm};
 use super::reply::{Reply, UiError, UiResult};
@@ -43,22 +43,6 @@ use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Refusal;
 use postern_core::rules::features::Availability;
-
-/// How a page or form gets its session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SessionPolicy {
-    /// Starts a session if the browser has none.
-    Start,
-    /// Requests without a live session get 401.
-    Required,
-    /// The handler loads or starts the session itself.
-    Optional,
-    /// No session. Form submissions are deduplicated per network.
-    Anonymous,
-}
-
-/// Forms that are authorised by a link token, and so work even if the session has expired.
-const LINK_TOKEN_PATHS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 
 /// The pages of a sign-in, step-up or enrolment.
 const SIGN_IN_PAGES: [Page; 9] = [
@@ -239,6 +223,15 @@ impl Routes {
         self
     }
 
+    /// Makes the forms that were added so far work however long their page was open: they start a session if theirs has
+    /// ended, and accept an expired submission token. They must need nothing from the session and be harmless if repeated.
+    pub fn without_expiry(mut self) -> Self {
+        for form in &mut self.forms {
+            form.policy = SessionPolicy::Start;
+        }
+        self
+    }
+
     /// Runs `hook` before the loader of each page that was added so far, to provide context that has to be loaded.
     pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(mut self, hook: fn() -> F) -> Self {
         for page in &mut self.pages {
@@ -281,7 +274,6 @@ impl<H> Endpoint<H> {
         let path = request.uri.path();
         let start = match self.policy {
             SessionPolicy::Optional | SessionPolicy::Anonymous => return Ok(None),
-            _ if LINK_TOKEN_PATHS.contains(&path) => StartSession::Always,
             SessionPolicy::Required => StartSession::Never,
             // Pages for signed-in people report that the session has ended. Others start a new one silently.
             _ if path.starts_with(Page::Account.path()) || path == Page::StepUp.path() => StartSession::WithoutCookie,
@@ -417,11 +409,10 @@ impl Endpoint<FormHandler> {
                 Err(reply) => reply.into_response(),
             };
             // The session is saved here already, because a retry has to get its cookie too.
-            LazySession::of(&parts)?.commit(&parts.method, &mut response).await?;
+            LazySession::of(&parts)?.commit(&mut response).await?;
             Ok(response)
         };
-        let is_per_session = self.policy != SessionPolicy::Anonymous;
-        let response = submit_once(&site, &parts, &body, is_per_session, run.boxed()).await;
+        let response = submit_once(&site, &parts, &body, self.policy, run.boxed()).await;
         response.unwrap_or_else(|error| error_reply(&error, &site, parts.uri.path()).into_response())
     }
 

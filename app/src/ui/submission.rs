@@ -13,7 +13,7 @@ use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::NonceCookie;
-use super::{ErrorPage, Site, error_reply};
+use super::{ErrorPage, SessionPolicy, Site, error_reply};
 use crate::session::{
     CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
     Submitter,
@@ -23,27 +23,30 @@ use crate::session::{
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_POLLS: u32 = 600;
 
-/// Returns the response of `run`, unless the form was submitted before. Its token is scoped to the session if
-/// `is_per_session`, and to the client's network otherwise.
+/// Returns the response of `run`, unless the form was submitted before. Its token is scoped to the session, or to the
+/// client's network if the form needs none or is about to start one.
 ///
 /// The session need not be valid, because a retry may carry an id that the original request has rotated.
 pub(super) async fn submit_once(
     site: &Site,
     request: &Parts,
     body: &[u8],
-    is_per_session: bool,
+    policy: SessionPolicy,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
     let session = LazySession::of(request)?;
     let sessions = session.sessions();
     let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
     let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
+    let is_per_session = policy != SessionPolicy::Anonymous;
+    // Scope by network, because cookies may change between retries. The token itself is secret.
+    let network = request.extensions.get().copied().map(Submitter::Network);
     let submitter = match SubmissionToken::from_form(body) {
         None => None,
+        Some(_) if policy == SessionPolicy::Start => CurrentSession::of(request).await?.submitter().await?.or(network),
         Some(token) if token.is_too_old(site.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
         Some(_) if is_per_session => CurrentSession::of(request).await?.submitter().await?,
-        // Scope by network, because cookies may change between retries. The token itself is secret.
-        Some(_) => request.extensions.get().copied().map(Submitter::Network),
+        Some(_) => network,
     };
     let Some(submitter) = submitter else { return run.await };
     let submission = sessions.submissions.identify(submitter, request.uri.path(), body);

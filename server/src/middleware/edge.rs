@@ -181,7 +181,7 @@ impl Edge {
             let bytes = body.read(MAX_BODY_BYTES, |_| true).await?;
             handle(Request::from_parts(parts, bytes.into())).await
         };
-        match session.commit(&summary.method, &mut response).await {
+        match session.commit(&mut response).await {
             Ok(()) => Ok(response),
             Err(error) => Err(errors::internal(error, &self.site, summary.uri.path(), summary.format)),
         }

@@ -20,6 +20,7 @@ pub fn routes(reports: Reports, notes: Notes) -> Routes {
         .page(PAGE, load_page)
         .form::<Report>(PAGE, &[])
         .form::<RestoreAddress>(PAGE, &[])
+        .without_expiry()
         .provide(reports)
         .provide(notes)
 }

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use cookie::Cookie;
-use http::{HeaderMap, HeaderValue, Method, Request, header};
+use http::{HeaderMap, HeaderValue, Request, header};
 use postern_app::admin::status_api::{Process, StoreStatus};
 use postern_app::api::Description;
 use postern_app::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
@@ -94,7 +94,6 @@ impl Pages {
 
     async fn send(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
         let network = browser.visit.network;
-        let method = request.method().clone();
         jar.store(&self.store_session(browser).await);
         let session = LazySession::new(Arc::clone(&self.sessions), network);
         request.headers_mut().extend(jar.headers());
@@ -102,7 +101,7 @@ impl Pages {
         request.extensions_mut().insert(session.clone());
 
         let Ok(mut response) = self.router.clone().oneshot(request).await;
-        session.commit(&method, &mut response).await.expect("a store");
+        session.commit(&mut response).await.expect("a store");
         assert!(!response.status().is_server_error(), "{response:?}");
         jar.store(response.headers());
 
@@ -122,7 +121,7 @@ impl Pages {
         let current = Arc::clone(&self.sessions).load(&HeaderMap::new(), browser.visit.network).await.expect("a store");
         current.update(&browser.with_copied_cookie().visit.session).await.expect("a session");
         let mut headers = HeaderMap::new();
-        current.commit(&Method::POST, &mut headers).await.expect("a store");
+        current.commit(&mut headers).await.expect("a store");
         headers
     }
 }

@@ -33,7 +33,9 @@ async fn public_pages_and_not_me_link_work_in_any_session_state() {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
         let link = emailed_link(&app, ADA, "A factor was added").await;
-        for path in ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path)) {
+        let buttons = CodeForm::ALL.map(CodeForm::link);
+        let pages = ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path));
+        for path in pages.chain(buttons.iter().map(String::as_str)) {
             let page = browser.clone().open(path).await;
             let needs_account = path.starts_with("/account") || path == "/step-up";
             let offers_sign_in = needs_account && page.has_form("/forms/session/begin");
@@ -52,6 +54,15 @@ async fn not_me_form_succeeds_after_session_is_revoked() {
     let mut victim = signed_in(&app, ADA).await;
     let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
     signed_in(&app, ADA).await.post_form(forms::END_OTHERS, &[]).await;
+    victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn not_me_form_works_on_a_page_that_was_open_for_hours() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut victim = signed_in(&app, ADA).await;
+    let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
+    app.advance(2 * 3600);
     victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
 }
 

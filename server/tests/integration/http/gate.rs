@@ -323,7 +323,8 @@ async fn expired_session_is_replaced_before_sign_in() {
     assert!(page.has_form(forms::SEND), "{}", page.text());
     assert_returns_to(&pass_email_step_on(&app, &mut browser, &page, ADA).await, address);
     app.advance(3_601);
-    browser.open(&portal_path(&redirect)).await.page(410, "Open the application again");
+    let page = browser.open(&portal_path(&redirect)).await;
+    assert_returns_to(&pass_email_step_on(&app, &mut browser, &page, ADA).await, address);
 }
 
 #[tokio::test(flavor = "multi_thread")]

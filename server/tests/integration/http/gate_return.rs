@@ -67,13 +67,8 @@ async fn return_address_survives_errors_and_choice_of_factor() {
     let mut browser = app.browser();
     let page = open_tab(&app, &mut browser, WIKI).await;
     app.advance(7_200);
-    let too_old = browser.post(&page, forms::SEND, &[("address", ADA)]).await;
-    too_old.page(409, "This page is too old");
-    let page = click(&mut browser, &too_old, "main a.button").await;
+    let page = browser.submit(&page, forms::SEND, &[("address", "ada@")]).await;
     browser.cookies.clear();
-    let expired = browser.post(&page, forms::SEND, &[("address", ADA)]).await;
-    assert_eq!(expired.status, 401);
-    let page = browser.submit(&expired, "/forms/session/begin", &[]).await;
     let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
     let page = click(&mut browser, &page, "a[href*='with=totp']").await;
     let page = browser.submit(&page, forms::TOTP, &[("code", "1")]).await;

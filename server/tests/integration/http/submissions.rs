@@ -136,7 +136,8 @@ on_each_store! {
         assert_eq!(attacker.get("/account").await.location().as_deref(), Some("/sign-in"));
         let mut cookieless = app.browser();
         let stolen = cookieless.post(&page, forms::CHECK, &[("code", &code)]).await;
-        assert_eq!((stolen.status, issued_session_id(&stolen)), (401, None));
+        assert_ne!(issued_session_id(&stolen), issued_session_id(&first));
+        assert_eq!(cookieless.get("/account").await.location().as_deref(), Some("/sign-in"));
     }
 
     async fn resubmitting_earlier_step_keeps_newer_session(backend: Backend) {

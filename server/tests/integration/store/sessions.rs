@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use http::{HeaderMap, Method, header};
+use http::{HeaderMap, header};
 use postern_app::session::CurrentSession;
 use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
@@ -171,7 +171,7 @@ async fn request(fixture: &Fixture, ids: &[Id]) -> CurrentSession {
 /// Commits the session and returns the session id from `Set-Cookie`, if any.
 async fn commit(session: CurrentSession) -> Option<Id> {
     let mut headers = HeaderMap::new();
-    session.commit(&Method::POST, &mut headers).await.expect("a store");
+    session.commit(&mut headers).await.expect("a store");
     let cookie = headers.get(header::SET_COOKIE)?.to_str().expect("ASCII");
     Some(cookie.split(['=', ';']).nth(1).expect("a value").parse().expect("an id"))
 }
