@@ -54,7 +54,7 @@ async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) ->
     let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SignIn } else { Page::Overview };
     match current_session().await?.resume_or_begin().await {
         Ok(_) => Ok(Reply::redirect(page)),
-        Err(error) => Ok(crate::ui::error_reply(&error, &site(), page.path())),
+        Err(error) => Ok(crate::ui::error_reply(&error, &site(), &with_return_address(page.path()))),
     }
 }
 

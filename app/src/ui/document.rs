@@ -9,7 +9,7 @@ use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml as _, use_context, wit
 use super::components::{Link, ShowsRefusal};
 use super::context::{Assets, RequestContext, Script, Site, provide_request, site};
 use super::path::{self, Page};
-use super::return_address::{FRAGMENT_SCRIPT, return_application};
+use super::return_address::{FRAGMENT_SCRIPT, return_application, with_return_address};
 use crate::i18n;
 use postern_core::model::Language;
 use postern_core::rules::features::{Availability, Features};
@@ -73,6 +73,11 @@ impl Document<'_> {
         } else {
             Link { label: t!("layout-sign-in"), path: Page::SignIn.path() }
         })
+    }
+
+    /// Returns the URL of a link in the header. "Sign in" keeps the return address, because it is on the way.
+    fn href(link: &Link) -> String {
+        if link.path == Page::SignIn.path() { with_return_address(link.path) } else { link.path.to_owned() }
     }
 
     /// Returns raw HTML, which is safe because it contains only translations and constant paths.

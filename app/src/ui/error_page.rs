@@ -83,13 +83,13 @@ impl ErrorPage {
 
     /// Renders the page for a request to `target`, a path with an optional query.
     pub fn reply(&self, status: StatusCode, site: &Site, target: &str) -> Reply {
-        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let query = target.split_once('?').map_or("", |(_, query)| query);
         let timeouts = site.session_timeouts();
         let view = || {
             if let Some(address) = ReturnAddress::from_query(site, query) {
                 address.set_current();
             }
-            self.view(path, site.support.as_deref(), timeouts)
+            self.view(target, site.support.as_deref(), timeouts)
         };
         let reply = Reply::html(render_document(site, "", self.explanation(timeouts).title, &[], view)).status(status);
         match self.wait_secs() {
@@ -98,7 +98,7 @@ impl ErrorPage {
         }
     }
 
-    pub(super) fn view(&self, path: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
+    pub(super) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
         let Message { title, text } = self.explanation(timeouts);
         let detail = if let Self::InternalError { reference } = self {
             let reference = view! { <code class="reference">{reference.clone()}</code> };
@@ -107,7 +107,7 @@ impl ErrorPage {
             self.wait_secs().map(|secs| t!("error-wait", duration = time::duration(secs)).into_any())
         };
         let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
-        let button = self.button(path);
+        let button = self.button(target);
         view! {
             <SingleColumn class="message">
                 <Door state=FactorCardState::Closed />
@@ -121,14 +121,15 @@ impl ErrorPage {
         .into_any()
     }
 
-    fn button(&self, path: &str) -> AnyView {
+    fn button(&self, target: &str) -> AnyView {
+        let path = target.split_once('?').map_or(target, |(path, _)| path);
         let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
         let begin = |label: String, hidden| view! { <ButtonForm action=BEGIN_SESSION label hidden /> }.into_any();
         match self {
             Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
             Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
             Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
-                link(t!("error-try-again"), path)
+                link(t!("error-try-again"), target)
             }
             // Recovery codes cannot be shown again, but the account page can create new ones.
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
@@ -142,8 +143,9 @@ impl ErrorPage {
     }
 }
 
-/// Renders the error page for a [`UseCaseError`], logging internal errors with a correlation ID.
-pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
+/// Renders the error page for a [`UseCaseError`], logging internal errors with a correlation ID. "Try again" leads to
+/// `target`, a path with an optional query.
+pub fn error_reply(error: &UseCaseError, site: &Site, target: &str) -> Reply {
     let (page, status) = match error {
         UseCaseError::Refused(Refusal::TooManySessions { until }) => {
             (ErrorPage::RateLimited { wait_secs: site.now().secs_until(*until) }, StatusCode::TOO_MANY_REQUESTS)
@@ -161,5 +163,5 @@ pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
             (page, kind.status())
         }
     };
-    page.reply(status, site, path)
+    page.reply(status, site, target)
 }

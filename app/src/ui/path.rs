@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use http::Uri;
+use http::uri::PathAndQuery;
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of a local URL, in bytes. It may contain a return address.
@@ -161,6 +163,11 @@ impl fmt::Display for Page {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.path())
     }
+}
+
+/// Returns the path and query of a request.
+pub fn target(uri: &Uri) -> &str {
+    uri.path_and_query().map_or("/", PathAndQuery::as_str)
 }
 
 /// Returns whether a URL is a same-origin path of safe characters. Rejects protocol-relative URLs (`//host`).

@@ -93,14 +93,16 @@ impl ReturnAddress {
         }
     }
 
-    /// Appends the address to a URL, unless the URL is external or is the destination.
+    /// Appends the address to a URL, unless the URL is external, is the destination or has the address already.
     pub fn append_to(&self, url: &str) -> String {
-        if !url.starts_with('/') || matches!(self.destination, Destination::Page(page) if page.path() == url) {
+        let parameter = format!("{RETURN_PARAMETER}={}", self.token);
+        let is_destination = matches!(self.destination, Destination::Page(page) if page.path() == url);
+        if !url.starts_with('/') || is_destination || url.contains(&parameter) {
             return url.to_owned();
         }
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
         let separator = if url.contains('?') { '&' } else { '?' };
-        format!("{url}{separator}{RETURN_PARAMETER}={}{fragment}", self.token)
+        format!("{url}{separator}{parameter}{fragment}")
     }
 }
 
@@ -141,6 +143,7 @@ mod tests {
             ("/sign-in", "/sign-in?return=x"),
             ("/sign-in?with=totp", "/sign-in?with=totp&return=x"),
             ("/account#codes", "/account?return=x#codes"),
+            ("/sign-in?return=x", "/sign-in?return=x"),
             ("/clients", "/clients"),
             ("otpauth://totp/a?secret=b", "otpauth://totp/a?secret=b"),
         ] {

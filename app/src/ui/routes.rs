@@ -15,7 +15,6 @@ use axum::routing::{MethodRouter, get};
 use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
-use http::uri::PathAndQuery;
 use http::{HeaderName, StatusCode, Uri, header};
 use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, Suspend, expect_context, provide_context};
 use leptos::server_fn::ServerFn;
@@ -31,7 +30,7 @@ use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
 use super::multipart;
-use super::path::{Page, UPLOADS};
+use super::path::{self, Page, UPLOADS};
 use super::pending_step_up::handle_refusal;
 use super::refused_form::{ActionSummary, RefusedForm};
 use super::reply::{Reply, UiError, UiResult};
@@ -279,11 +278,11 @@ impl<H> Endpoint<H> {
             _ if path.starts_with(Page::Account.path()) || path == Page::StepUp.path() => StartSession::WithoutCookie,
             SessionPolicy::Start => StartSession::Always,
         };
-        let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
+        let target = path::target(&request.uri);
         let session = ActiveSession::of(request, start).await.map_err(|reason| match reason {
             NoSession::Missing => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, site, target),
-            NoSession::Failed(error) => error_reply(&error, site, path),
+            NoSession::Failed(error) => error_reply(&error, site, target),
         })?;
         match (self.after_sign_in, &session.state) {
             (Some(page), None) => Err(sign_in_first(site, page)),
@@ -376,7 +375,10 @@ impl Endpoint<FormHandler> {
     /// up in the address bar.
     fn into_route(self, has_page: bool) -> MethodRouter<Site> {
         let route = match self.handler.page {
-            Some(page) => get(async move || Redirect::to(page.path())),
+            Some(page) => get(async move |State(site): State<Site>, uri: Uri| {
+                let address = ReturnAddress::from_query(&site, uri.query().unwrap_or_default());
+                Redirect::to(&address.map_or_else(|| page.to_string(), |address| address.append_to(page.path())))
+            }),
             None if has_page || self.policy != SessionPolicy::Anonymous => MethodRouter::new(),
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
@@ -413,7 +415,7 @@ impl Endpoint<FormHandler> {
             Ok(response)
         };
         let response = submit_once(&site, &parts, &body, self.policy, run.boxed()).await;
-        response.unwrap_or_else(|error| error_reply(&error, &site, parts.uri.path()).into_response())
+        response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
     }
 
     async fn run(&self, body: Bytes) -> UiResult {
@@ -451,13 +453,12 @@ impl Endpoint<FormHandler> {
 
 /// Stores the flash message of a reply, or renders the page for an error.
 async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
+    let target = path::target(uri);
     let reply = result.unwrap_or_else(|error| match error {
-        UiError::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, site, uri.path()),
-        UiError::Refused(FormRefusal::Feature(_)) => {
-            ErrorPage::Forbidden.reply(StatusCode::FORBIDDEN, site, uri.path())
-        }
-        UiError::Refused(FormRefusal::Shared(refusal)) => error_reply(&refusal.into(), site, uri.path()),
-        UiError::Internal(error) => error_reply(&error.into(), site, uri.path()),
+        UiError::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, site, target),
+        UiError::Refused(FormRefusal::Feature(_)) => ErrorPage::Forbidden.reply(StatusCode::FORBIDDEN, site, target),
+        UiError::Refused(FormRefusal::Shared(refusal)) => error_reply(&refusal.into(), site, target),
+        UiError::Internal(error) => error_reply(&error.into(), site, target),
     });
     if let (Some(page), Some(flash)) = (reply.target, &reply.flash)
         && let Ok(context) = request()

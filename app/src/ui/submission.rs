@@ -7,13 +7,12 @@ use axum::body::{Body, HttpBody, to_bytes};
 use axum::response::{IntoResponse, Response};
 use futures::future::BoxFuture;
 use http::request::Parts;
-use http::uri::PathAndQuery;
 use http::{HeaderMap, StatusCode, header};
 use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::NonceCookie;
-use super::{ErrorPage, SessionPolicy, Site, error_reply};
+use super::{ErrorPage, SessionPolicy, Site, error_reply, path};
 use crate::session::{
     CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
     Submitter,
@@ -36,7 +35,7 @@ pub(super) async fn submit_once(
 ) -> Result<Response> {
     let session = LazySession::of(request)?;
     let sessions = session.sessions();
-    let target = request.uri.path_and_query().map_or("/", PathAndQuery::as_str);
+    let target = path::target(&request.uri);
     let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
     let is_per_session = policy != SessionPolicy::Anonymous;
     // Scope by network, because cookies may change between retries. The token itself is secret.
@@ -59,8 +58,7 @@ pub(super) async fn submit_once(
             }
             SubmissionState::Unprotected => return run.await,
             SubmissionState::First(lease) => {
-                let response =
-                    run.await.unwrap_or_else(|error| error_reply(&error, site, request.uri.path()).into_response());
+                let response = run.await.unwrap_or_else(|error| error_reply(&error, site, target).into_response());
                 return Ok(store(&sessions.submissions, &submission, lease, response).await);
             }
             SubmissionState::Done(stored) => {

@@ -183,7 +183,7 @@ impl Edge {
         };
         match session.commit(&mut response).await {
             Ok(()) => Ok(response),
-            Err(error) => Err(errors::internal(error, &self.site, summary.uri.path(), summary.format)),
+            Err(error) => Err(errors::internal(error, &self.site, &summary.uri, summary.format)),
         }
     }
 

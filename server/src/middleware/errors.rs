@@ -3,11 +3,10 @@
 use std::any::Any;
 
 use axum::response::{IntoResponse, Response};
-use http::uri::PathAndQuery;
 use http::{StatusCode, Uri, header};
 use postern_app::api::{InternalErrorKind, InternalErrorReport, Problem, REFERENCE, ToProblem as _, next_reference};
 use postern_app::oidc::{self, OAuthError};
-use postern_app::ui::{ErrorPage, Site, error_reply, other_host};
+use postern_app::ui::{ErrorPage, Site, error_reply, other_host, path};
 use postern_core::engine::InternalError;
 
 use crate::health;
@@ -34,11 +33,11 @@ impl ErrorFormat {
 }
 
 /// Logs an internal error and renders it.
-pub fn internal(error: InternalError, site: &Site, path: &str, format: ErrorFormat) -> Response {
+pub fn internal(error: InternalError, site: &Site, uri: &Uri, format: ErrorFormat) -> Response {
     match format {
         ErrorFormat::Problem => error.to_problem().into_response(),
         ErrorFormat::OAuth => OAuthError::response_for_status(InternalErrorReport::log(&error).kind.status()),
-        ErrorFormat::Page => error_reply(&error.into(), site, path).into_response(),
+        ErrorFormat::Page => error_reply(&error.into(), site, path::target(uri)).into_response(),
     }
 }
 
@@ -52,7 +51,7 @@ pub fn render(response: Response, site: &Site, uri: &Uri, format: ErrorFormat) -
     if !(status.is_client_error() || status.is_server_error()) || is_rendered() {
         return response;
     }
-    let target = uri.path_and_query().map_or("/", PathAndQuery::as_str);
+    let target = path::target(uri);
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),
         ErrorFormat::OAuth if status == StatusCode::MISDIRECTED_REQUEST => OAuthError::wrong_host(&site.origin),
