@@ -18,7 +18,7 @@ test.describe("mail server", () => {
     expect(email?.text?.split(/\r?\n/)).toContain(code);
     expect(email?.html).toContain(code);
     for (const part of [email?.text, email?.html]) {
-      expect(part).toContain(`${portal.origin}/email-code`);
+      expect(part).toContain(`${portal.origin}/enter-code?form=confirm-address`);
       expect(part).toContain("Nobody can get in without this code.");
       expect(part).toContain("5 minutes");
     }

@@ -36,6 +36,11 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("sign-in-signed-out");
   },
 
+  async "button in an email, in another browser"(visitor, checkpoint) {
+    await visitor.at("/enter-code?form=sign-in").open();
+    await checkpoint("enter-code");
+  },
+
   async "invalidated sign-in code"(visitor, checkpoint) {
     const { signIn } = visitor;
     await signIn.open();

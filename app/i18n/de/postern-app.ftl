@@ -777,6 +777,10 @@ sign-in-unknown-passkey = Kein Konto hat diesen Passkey.
     .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen. Wenn dieser bisher funktioniert hat, behalten Sie ihn und informieren Sie Ihre Administration.
 sign-in-removed-passkey = Dieser Passkey wurde aus seinem Konto entfernt.
     .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen.
+enter-code-heading = Geben Sie den Code dort ein, wo Sie ihn angefordert haben
+enter-code-intro = Ein Code funktioniert nur in dem Browser oder der App, in der Sie ihn angefordert haben. Wechseln Sie zu diesem Fenster und geben Sie den Code dort ein.
+enter-code-start-again = Ist das Fenster geschlossen oder der Code abgelaufen, können Sie in diesem Browser einen neuen Code anfordern.
+enter-code-continue = In diesem Browser fortfahren
 sign-in-address-taken = Für diese Adresse wird gerade ein Konto angelegt.
     .text = Sind Sie das selbst, machen Sie im anderen Fenster weiter. Sonst warten Sie 10 Minuten und fordern Sie einen neuen Code an.
 

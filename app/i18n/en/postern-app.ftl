@@ -785,6 +785,10 @@ sign-in-unknown-passkey = No account has this passkey.
     .text = Sign in by email, or use another passkey. If this one worked before, keep it and tell your administrator.
 sign-in-removed-passkey = This passkey was removed from its account.
     .text = Sign in by email, or use another passkey.
+enter-code-heading = Enter the code where you requested it
+enter-code-intro = A code works only in the browser or app where you requested it. Go back to that window and type the code there.
+enter-code-start-again = If that window is closed or the code has expired, you can request a new code in this browser.
+enter-code-continue = Continue in this browser
 sign-in-address-taken = An account for this address is being created.
     .text = If that is you, continue in the other window. Otherwise, wait 10 minutes and request a new code.
 

@@ -781,6 +781,10 @@ sign-in-unknown-passkey = Aucun compte ne correspond à cette clé d’accès.
     .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès. Si celle-ci fonctionnait auparavant, conservez-la et prévenez votre administrateur.
 sign-in-removed-passkey = Cette clé d’accès a été supprimée de son compte.
     .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès.
+enter-code-heading = Saisissez le code là où vous l’avez demandé
+enter-code-intro = Un code ne fonctionne que dans le navigateur ou l’application où vous l’avez demandé. Revenez à cette fenêtre et saisissez-y le code.
+enter-code-start-again = Si cette fenêtre est fermée ou si le code a expiré, vous pouvez demander un nouveau code dans ce navigateur.
+enter-code-continue = Continuer dans ce navigateur
 sign-in-address-taken = Un compte est en cours de création pour cette adresse.
     .text = Si c’est vous, continuez dans l’autre fenêtre. Sinon, patientez 10 minutes et demandez un nouveau code.
 

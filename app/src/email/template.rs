@@ -108,6 +108,23 @@ impl CodeForm {
         }
     }
 
+    /// Returns the name by which [`Self::link`] identifies the form.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::ConfirmAddress => "confirm-address",
+            Self::SignIn => "sign-in",
+            Self::StepUp => "step-up",
+            Self::ChangeAddress => "change-address",
+            Self::ApiKeys => "api-keys",
+            Self::DisableApiKey => "disable-api-key",
+        }
+    }
+
+    /// Returns the path and query of the email's button. It leads to the form in the browser that requested the code.
+    pub fn link(self) -> String {
+        format!("/enter-code?form={}", self.name())
+    }
+
     /// Returns the URL path of the form's page.
     pub const fn path(self) -> &'static str {
         match self {
@@ -142,7 +159,7 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
         text,
         code: Some(Secret::new(code.to_owned())),
         button: t!("mail-code-button"),
-        link: Some(format!("{}{}", from.origin, form.path())),
+        link: Some(format!("{}{}", from.origin, form.link())),
         notes: vec![t!("mail-code-validity", count = minutes), t!("mail-code-unexpected")],
         ..Content::default()
     }

@@ -115,7 +115,7 @@ fn samples() -> Vec<Sample> {
     let codes = CodeForm::ALL.into_iter().map(|form| Sample {
         name: format!("Code{form:?}"),
         email: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
-        link: Some(format!("{ORIGIN}{}", form.path())),
+        link: Some(format!("{ORIGIN}{}", form.link())),
         code: Some("042917".to_owned()),
     });
     let key = ApiKey::from([0xab; 20]);

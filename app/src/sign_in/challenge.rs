@@ -1,5 +1,6 @@
 //! The challenge for a factor in sign-in and step-up, with links to the account's other factors.
 
+use super::enter_code::remember_return_address;
 use super::service::SignIn;
 use crate::holders::{Choice, FactorAnswer};
 use crate::i18n::{Message, support_contact};
@@ -190,7 +191,11 @@ pub fn verification_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, mi
 async fn send_challenge() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());
-    let reply = match sign_in.send_challenge(&context.visit, &kind).await {
+    let sent = sign_in.send_challenge(&context.visit, &kind).await;
+    if sent.is_ok() {
+        remember_return_address(&context, &sign_in, page).await;
+    }
+    let reply = match sent {
         Ok(true) => Reply::done(Outcome::CodeResent, page),
         Ok(false) => Reply::redirect(page),
         Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),

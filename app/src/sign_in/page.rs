@@ -2,6 +2,7 @@
 
 use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
+use super::enter_code::remember_return_address;
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
 use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
@@ -100,6 +101,7 @@ async fn send_code(address: Input) -> UiResult {
     let visit = sign_in.holders.with_time_to_sign_in(&visit);
     let receipt = sign_in.email_codes.send(&visit, CodeForm::SignIn, address).await?;
     context.session.update(&visit.session).await?;
+    remember_return_address(&context, &sign_in, PAGE).await;
     Ok(if receipt.is_for_invitees_only { Reply::done(Outcome::CodeSentIfInvited, PAGE) } else { Reply::redirect(PAGE) })
 }
 
@@ -109,6 +111,7 @@ async fn resend_code() -> UiResult {
     let visit = sign_in.holders.with_time_to_sign_in(&context.visit);
     let receipt = sign_in.email_codes.resend(&visit, CodeForm::SignIn).await?;
     context.session.update(&visit.session).await?;
+    remember_return_address(&context, &sign_in, PAGE).await;
     Ok(Reply::done(if receipt.is_for_invitees_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent }, PAGE))
 }
 

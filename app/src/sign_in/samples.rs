@@ -3,10 +3,12 @@
 use std::time::Duration;
 
 use super::challenge::{Challenge, Flow};
+use super::enter_code::OtherBrowserPage;
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
 use super::passkey_offer::PasskeyOfferPage;
 use super::session::SignOutPage;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
+use crate::email::CodeForm;
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
 use crate::holders::{Choice, Delivery, SentCode};
@@ -34,6 +36,7 @@ pub fn samples(samples: &mut Samples) {
         let page = || view! { <PasskeyOfferPage flash next=Page::Account origin=ORIGIN.to_owned() now=at() /> };
         samples.add(name, Page::PasskeyOffer, page);
     }
+    samples.add("enter-code", Page::EnterCode, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
     samples.add("sign-out", Page::SignOut, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
     samples.add("sign-out-done", Page::SignOut, || view! { <SignOutPage address=None /> });
 }

@@ -13,7 +13,7 @@ pub(crate) const MAX_URL_LEN: usize = 8_000;
 pub const RETURN_PARAMETER: &str = "return";
 
 /// The query parameters that pages read.
-pub const QUERY_PARAMETERS: [&str; 6] = ["with", "factor", "client", "ticket", "id", RETURN_PARAMETER];
+pub const QUERY_PARAMETERS: [&str; 7] = ["with", "form", "factor", "client", "ticket", "id", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
@@ -28,6 +28,8 @@ pub enum Page {
     /// A guided tour of all factor kinds.
     Walkthrough,
     SignIn,
+    /// Target of the button in emails with a code.
+    EnterCode,
     /// A sign-out button that applications can link to.
     SignOut,
     StepUp,
@@ -85,6 +87,7 @@ impl Page {
             Self::Overview => "/",
             Self::Walkthrough => "/try",
             Self::SignIn => "/sign-in",
+            Self::EnterCode => "/enter-code",
             Self::SignOut => "/sign-out",
             Self::StepUp => "/step-up",
             Self::Account => "/account",

@@ -1,0 +1,64 @@
+//! `/enter-code`, the target of the button in emails with a code.
+//!
+//! The button opens a new tab, often in another browser. The email does not contain the return address: whoever
+//! requests a code for somebody else's address could choose it, and mail scanners would learn it.
+
+use postern_core::metrics;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+
+use super::service::SignIn;
+use crate::email::CodeForm;
+use crate::ui::prelude::*;
+use crate::ui::{Destination, ReturnAddress};
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::EnterCode, load_page)
+}
+
+/// Remembers the return address of the tab that has just requested a code on `page`.
+pub async fn remember_return_address(context: &RequestContext, sign_in: &SignIn, page: Page) {
+    let key = note_key(page.path());
+    let saved = match ReturnAddress::current() {
+        Some(address) => {
+            sign_in.notes.put_with_ttl(&context.visit, key, &address.destination, VISITOR_SESSION_LIFETIME).await
+        }
+        None => sign_in.notes.delete(&context.visit, key).await,
+    };
+    // The code has been sent, and works in that tab.
+    metrics::best_effort("return address", saved);
+}
+
+fn note_key(page: &str) -> String {
+    format!("{page}/return-address")
+}
+
+async fn load_page() -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    let name = query("form").unwrap_or_default();
+    let form = CodeForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or(CodeForm::SignIn);
+    let visit = &context.visit;
+    if let Some(destination) = sign_in.notes.get::<Destination>(visit, note_key(form.path())).await? {
+        ReturnAddress::new(&context.app, destination)?.set_current();
+    }
+    let has_passed_code = form == CodeForm::SignIn && (visit.is_signed_in() || visit.session.pending.is_some());
+    if has_passed_code || sign_in.email_codes.pending(visit, form.purpose()).await?.is_some() {
+        return Ok(Reply::redirect_to(&with_return_address(form.path())));
+    }
+    Ok(Reply::page(t!("enter-code-heading"), &[], view! { <OtherBrowserPage form /> }))
+}
+
+/// The page for a browser that waits for no code.
+#[component]
+pub fn OtherBrowserPage(form: CodeForm) -> impl IntoView {
+    view! {
+        <SingleColumn class="act">
+            <Heading title=t!("enter-code-heading") lede=t!("enter-code-intro") />
+            <Card>
+                <p>{t!("enter-code-start-again")}</p>
+                <div class="actions">
+                    <ButtonLink label=t!("enter-code-continue") href=form.path() kind=Kind::Outlined />
+                </div>
+            </Card>
+        </SingleColumn>
+    }
+}
