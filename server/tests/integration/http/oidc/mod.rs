@@ -7,4 +7,5 @@ mod holes;
 mod keys;
 mod levels;
 mod protocol;
+mod return_to_application;
 mod revocation;
