@@ -315,7 +315,8 @@ pub fn is_confirmed_for_role(holder: &Holder, key: FactorId) -> bool {
         && is_approved_key(holder, key)
 }
 
-/// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised them.
+/// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised
+/// them.
 pub fn valid_admin_tokens(holder: &Holder, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
     holder.admin_tokens().iter().filter(move |token| now < token.expires_at && is_confirmed_for_role(holder, token.key))
 }

@@ -41,8 +41,8 @@ impl AdminService {
     }
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
-    /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a token
-    /// that is not assigned and was never used.
+    /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a
+    /// token that is not assigned and was never used.
     ///
     /// # Errors
     ///

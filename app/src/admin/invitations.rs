@@ -91,7 +91,8 @@ impl AdminService {
         Ok(report)
     }
 
-    /// Sends an invitation again, even an expired one, and extends it. Nothing else changes, not even who vouches for it.
+    /// Sends an invitation again, even an expired one, and extends it. Nothing else changes, not even who vouches for
+    /// it.
     ///
     /// # Errors
     ///

@@ -99,7 +99,8 @@ impl InviteeFile {
         if !table.has(ADDRESS) {
             return Err(vec![FileProblem::new("", t!("import-no-address-column"))]);
         }
-        // Entra also lists accounts without a mailbox. A user principal name looks like an address, but need not be one.
+        // Entra also lists accounts without a mailbox. A user principal name looks like an address, but need not be
+        // one.
         let is_from_entra = header.iter().any(|name| column_key(name) == "userprincipalname");
         let people = table.convert(|row| match row.get(ADDRESS) {
             None if is_from_entra => Ok(Person::WithoutMailbox),

@@ -11,7 +11,8 @@ use super::views::IssuedRecoveryLink;
 
 /// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group` and
 /// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
-/// `roles:manage` as well. An admin token cannot `grant-role`, nor `approve-key` or `enable` for an account with a role.
+/// `roles:manage` as well. An admin token cannot `grant-role`, nor `approve-key` or `enable` for an account with a
+/// role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum OperationKind {

@@ -75,8 +75,8 @@ impl AdminService {
         Ok(())
     }
 
-    /// Takes an administrator off the list, before their role ends. Fails unless another one remains who could take over,
-    /// or the operator is the command line, which can appoint one at any time.
+    /// Takes an administrator off the list, before their role ends. Fails unless another one remains who could take
+    /// over, or the operator is the command line, which can appoint one at any time.
     ///
     /// Accounts are separate records, so the list is what stops two administrators from removing each other at once.
     pub(super) async fn step_down(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<()> {

@@ -31,7 +31,8 @@ use postern_core::{assurance, metrics};
 /// Maximum groups per account. Forward auth sends them all in one header.
 pub(super) const MAX_GROUPS: usize = 32;
 
-/// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete it.
+/// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
+/// it.
 pub type AccountRef<'a> = &'a (dyn Display + Sync);
 
 /// The admin use cases, for one operator. Each checks that operator's permissions.
@@ -408,8 +409,8 @@ impl AdminService {
         Ok(FoundAccount { id, holder })
     }
 
-    /// Finds an account that the operator may change with this permission. An address names only the account that has it
-    /// now: what is meant for the next `cfo@example.org` must not go to the last one.
+    /// Finds an account that the operator may change with this permission. An address names only the account that has
+    /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
     pub(super) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
         self.require(permission)?;
         let found = match account.to_string().parse::<EmailAddress>() {

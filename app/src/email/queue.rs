@@ -35,7 +35,8 @@ const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
 const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
 const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
-/// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary limit.
+/// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary
+/// limit.
 const INVITEES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
 
 /// A rate limit's kind, counter key and window.

@@ -1,5 +1,5 @@
-//! Reads the CSV files in which hardware tokens are delivered: Postern's and Microsoft Entra's, which have a header, and
-//! privacyIDEA's and Yubico's, which have none. Each format has its own defaults.
+//! Reads the CSV files in which hardware tokens are delivered: Postern's and Microsoft Entra's, which have a header,
+//! and privacyIDEA's and Yubico's, which have none. Each format has its own defaults.
 
 use super::seed::{SeedEncoding, SeedFields, SeedFile, TokenSeed};
 use crate::import::{Csv, Field, FileProblem, Row, Table, column_key, invalid};

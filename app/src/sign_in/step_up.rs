@@ -30,7 +30,8 @@ async fn load_page() -> UiResult {
     state.account().ok_or(Refusal::NoSession)?;
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
-    // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab needs.
+    // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
+    // needs.
     if let Some((name, page)) = return_application()
         && form.as_ref().is_none_or(|form| form.page.opens_application() && form.echoed("host") != Some(name.as_str()))
     {

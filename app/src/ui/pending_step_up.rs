@@ -1,5 +1,5 @@
-//! Where a rejected form leads: back to its page, or to a step-up. A form that waits for a step-up belongs to the browser
-//! that submitted it, not to the session.
+//! Where a rejected form leads: back to its page, or to a step-up. A form that waits for a step-up belongs to the
+//! browser that submitted it, not to the session.
 
 use postern_core::engine::InternalError;
 use postern_core::model::{FactorKind, Refusal};

@@ -223,7 +223,8 @@ impl Routes {
     }
 
     /// Makes the forms that were added so far work however long their page was open: they start a session if theirs has
-    /// ended, and accept an expired submission token. They must need nothing from the session and be harmless if repeated.
+    /// ended, and accept an expired submission token. They must need nothing from the session and be harmless if
+    /// repeated.
     pub fn without_expiry(mut self) -> Self {
         for form in &mut self.forms {
             form.policy = SessionPolicy::Start;
@@ -440,7 +441,8 @@ impl Endpoint<FormHandler> {
         }
     }
 
-    /// Returns `None` if the form has no summary, or names something that does not exist or that the session cannot see.
+    /// Returns `None` if the form has no summary, or names something that does not exist or that the session cannot
+    /// see.
     async fn summarize(&self, form: &RefusedForm) -> Result<Option<ActionSummary>, InternalError> {
         let summary = self.handler.summarize.as_ref().and_then(|summarize| summarize(form.echoed_body().as_bytes()));
         let Some(summary) = summary else { return Ok(None) };

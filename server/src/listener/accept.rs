@@ -68,8 +68,8 @@ impl Listener {
 
     /// Serves until `shutdown`, then waits for requests in flight.
     ///
-    /// A request may be on its way on any open connection, and a proxy cannot repeat it safely if the connection closes.
-    /// So each connection gets a short time for one last request.
+    /// A request may be on its way on any open connection, and a proxy cannot repeat it safely if the connection
+    /// closes. So each connection gets a short time for one last request.
     pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
         let Self { caps, limits, proxies, tls, is_main } = self;
         let mut acceptor = Acceptor {
@@ -192,8 +192,8 @@ impl Acceptor {
 
     fn reject(&self, stream: TcpStream, network: Network) {
         if self.tls.is_none() {
-            // Best effort: the accept loop must not wait for a peer. tokio's `try_write` would fail, because the runtime
-            // does not know yet that a new socket is writable.
+            // Best effort: the accept loop must not wait for a peer. tokio's `try_write` would fail, because the
+            // runtime does not know yet that a new socket is writable.
             let _ = stream.into_std().and_then(|mut stream| stream.write_all(TOO_MANY_CONNECTIONS));
         }
         if let Some(suppressed) = self.rejection_log.permit() {

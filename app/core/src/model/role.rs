@@ -60,9 +60,11 @@ impl FromStr for Role {
 pub enum Permission {
     /// Reading accounts, invitations and hardware tokens.
     ReadAccounts,
-    /// Inviting without groups or a user name, unlocking, recovering, disabling and enabling, and assigning hardware tokens.
+    /// Inviting without groups or a user name, unlocking, recovering, disabling and enabling, and assigning hardware
+    /// tokens.
     SupportAccounts,
-    /// Choosing user names, changing groups and addresses, deleting accounts, importing hardware tokens and registering applications.
+    /// Choosing user names, changing groups and addresses, deleting accounts, importing hardware tokens and registering
+    /// applications.
     ManageAccounts,
     /// Granting and revoking roles. Also needed for any change to an account that has a role.
     ManageRoles,

@@ -152,8 +152,8 @@ async fn enter_demo() -> UiResult {
     Ok(Reply::redirect(Page::Admin))
 }
 
-/// `keys` are the names and fingerprints of the keys that this session has used, if the account has a role and no key is
-/// confirmed for it.
+/// `keys` are the names and fingerprints of the keys that this session has used, if the account has a role and no key
+/// is confirmed for it.
 #[component]
 fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl IntoView {
     let Message { title, text } = match (&keys, is_demo) {

@@ -1,6 +1,6 @@
 //! Pages under `/quorum`. They work without a browser session, which a quorum session may outlive. Invalid forms are
-//! re-rendered directly instead of redirecting, so that secret input is never stored. With `features.quorum = accounts`,
-//! creating shares, a session or a drill needs an account. Taking part in one never does.
+//! re-rendered directly instead of redirecting, so that secret input is never stored. With `features.quorum =
+//! accounts`, creating shares, a session or a drill needs an account. Taking part in one never does.
 
 mod components;
 mod deal;

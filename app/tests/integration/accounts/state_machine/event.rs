@@ -99,7 +99,8 @@ impl Threat {
         (self == Self::HelpDesk).then_some(Role::HelpDesk)
     }
 
-    /// Returns the events with their weights, and whether each must succeed often enough for the test to mean something.
+    /// Returns the events with their weights, and whether each must succeed often enough for the test to mean
+    /// something.
     fn events(self) -> Vec<(Event, u32, bool)> {
         let mut events = Vec::new();
         for (action, weight) in ACTIONS {
