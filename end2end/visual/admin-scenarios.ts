@@ -33,7 +33,7 @@ export const adminScenarios: Record<string, Scenario> = {
     await admin.go("/invitations");
     await admin.submit("invitations/import", { file: { file: "address,username\nnobody,\nbob@example.org,Not Valid" } });
     await checkpoint("admin-invitations-bad-file");
-    await admin.submit("invitations/invite", { address: "grace@example.org", name: "Grace Hopper", groups: "staff navy" });
+    await admin.submit("invitations/invite", { address: "grace@example.org", name: "Grace Hopper", groups: "staff, navy" });
     await checkpoint("admin-invitations");
 
     await admin.go("/hardware-tokens");

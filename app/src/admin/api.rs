@@ -285,7 +285,7 @@ async fn list_invitations(admin: AdminService, Query(query): Query<Cursor>) -> A
     ),
 )]
 async fn invite(admin: AdminService, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
-    Ok(Json(admin.invite(fields.parse(&[], Language::English).map_err(AdminRefusal::invalid)?).await?))
+    Ok(Json(admin.invite(fields.parse(&[], Language::English)?).await?))
 }
 
 /// A list of people to invite.
@@ -319,7 +319,7 @@ async fn import_invitations(
     admin: AdminService,
     Json(body): Json<InvitationFile>,
 ) -> ApiResult<Json<InvitationReport>> {
-    let groups = parse_groups(&body.groups.unwrap_or_default(), &[]).ok_or_else(|| AdminRefusal::invalid("groups"))?;
+    let groups = parse_groups(&body.groups.unwrap_or_default(), &[])?;
     Ok(Json(admin.import_invitations(&body.file, &groups, Language::English).await?))
 }
 

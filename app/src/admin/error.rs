@@ -46,6 +46,8 @@ pub enum AdminRefusal {
     LastAdministrator,
     /// The field of this name is missing or invalid.
     Invalid(String),
+    /// This text in a list of groups is not a group name.
+    InvalidGroup(String),
     /// The account has the maximum number of groups, hardware tokens or admin tokens.
     TooMany,
     /// Verification has found these problems.
@@ -89,6 +91,7 @@ impl AdminRefusal {
             }
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
+            Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
             Self::TooMany => t!("admin-refusal-too-many"),
             Self::AuditLogModified(_) => t!("admin-refusal-audit-log"),
             Self::InvalidFile { .. } => t!("admin-refusal-invalid-file"),
@@ -159,6 +162,7 @@ impl ToProblem for AdminRefusal {
             | Self::NoApplication
             | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
             Self::Invalid(_)
+            | Self::InvalidGroup(_)
             | Self::InvalidApplication(_)
             | Self::InvalidFile { .. }
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,

@@ -7,10 +7,11 @@ use postern_core::model::{GroupName, Language};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use super::error::AdminRefusal;
 use super::operation::non_blank;
 use super::service::MAX_GROUPS;
 use crate::holders::{Invitee, checked_display_name};
-use crate::import::{Csv, Field, FileProblem, Row, column_key, invalid, quoted};
+use crate::import::{Csv, Field, FileProblem, Row, column_key, quoted};
 
 /// Beside one of the other names, `address` is a postal address.
 const ADDRESS: Field = &["email", "emailaddress", "mail", "address"];
@@ -36,7 +37,7 @@ pub(super) struct InviteeFields {
     /// The user name, up to 20 characters. Needs `accounts:manage`.
     #[schema(example = "ada")]
     pub username: Option<String>,
-    /// The groups of the new account, separated by commas. Spaces also separate a list in lower case without commas.
+    /// The groups of the new account, separated by commas or semicolons.
     #[schema(example = "staff, finance")]
     pub groups: Option<String>,
     /// The language of the email.
@@ -45,32 +46,33 @@ pub(super) struct InviteeFields {
 }
 
 impl InviteeFields {
-    /// Adds `groups`, and uses `language` by default. Fails with the name of the first invalid field.
-    pub fn parse(&self, groups: &[GroupName], language: Language) -> Result<Invitee, &'static str> {
+    /// Adds `groups`, and uses `language` by default. Fails for the first invalid field.
+    pub fn parse(&self, groups: &[GroupName], language: Language) -> Result<Invitee, AdminRefusal> {
+        let invalid = AdminRefusal::invalid;
+        let name = self.name.as_deref().unwrap_or_default();
+        let user_name = non_blank(self.username.as_ref()).map(str::parse).transpose();
+        let language = non_blank(self.language.as_ref()).map_or(Ok(language), str::parse);
         Ok(Invitee {
-            address: self.address.parse().map_err(|_| "address")?,
-            display_name: checked_display_name(self.name.as_deref().unwrap_or_default()).map_err(|_| "name")?,
-            user_name: non_blank(self.username.as_ref()).map(str::parse).transpose().map_err(|_| "username")?,
-            groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups).ok_or("groups")?,
-            language: non_blank(self.language.as_ref()).map_or(Ok(language), str::parse).map_err(|_| "language")?,
+            address: self.address.parse().map_err(|_| invalid("address"))?,
+            display_name: checked_display_name(name).map_err(|_| invalid("name"))?,
+            user_name: user_name.map_err(|_| invalid("username"))?,
+            groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
+            language: language.map_err(|_| invalid("language"))?,
         })
     }
 }
 
-/// Parses a list of groups, and adds `others`. The result is sorted. Returns `None` if a name is invalid or there are
-/// too many.
-pub(super) fn parse_groups(text: &str, others: &[GroupName]) -> Option<Vec<GroupName>> {
-    let names = split_groups(text).map(|name| name.parse().ok());
-    let groups: BTreeSet<GroupName> = names.chain(others.iter().cloned().map(Some)).collect::<Option<_>>()?;
-    (groups.len() <= MAX_GROUPS).then(|| groups.into_iter().collect())
-}
-
-/// Splits a list at commas and semicolons. Spaces separate only a list without these that is in lower case, as Postern
-/// writes it. In any other they belong to a name, so that `Former Admins` never gives `admins`.
-fn split_groups(text: &str) -> impl Iterator<Item = &str> {
-    let is_plain = !text.contains(|c: char| c == ',' || c == ';' || c.is_uppercase());
-    let separators: &[char] = if is_plain { &[' '] } else { &[',', ';'] };
-    text.split(separators).map(str::trim).filter(|name| !name.is_empty())
+/// Parses a list of groups that is separated by commas or semicolons, and adds `others`. The result is sorted. A space
+/// separates nothing, so that `Former Admins` never gives `admins`.
+pub(super) fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, AdminRefusal> {
+    let mut groups: BTreeSet<GroupName> = others.iter().cloned().collect();
+    for name in text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()) {
+        groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)))?);
+    }
+    if groups.len() > MAX_GROUPS {
+        return Err(AdminRefusal::invalid("groups"));
+    }
+    Ok(groups.into_iter().collect())
 }
 
 /// The contents of a CSV file with people.
@@ -132,10 +134,6 @@ fn is_active(row: &Row<'_>) -> Result<bool, String> {
 }
 
 fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
-    let mut group_names = split_groups(row.get(GROUPS).unwrap_or_default());
-    if let Some(name) = group_names.find(|name| name.parse::<GroupName>().is_err()) {
-        return Err(t!("import-invalid-group", name = quoted(name)));
-    }
     let cell = |field| row.get(field).map(str::to_owned);
     let name_parts: Vec<&str> = row.get(FIRST_NAME).into_iter().chain(row.get(LAST_NAME)).collect();
     let fields = InviteeFields {
@@ -145,7 +143,7 @@ fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Resu
         groups: cell(GROUPS),
         language: cell(LANGUAGE),
     };
-    fields.parse(groups, language).map_err(invalid)
+    fields.parse(groups, language).map_err(|refusal| refusal.message())
 }
 
 #[cfg(test)]
@@ -158,12 +156,12 @@ mod tests {
 
     #[test]
     fn name_with_a_space_is_never_split_into_groups() {
-        for list in ["staff admins", "Staff, Admins", "staff;admins;"] {
+        for list in ["staff,admins", "Staff, Admins", "staff;admins;"] {
             let groups = parse_groups(list, &[]).expect(list);
             assert_eq!(groups.iter().map(GroupName::as_str).collect::<Vec<_>>(), ["admins", "staff"]);
         }
-        for list in ["Former Admins", "former admins, staff", "staff; former admins"] {
-            assert_eq!(parse_groups(list, &[]), None, "{list}");
+        for list in ["former admins", "former admins, staff", "staff; former admins"] {
+            assert_eq!(parse_groups(list, &[]), Err(AdminRefusal::InvalidGroup("former admins".to_owned())), "{list}");
         }
     }
 

@@ -8,7 +8,7 @@ use super::components::{
 use super::{Frame, MAX_LISTED, action_summary, authorize, done, load};
 use crate::admin::invitees::{InviteeFields, parse_groups};
 use crate::admin::operation::parse;
-use crate::admin::{AdminRefusal, AdminService, Invitation, Result};
+use crate::admin::{AdminService, Invitation, Result};
 use crate::i18n;
 use crate::partitions::Paged;
 use crate::ui::prelude::*;
@@ -37,14 +37,14 @@ async fn invite(address: Input, name: Input, username: Input, groups: Input) -> 
     let admin = authorize().await?;
     let [name, username, groups] = [name, username, groups].map(|field| Some(field.text().to_owned()));
     let fields = InviteeFields { address: address.text().to_owned(), name, username, groups, language: None };
-    let invitation = admin.invite(fields.parse(&[], i18n::current()).map_err(AdminRefusal::invalid)?).await?;
+    let invitation = admin.invite(fields.parse(&[], i18n::current())?).await?;
     Ok(done(PAGE, t!("admin-invited", address = invitation.address.address)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm)]
 async fn import(file: Input, groups: Input) -> UiResult {
     let admin = authorize().await?;
-    let groups = parse_groups(groups.text(), &[]).ok_or_else(|| AdminRefusal::invalid("groups"))?;
+    let groups = parse_groups(groups.text(), &[])?;
     Ok(done(PAGE, admin.import_invitations(file.text(), &groups, i18n::current()).await?.describe(MAX_LISTED)))
 }
 
