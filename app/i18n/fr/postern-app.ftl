@@ -2350,6 +2350,7 @@ admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur vo
 admin-refusal-no-account = Ce compte n’existe pas.
 admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.
 admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Pour modifier le compte qui l’avait, utilisez son nom d’utilisateur ou son adresse actuelle.
+admin-refusal-unknown-fingerprint = Aucune clé de ce compte n’a cette empreinte. Demandez à la personne de la relire.
 admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
 admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
 admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.

@@ -36,6 +36,8 @@ pub enum AdminRefusal {
     NoInvitation,
     /// The operator may send this invitation again, but not change or revoke it.
     AdministratorsInvitation,
+    /// None of the account's keys has the fingerprint.
+    UnknownFingerprint,
     NoHardwareToken,
     NoApplication,
     /// The application is defined in the configuration file or by the demo.
@@ -81,6 +83,7 @@ impl AdminRefusal {
             Self::FormerAddress => t!("admin-refusal-former-address"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
             Self::AdministratorsInvitation => t!("admin-refusal-administrators-invitation"),
+            Self::UnknownFingerprint => t!("admin-refusal-unknown-fingerprint"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
             Self::NoApplication => t!("admin-refusal-no-application"),
             Self::ApplicationReadOnly => t!("admin-application-read-only"),
@@ -163,6 +166,7 @@ impl ToProblem for AdminRefusal {
             | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
+            | Self::UnknownFingerprint
             | Self::InvalidApplication(_)
             | Self::InvalidFile { .. }
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,

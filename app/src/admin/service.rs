@@ -154,7 +154,7 @@ impl AdminService {
             self.require_person()?;
         }
         let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
-        let key = key.ok_or_else(|| AdminRefusal::invalid("fingerprint"))?.clone();
+        let key = key.ok_or(AdminRefusal::UnknownFingerprint)?.clone();
         let was_approved = assurance::is_approved_key(holder, key.id);
         assurance::keep_factor(holder, key.id, self.backend.now());
         assurance::approve_key(holder, key.id, self.backend.now());

@@ -163,7 +163,9 @@ fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl Into
     };
     let keys = keys.map(|keys| {
         let has_keys = !keys.is_empty();
-        let facts = keys.into_iter().map(|(name, fingerprint)| view! { <Fact name><code>{fingerprint}</code></Fact> });
+        let facts = keys.into_iter().map(|(name, fingerprint)| {
+            view! { <Fact name>{t!("recovery-fingerprint")}" "<code class="fingerprint">{fingerprint}</code></Fact> }
+        });
         view! {
             <Card>
                 {has_keys.then(|| view! { <Facts>{facts.collect_view()}</Facts> })}

@@ -1,5 +1,7 @@
 //! `/security-keys`: registers, verifies, renames and removes keys.
 
+use std::collections::BTreeMap;
+
 use super::components::{CeremonyForm, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes};
 use super::service::{Key, SecurityKeys, parse_id};
 use crate::factors::recovery::after_setup;
@@ -9,7 +11,7 @@ use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
 use crate::ui::{next_step, with_rail};
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
-use postern_core::model::{NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorId, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
 
 pub(super) const PAGE: Page = Page::SecurityKeys;
@@ -37,8 +39,10 @@ async fn load_page() -> UiResult {
     let is_account = context.visit.is_signed_in();
     let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
     let can_skip = keys.is_empty() && !is_account;
+    let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
+    let fingerprints: BTreeMap<_, _> = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
     let content = view! {
-        <SecurityKeysPage keys max_keys flash note next origin overview is_account />
+        <SecurityKeysPage keys max_keys flash note next origin overview is_account fingerprints />
         {can_skip.then(|| view! { <SkipStep overview /> })}
         <Passkeys details />
     };
@@ -130,6 +134,9 @@ fn SecurityKeysPage(
     origin: String,
     overview: Page,
     #[prop(optional)] is_account: bool,
+    /// The fingerprints that this session may see.
+    #[prop(optional)]
+    fingerprints: BTreeMap<FactorId, String>,
 ) -> impl IntoView {
     let (count, is_verified) = (keys.len(), keys.iter().any(|key| key.record.last_used_at.is_some()));
     let (title, lede) = match (count, is_verified) {
@@ -142,7 +149,11 @@ fn SecurityKeysPage(
     // Show only one primary button. The next-step link takes precedence over the verify button.
     let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
     let list = (count > 0).then(|| {
-        let cards = keys.into_iter().map(|key| key_card(key, &flash)).collect_view();
+        let card = |key: Key| {
+            let fingerprint = fingerprints.get(&key.record.id).cloned();
+            key_card(key, fingerprint, &flash)
+        };
+        let cards = keys.into_iter().map(card).collect_view();
         view! {
             {next.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
             <CeremonyForm action=Authenticate::PATH options="/api/v1/security-keys/authentication" ceremony="get">
@@ -216,7 +227,7 @@ fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoVi
     }
 }
 
-fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView + use<> {
+fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
     let (id, name, added) = (record.id, record.name, record.added_at);
     let used = match record.last_used_at {
         Some(at) => view! { <TimeOfDay at /> }.into_any(),
@@ -241,6 +252,7 @@ fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView +
                     </Fact>
                     <Fact name=t!("webauthn-last-used")>{used}</Fact>
                     <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
+                    {fingerprint.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
                     {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
                 </Facts>
                 <Disclosure summary=t!("webauthn-rename") open=refused>
@@ -298,7 +310,7 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     use crate::ui::samples::at;
     use FactorCardState::{Closed, Next, Passed};
     use postern_core::factor::security_key::State;
-    use postern_core::model::{FactorId, FactorRecord};
+    use postern_core::model::FactorRecord;
 
     let id = |n: u8| FactorId::from([n; 16]);
     let invalid_name = || FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));

@@ -342,6 +342,8 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
 
     assert_eq!(shown(grace.browser.open("/account").await), [true, false]);
     assert_eq!(shown(phisher.open("/account").await), [false, true]);
+    assert_eq!(shown(grace.browser.open("/security-keys").await), [true, false]);
+    assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
     assert_eq!(shown(ada.open("/admin/account?id=grace.hopper").await), [false, false]);
     assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
     app.services().admin.grant_role(&GRACE, Auditor, None).await.expect("a role");

@@ -62,7 +62,7 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["remove-factor", ADA, &id]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
     assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
-    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("“fingerprint”"));
+    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("has this fingerprint"));
     postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("the command succeeds");
     postern.accounts(&["set-address", "eve@example.org", ADA]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");

@@ -57,7 +57,9 @@ async fn approve_key(fingerprint: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     match accounts.approve_key(&context.visit, fingerprint.text()).await {
         Ok(_) => Ok(AccountOutcome::KeyApproved.redirect()),
-        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => Ok(AccountOutcome::UnknownFingerprint.redirect()),
+        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
+            Ok(AccountOutcome::UnknownFingerprint.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
+        }
         Err(error) => Err(error.into()),
     }
 }
@@ -65,9 +67,10 @@ async fn approve_key(fingerprint: Input) -> UiResult {
 async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
     let fingerprint = form.fingerprint.text();
-    let key = security_key::find_by_fingerprint(state.enrolled(), fingerprint).ok_or(Refusal::NotEnrolled)?;
+    let key = security_key::find_by_fingerprint(state.enrolled(), fingerprint);
+    let name = key.map(|key| key.name.as_str()).unwrap_or_default();
     let summary = ActionSummary::new(t!("step-up-intro-approve-key"), t!("step-up-submit-approve-key"));
-    Ok(summary.detail(t!("step-up-factor"), &key.name).detail(t!("admin-fingerprint"), fingerprint))
+    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), fingerprint))
 }
 
 /// Recommends a second factor or, if the account has one, recovery codes.
@@ -116,21 +119,31 @@ pub fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCat
     });
     let add = (!addable.is_empty())
         .then(|| view! { <div class="ways"><h3>{add_heading}</h3><ul>{links.collect_view()}</ul></div> });
+    // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
+    let first_unapproved = factors.iter().find(|it| it.record.provenance.needs_approval).map(|it| it.record.id);
     let row = |factor: FactorItem| {
+        let refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint));
+        let refused_fingerprint =
+            refused_fingerprint.filter(|_| first_unapproved == Some(factor.record.id)).map(str::to_owned);
         let is_refused =
             flash.refusal().and(flash.echoed(field!(Rename.factor))) == Some(&factor.record.id.to_string());
         let refused_name = flash.echoed(field!(Rename.name)).filter(|_| is_refused).map(str::to_owned);
-        view! { <FactorRow factor refused_name now /> }
+        view! { <FactorRow factor refused_name refused_fingerprint now /> }
     };
     let list = list_card(factors.into_iter().map(row));
     view! { <Section id="factors" title=t!("account-factors") text>{list}{add}</Section> }
 }
 
 #[component]
-fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -> impl IntoView {
+fn FactorRow(
+    factor: FactorItem,
+    refused_name: Option<String>,
+    refused_fingerprint: Option<String>,
+    now: Timestamp,
+) -> impl IntoView {
     let FactorItem { record, kind_name, fingerprint } = factor;
     let fingerprint = (record.kind == security_key::KIND).then(|| fingerprint_line(fingerprint));
-    let approval = record.provenance.needs_approval.then(|| approval_form(&record));
+    let approval = record.provenance.needs_approval.then(|| approval_form(&record, refused_fingerprint));
     let kind = (record.name != kind_name).then(|| view! { {kind_name}", " });
     let added = embed_date(&t!("account-added", time = SLOT), enrolled_at(&record));
     let (id, refused, remove) = (record.id, refused_name.is_some(), remove_link(&record));
@@ -236,20 +249,33 @@ fn fingerprint_line(fingerprint: Option<String>) -> AnyView {
         let href = with_return_address(Page::SecurityKeys.path());
         return view! { <p class="small"><a href=href>{t!("recovery-fingerprint-hidden")}</a></p> }.into_any();
     };
-    view! { <p class="small">{t!("recovery-fingerprint")}" "<code>{fingerprint}</code></p> }.into_any()
+    view! { <p class="small">{t!("recovery-fingerprint")}" "<code class="fingerprint">{fingerprint}</code></p> }
+        .into_any()
 }
 
 /// The fingerprint is typed, so that nobody approves a key that they have never held.
-fn approval_form(key: &FactorRecord) -> AnyView {
+fn approval_form(key: &FactorRecord, refused_value: Option<String>) -> AnyView {
+    let refused = refused_value.is_some();
     let id = format!("fingerprint-{}", key.id);
     let described = format!("{}: {}", t!("recovery-approve"), key.name);
     view! {
-        <p>{t!("recovery-needs-approval")}</p>
-        <PostForm once=true action=ApproveKey::PATH>
-            <TextField label=t!("recovery-enter-fingerprint") name=field!(ApproveKey.fingerprint) id autocomplete="off" mono=true>
-                <Submit label=t!("recovery-approve") kind=Kind::Outlined described />
-            </TextField>
-        </PostForm>
+        <div class="key-approval">
+            <p>{t!("recovery-needs-approval")}</p>
+            <PostForm once=true action=ApproveKey::PATH>
+                <TextField
+                    label=t!("recovery-enter-fingerprint")
+                    name=field!(ApproveKey.fingerprint)
+                    id
+                    value=refused_value.unwrap_or_default()
+                    autocomplete="off"
+                    mono=true
+                    refused
+                    autofocus=refused
+                >
+                    <Submit label=t!("recovery-approve") kind=Kind::Outlined described />
+                </TextField>
+            </PostForm>
+        </div>
     }
     .into_any()
 }
