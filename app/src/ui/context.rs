@@ -133,7 +133,7 @@ pub fn query(name: &str) -> Option<String> {
 /// How a page or form gets its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionPolicy {
-    /// Starts a session if the browser has none.
+    /// Starts a session if the browser has none. A form also accepts an expired submission token.
     Start,
     /// Requests without a live session get 401.
     Required,

@@ -84,6 +84,14 @@ impl PendingStepUp {
         Ok(None)
     }
 
+    /// Deletes the form that waits for this browser if its path is `path`, so that it is not offered a second time.
+    pub(super) async fn finish(context: &RequestContext, path: &str) -> Result<(), InternalError> {
+        match Self::load(context).await? {
+            Some(pending) if pending.form.path == path => pending.delete(context).await,
+            _ => Ok(()),
+        }
+    }
+
     pub async fn save(&self, context: &RequestContext) -> Result<(), InternalError> {
         context.app.notes.put(&context.visit, &self.note, self).await
     }

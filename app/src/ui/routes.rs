@@ -3,6 +3,7 @@
 //! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server
 //! function in the binary (see `docs/decisions/forms.md`).
 
+use std::any::TypeId;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
@@ -31,7 +32,7 @@ use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
 use super::multipart;
 use super::path::{self, Page, UPLOADS};
-use super::pending_step_up::handle_refusal;
+use super::pending_step_up::{PendingStepUp, handle_refusal};
 use super::refused_form::{ActionSummary, RefusedForm};
 use super::reply::{Reply, UiError, UiResult};
 use super::return_address::{ReturnAddress, sign_in_first};
@@ -93,6 +94,8 @@ struct PageHandler {
 }
 
 struct FormHandler {
+    /// The type of the server function.
+    function: TypeId,
     /// Decodes a body and calls the server function.
     run: fn(Bytes) -> BoxFuture<'static, UiResult>,
     /// The page to redirect to on error. `None` for sessionless forms.
@@ -152,14 +155,17 @@ impl Routes {
 
     /// Describes the form that was added last, for when it needs a step-up. Only such a form can be resubmitted from
     /// the step-up page. `summarize` gets the echoed fields.
+    ///
+    /// # Panics
+    /// If the last form is not `F`.
     pub fn with_summary<F, S>(mut self, summarize: impl Fn(F) -> S + Send + Sync + 'static) -> Self
     where
         F: ServerForm,
         S: Future<Output = UiResult<ActionSummary>> + Send + 'static,
     {
-        if let Some(form) = self.forms.last_mut() {
-            form.handler.summarize = Some(Box::new(move |body| Some(summarize(decode(body)?).boxed())));
-        }
+        let form = self.forms.last_mut().filter(|form| form.handler.function == TypeId::of::<F>());
+        let form = form.expect("a summary follows its form");
+        form.handler.summarize = Some(Box::new(move |body| Some(summarize(decode(body)?).boxed())));
         self
     }
 
@@ -181,7 +187,7 @@ impl Routes {
         echoed: &[&'static str],
     ) -> Self {
         let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
-        let handler = FormHandler { run, page, echoed: echoed.to_vec(), summarize: None };
+        let handler = FormHandler { function: TypeId::of::<F>(), run, page, echoed: echoed.to_vec(), summarize: None };
         self.forms.push(Endpoint { path, policy, after_sign_in: None, providers: Vec::new(), handler });
         self
     }
@@ -423,7 +429,11 @@ impl Endpoint<FormHandler> {
         let FormHandler { run, page, echoed, .. } = &self.handler;
         let Some(page) = *page else { return run(body).await };
         let context: RequestContext = request()?;
-        match run(body.clone()).await {
+        let result = run(body.clone()).await;
+        if result.is_ok() && self.handler.summarize.is_some() {
+            metrics::best_effort("intent", PendingStepUp::finish(&context, &self.path).await);
+        }
+        match result {
             // There is no session to store a flash message in.
             error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,
             Err(UiError::Refused(refusal)) => {

@@ -126,7 +126,8 @@ async fn summarize_save(form: Save) -> UiResult<ActionSummary> {
         .detail(t!("admin-fresh"), form.fresh.text())
         .detail(t!("admin-post-logout-uris"), form.post_logout_redirect_uris.text())
         .detail(t!("admin-backchannel-uri"), form.backchannel_logout_uri.text())
-        .detail(t!("admin-start-url"), form.url.text()))
+        .detail(t!("admin-start-url"), form.url.text())
+        .detail(t!("admin-algorithm"), form.algorithm.text()))
 }
 
 /// Describes an action on the application with this client id.

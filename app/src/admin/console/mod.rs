@@ -135,7 +135,7 @@ fn done(page: Page, text: String) -> Reply {
 
 /// Describes a change in the console for a step-up.
 fn action_summary(action: String) -> ActionSummary {
-    ActionSummary::new(t!("step-up-intro-admin"), action.clone()).detail(t!("admin-action"), action)
+    ActionSummary::new(t!("step-up-intro-admin-change"), action.clone()).detail(t!("admin-action"), action)
 }
 
 /// Names an account by what its owner cannot choose freely: the address and the user name.

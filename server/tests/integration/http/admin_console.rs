@@ -305,6 +305,7 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
             assert_eq!(challenge.texts("main dd"), expected);
             assert_eq!(page.texts("main dd"), expected);
             ada.submit(&page, "/forms/admin/account", &[]).await;
+            assert!(!ada.open("/step-up").await.has_form("/forms/admin/account"), "the form is offered only once");
         }
         let grace = app.services().admin.account(&GRACE).await.expect("an account");
         assert_eq!((grace.role, grace.groups.len()), (None, usize::from(resumes)));
