@@ -215,11 +215,16 @@ impl EmailQueue {
 
     /// Counts a request from a network that is over its limit, and whose email is sent only if the address is invited.
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
-    pub(crate) async fn count_invitee_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
+    pub(crate) async fn count_known_address_send(
+        &self,
+        to: &EmailAddress,
+        network: Network,
+        now: Timestamp,
+    ) -> Result<()> {
         self.count_against_limits(self.invitee_limits(to, network), now).await
     }
 
-    /// Returns the rate limits of [`Self::count_invitee_send`]. The global limit has a separate counter here, because a
+    /// Returns the rate limits of [`Self::count_known_address_send`]. The global limit has a separate counter here, because a
     /// few networks could otherwise use up everybody's emails.
     pub(crate) fn invitee_limits(&self, to: &EmailAddress, network: Network) -> Vec<Limit> {
         let windows = self.backend.network_windows(network, "invitee-sends", INVITEES_PER_NETWORK);

@@ -102,7 +102,11 @@ async fn send_code(address: Input) -> UiResult {
     let receipt = sign_in.email_codes.send(&visit, CodeForm::SignIn, address).await?;
     context.session.update(&visit.session).await?;
     remember_return_address(&context, &sign_in, PAGE).await;
-    Ok(if receipt.is_for_invitees_only { Reply::done(Outcome::CodeSentIfInvited, PAGE) } else { Reply::redirect(PAGE) })
+    Ok(if receipt.is_for_known_addresses_only {
+        Reply::done(Outcome::CodeSentIfInvited, PAGE)
+    } else {
+        Reply::redirect(PAGE)
+    })
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
@@ -112,7 +116,10 @@ async fn resend_code() -> UiResult {
     let receipt = sign_in.email_codes.resend(&visit, CodeForm::SignIn).await?;
     context.session.update(&visit.session).await?;
     remember_return_address(&context, &sign_in, PAGE).await;
-    Ok(Reply::done(if receipt.is_for_invitees_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent }, PAGE))
+    Ok(Reply::done(
+        if receipt.is_for_known_addresses_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent },
+        PAGE,
+    ))
 }
 
 /// Returns to an empty address field.

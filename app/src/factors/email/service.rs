@@ -32,7 +32,7 @@ pub struct SendReceipt {
     pub resend_at: Timestamp,
     /// Whether the network is over its limit, so that the code was sent only if the address has an account, has an
     /// invitation or is on the allow list for sign-up.
-    pub is_for_invitees_only: bool,
+    pub is_for_known_addresses_only: bool,
 }
 
 /// A pending email code.
@@ -67,11 +67,11 @@ impl EmailCodes {
         let now = self.backend.now();
         visit.session.check_live(now)?;
         self.check_may_request_code(visit, form, &to, now).await?;
-        let is_for_invitees_only = match self.apply_rate_limits(visit, purpose, &to, now).await {
+        let is_for_known_addresses_only = match self.apply_rate_limits(visit, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
-            })) if purpose == Purpose::SignIn && self.expects_invitees().await? => {
-                self.emails.count_invitee_send(&to, visit.network, now).await.map(|()| true)
+            })) if purpose == Purpose::SignIn && self.expects_known_addresses().await? => {
+                self.emails.count_known_address_send(&to, visit.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
         }?;
@@ -88,7 +88,7 @@ impl EmailCodes {
         let write = Write::new(key, Expect::Anything, ciphertext, Some(visit.session.expires_at));
         let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
         let write = write.effects(effects);
-        let is_withheld = is_for_invitees_only && !self.is_invited_or_member(&to).await?;
+        let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
         if is_withheld {
             // Takes as long as queueing the email would.
             self.backend.store.write(write.clone(), now).await?;
@@ -100,12 +100,12 @@ impl EmailCodes {
         if !is_withheld {
             self.emails.enqueue(Lane::Urgent, &message).await?;
         }
-        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_invitees_only })
+        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
     }
 
     /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
     /// knows. With open sign-up it knows no newcomers, unless they were invited.
-    async fn expects_invitees(&self) -> Result<bool, InternalError> {
+    async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
         Ok(self.backend.settings.sign_up != SignUp::Open || self.holders.invitations.is_period_open().await?)
     }
 
@@ -118,7 +118,7 @@ impl EmailCodes {
     ) -> Result<Vec<Limit>, InternalError> {
         if let Some(network) = network
             && self.emails.is_network_over_limit(network, now).await?
-            && self.expects_invitees().await?
+            && self.expects_known_addresses().await?
         {
             return Ok(self.emails.invitee_limits(to, network));
         }
@@ -126,7 +126,7 @@ impl EmailCodes {
     }
 
     /// Makes both lookups in every case, so that the time taken reveals little.
-    async fn is_invited_or_member(&self, address: &EmailAddress) -> Result<bool> {
+    async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
         let is_invited = self.holders.invitations.find_valid(address).await?.is_some();
         let has_account = self.holders.index.find_by_address(address, self.backend.now()).await?.is_some();
         let sign_up = &self.backend.settings.sign_up;

@@ -163,7 +163,7 @@ async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_
     let invited = app.visitor_from(office).await.request_sign_in("person200@example.org").await.done();
     assert_eq!(app.emails().await.len(), sent + 1);
     app.visitor_from(office).await.sign_in("person0@example.org").await;
-    assert!(stranger.is_for_invitees_only && invited.is_for_invitees_only);
+    assert!(stranger.is_for_known_addresses_only && invited.is_for_known_addresses_only);
     assert_eq!((stranger.expires_at, stranger.resend_at), (invited.expires_at, invited.resend_at));
 
     let expected: Vec<_> = (0..200).rev().map(|number| format!("person{number}")).collect();

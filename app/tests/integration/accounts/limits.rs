@@ -156,7 +156,7 @@ async fn network_over_its_limit_gets_codes_for_accounts_and_cannot_tell_them_fro
             let visitor = app.visitor_from(OFFICE).await;
             let calls_before = app.store.calls();
             let answer = match visitor.request_sign_in(address).await {
-                Ok(receipt) => Ok((receipt.is_for_invitees_only, receipt.expires_at, receipt.resend_at)),
+                Ok(receipt) => Ok((receipt.is_for_known_addresses_only, receipt.expires_at, receipt.resend_at)),
                 refused => Err(refused.refusal()),
             };
             observed.push((answer, app.store.calls() - calls_before));
