@@ -74,7 +74,7 @@ struct Cursor {
 
 #[derive(Deserialize, IntoParams)]
 struct AccountPath {
-    /// An id, a user name, or a current or former address.
+    /// An id, a user name or an address. A former address works only to show, disable or delete the account.
     #[param(example = "ada@example.org")]
     account: String,
 }

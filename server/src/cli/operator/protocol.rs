@@ -415,7 +415,7 @@ pub enum ClientsCommand {
 #[derive(Debug, Args, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Account {
-    /// An email address (current or former), a user name or an id
+    /// An email address, a user name or an id. A former address works only to show, disable or delete the account
     #[arg(id = "account", value_name = "ACCOUNT")]
     pub name: String,
 }
