@@ -12,7 +12,7 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, GroupName, Holder, LastUse, Refusal, Secret, Session, SessionHandle, SessionKind,
+    AppPassword, AppPasswordValue, Holder, LastUse, Membership, Refusal, Secret, Session, SessionHandle, SessionKind,
     Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects};
@@ -105,6 +105,7 @@ impl Gate {
             .update(visit, |holder, tx| {
                 let level = levels.values().copied().max().unwrap_or_default();
                 self.holders.authorize(AccountAction::CreateAppPassword(level), visit, holder, tx.now)?;
+                let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
                 let account = holder.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
@@ -115,7 +116,7 @@ impl Gate {
                 }
                 let mut password = AppPassword::new(&value, name.clone(), tx.now);
                 password.levels.clone_from(&levels);
-                password.groups = Some(account.groups.clone());
+                password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
                 passwords.push(password);
                 tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
@@ -185,13 +186,14 @@ impl Gate {
         let found = account.app_passwords.iter_mut().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
-        let groups_at_creation = password.groups.get_or_insert_with(|| account.groups.clone());
-        let admits = |groups: &[GroupName]| {
-            let mut rules = requirements.iter().map(|requirement| requirement.for_account(&address, groups));
+        let owner = Membership { address, groups: account.groups.clone() };
+        let creator = password.created_by.get_or_insert_with(|| owner.clone());
+        let admits = |Membership { address, groups }: &Membership| {
+            let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, groups));
             rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
         };
-        // The owner has not chosen the hosts that a later group brings within reach of a wildcard.
-        if matches!(pattern, HostPattern::Wildcard(_)) && admits(&account.groups) && !admits(groups_at_creation) {
+        // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
+        if matches!(pattern, HostPattern::Wildcard(_)) && admits(&owner) && !admits(creator) {
             return Ok(None);
         }
         let level = Level::for_app_password(level);

@@ -8,7 +8,18 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, GroupName, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret};
+use super::{
+    AppPasswordId, EmailAddress, GroupName, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret,
+};
+
+/// What the rules of the gate know about an account.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Membership {
+    /// The email address, which rules match in full or by its domain.
+    pub address: EmailAddress,
+    /// The groups.
+    pub groups: Vec<GroupName>,
+}
 
 /// A stored app password.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -22,10 +33,10 @@ pub struct AppPassword {
     pub name: String,
     /// The access level (1 to 3) granted per host pattern, e.g. `wiki.example.org` or `*.example.org`.
     pub levels: BTreeMap<String, u8>,
-    /// The owner's groups at creation. A wildcard covers only what these could open. Version 0.1.0 did not store them,
-    /// so its passwords get those of their next use.
+    /// Who the owner was at creation. A wildcard covers only what she could open then. Version 0.1.0 did not store
+    /// this, so its passwords get it at their next use.
     #[serde(default)]
-    pub groups: Option<Vec<GroupName>>,
+    pub created_by: Option<Membership>,
     /// The creation time.
     pub created_at: Timestamp,
     /// The expiry time, or `None` if the password never expires.
@@ -54,7 +65,7 @@ impl AppPassword {
             digest,
             name,
             levels: BTreeMap::new(),
-            groups: None,
+            created_by: None,
             created_at: now,
             expires_at: None,
             last_use: None,

@@ -29,7 +29,7 @@ mod visit;
 
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
-pub use app_password::{AppPassword, AppPasswordValue, LastUse};
+pub use app_password::{AppPassword, AppPasswordValue, LastUse, Membership};
 pub use applications::OpenedApplications;
 pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, ReportScope};

@@ -40,6 +40,7 @@ fn gate(app: &TestApp) -> Gate {
         rule("bank.example.org", None, 1, Some(STEP_UP_WINDOW), ""),
         rule("books.example.org", None, 1, None, "grace@example.org"),
         rule("payroll.apps.example.org", None, 1, None, "group:finance"),
+        rule("partners.apps.example.org", None, 1, None, "@example.net"),
         rule("*.lab.apps.example.org", None, 1, None, "group:research"),
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
@@ -164,6 +165,18 @@ async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
     set_group("finance", false).await;
     let not_listed = AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Account));
     assert_eq!(send(&app, PAYROLL, &later).await, Err(not_listed));
+}
+
+#[tokio::test]
+async fn wildcard_app_password_gains_no_host_when_its_owner_changes_address() {
+    const PARTNERS: &str = "https://partners.apps.example.org/";
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let earlier = ada.create_password(&["*.apps.example.org"]).await;
+    ada.change_address("ada@example.net").await;
+    let later = ada.create_password(&["*.apps.example.org"]).await;
+    assert_eq!(send(&app, PARTNERS, &earlier).await, Err(AppPasswordRefusal::Wrong));
+    send(&app, PARTNERS, &later).await.expect("a host that it could always open");
 }
 
 #[tokio::test]
