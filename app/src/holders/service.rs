@@ -21,7 +21,7 @@ use crate::email::{AccountChange, EmailQueue};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Result, Update, UseCaseError};
 use postern_core::factor::email_code::{self};
-use postern_core::factor::{Factor, Factors};
+use postern_core::factor::{Factor, Factors, security_key};
 use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
@@ -510,12 +510,12 @@ impl Holders {
     }
 }
 
-/// Validates and normalises a factor name: 1 to 40 visible characters on one line.
+/// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's fingerprint.
 ///
 /// # Errors
 /// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
-    display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
+    checked_text(name, MAX_NAME_CHARS).ok_or_else(|| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
 }
 
 /// Validates and normalises a person's name: up to 64 visible characters on one line. A blank name is `None`.
@@ -524,6 +524,11 @@ pub fn checked_name(name: &str) -> Result<String, Refusal> {
 /// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
     let name = Some(name).filter(|name| !name.trim().is_empty());
-    let checked = name.map(|name| display_name(name, MAX_DISPLAY_NAME_CHARS)).transpose();
-    checked.map_err(|_| Refusal::BadSetting("display_name".to_owned()))
+    let invalid = || Refusal::BadSetting("display_name".to_owned());
+    name.map(|name| checked_text(name, MAX_DISPLAY_NAME_CHARS).ok_or_else(invalid)).transpose()
+}
+
+/// A phisher could otherwise show the owner the fingerprint of his key, which she then reads to an operator.
+fn checked_text(text: &str, max_chars: usize) -> Option<String> {
+    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_fingerprint(text))
 }

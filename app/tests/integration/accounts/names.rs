@@ -42,6 +42,21 @@ async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
 }
 
 #[tokio::test]
+async fn name_cannot_pass_for_a_fingerprint() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_key(&app).await;
+    let id = ada.factor(&security_key::KIND).await.expect("a key");
+    // The last has a Cyrillic letter in place of B.
+    for bad in ["Fingerprint 8DB3-B00A-CF42-72BC-4887", "8db3 bOOa cf42 72bc 4887", "8D\u{412}3.B00A.CF42.72BC.4887"] {
+        let rejected = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
+        assert_eq!(rejected, Refusal::BadSetting("name".to_owned()), "{bad:?}");
+    }
+    for good in ["YubiKey 5C 23456789, bought 2026-12-24", "Ключ безопасности для работы 2"] {
+        assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, good).await.done(), good);
+    }
+}
+
+#[tokio::test]
 async fn owner_is_notified_once_when_security_key_becomes_backup_eligible() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;

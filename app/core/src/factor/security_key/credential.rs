@@ -121,6 +121,16 @@ pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
     Some(hash[..10].chunks(2).map(|group| HEXUPPER.encode(group)).collect::<Vec<_>>().join("-"))
 }
 
+/// Returns whether a text contains what a reader could take for a [`fingerprint`]: 20 hexadecimal digits in a row, or
+/// characters that look like them, with any separators.
+pub fn resembles_fingerprint(text: &str) -> bool {
+    // Latin, Cyrillic and Greek.
+    const LOOK_ALIKES: &str = "OoIl АВСЕОЗасео ΑΒΕΙΟο";
+    let characters: Vec<char> = text.chars().filter(|c| c.is_alphanumeric()).collect();
+    let is_digit = |c: &char| c.is_ascii_hexdigit() || c.is_numeric() || LOOK_ALIKES.contains(*c);
+    characters.windows(20).any(|run| run.iter().all(is_digit))
+}
+
 /// Returns the key with a [`fingerprint`], ignoring case, spaces and dashes.
 pub fn find_by_fingerprint<'f>(
     mut factors: impl Iterator<Item = &'f FactorRecord>,

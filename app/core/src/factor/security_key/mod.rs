@@ -18,7 +18,7 @@ pub use ceremony::{
 };
 pub use credential::{
     KIND, KeyForm, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_credentials,
-    find_by_fingerprint, fingerprint, usable_credentials,
+    find_by_fingerprint, fingerprint, resembles_fingerprint, usable_credentials,
 };
 pub use error::{KeyVerificationError, LibraryError};
 pub use relying_party::{AppId, RelyingParty, RelyingPartyError};
