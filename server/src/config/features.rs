@@ -27,7 +27,9 @@ pub(super) fn section() -> Field<Features> {
 
 /// Declares a permission that account owners have by default only if sign-up is open.
 pub(super) fn self_service(name: &'static str) -> Field<bool> {
-    optional(name, parse::from_str("true or false")).validate(|value, reader| value.or(Some(is_sign_up_open(reader))))
+    optional(name, parse::from_str("true or false"))
+        .allow_boolean()
+        .validate(|value, reader| value.or(Some(is_sign_up_open(reader))))
 }
 
 fn availability(name: &'static str) -> Field<Availability> {

@@ -66,6 +66,8 @@ pub struct Setting {
     pub(super) file_for: Option<String>,
     /// Whether the value is a comma-separated list, or an array in the file.
     pub(super) is_list: bool,
+    /// Whether the file may have a boolean, although the default is not one.
+    pub(super) is_boolean: bool,
 }
 
 impl Setting {
@@ -126,6 +128,11 @@ pub(super) fn computed<T: 'static>(value: fn(&Reader) -> T) -> Field<T> {
 impl<T: 'static> Field<T> {
     pub fn new(settings: Vec<Setting>, read: impl Fn(&mut Reader) -> Option<T> + 'static) -> Self {
         Self { settings, read: Box::new(read) }
+    }
+
+    pub fn allow_boolean(mut self) -> Self {
+        self.settings[0].is_boolean = true;
+        self
     }
 
     pub fn allow_array(mut self) -> Self {

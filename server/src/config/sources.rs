@@ -268,7 +268,7 @@ impl TomlFile {
 fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
     let default = setting.default.unwrap_or_default();
     let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();
-    let is_boolean = default.parse::<bool>().is_ok();
+    let is_boolean = setting.is_boolean || default.parse::<bool>().is_ok();
     let expected = match value {
         DeValue::String(text) => return Ok(text.to_string()),
         DeValue::Integer(number) if is_number => return decimal(number),

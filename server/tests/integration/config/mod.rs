@@ -111,7 +111,9 @@ fn load_file(text: &str, sources: ConfigSources) -> Result<Config, ConfigErrors>
 fn empty_variable_or_flag_does_not_override_the_file() {
     let mut sources = variables(&[("POSTERN_SIGN_UP", ""), ("POSTERN_REQUIRE_SECOND_FACTOR", " ")]);
     sources.flags = vec![("totp.skew", String::new())];
-    let config = load_file("sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0", sources).expect("valid");
+    let file = "sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0\naccounts.allow_deletion = true";
+    let config = load_file(file, sources).expect("valid");
+    assert!(config.allow_deletion);
     assert_eq!((config.sign_up, config.require_second_factor, config.totp_skew), (SignUp::Closed, true, 0));
 }
 
