@@ -22,7 +22,8 @@ const USER_NAME: Field = &["username"];
 const GROUPS: Field = &["groups", "group"];
 const LANGUAGE: Field = &["language"];
 const STATUS: Field = &["accountenabled", "status"];
-const FIELDS: [Field; 8] = [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, STATUS];
+const SUSPENDED: Field = &["suspended", "disabled"];
+const FIELDS: [Field; 9] = [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, STATUS, SUSPENDED];
 
 /// A person to invite.
 #[derive(Clone, Debug, Deserialize, ToSchema)]
@@ -123,8 +124,14 @@ impl InviteeFile {
     }
 }
 
-/// Reads Google's `Status` or Entra's `accountEnabled`. An unknown value may mean a leaver, so it is refused.
+/// Reads `suspended`, Google's `Status` or Entra's `accountEnabled`. An unknown value may mean a leaver, so it is
+/// refused.
 fn is_active(row: &Row<'_>) -> Result<bool, String> {
+    if let Some(value) = row.get(SUSPENDED)
+        && value.to_lowercase().parse::<bool>().map_err(|_| t!("import-unknown-status", value = quoted(value)))?
+    {
+        return Ok(false);
+    }
     let Some(status) = row.get(STATUS) else { return Ok(true) };
     match status.to_lowercase().as_str() {
         "active" | "enabled" | "true" => Ok(true),
@@ -172,6 +179,13 @@ mod tests {
         assert_eq!(file.skipped, [FileProblem::new("Line 2", t!("import-skipped-no-address"))]);
         let problems = read("userPrincipalName,displayName\nada@example.org,Ada").expect_err("no address");
         assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    }
+
+    #[test]
+    fn suspended_people_are_skipped() {
+        let file = read("email,Suspended\nada@example.org,FALSE\nbruno@example.org,TRUE").expect("a file");
+        assert_eq!(file.rows.len(), 1);
+        assert_eq!(file.skipped, [FileProblem::new("bruno@example.org", t!("import-skipped-inactive"))]);
     }
 
     #[test]
