@@ -12,7 +12,7 @@
 //! | [`import`] | reading CSV files, and naming their bad rows |
 //! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
-//! | [`holders`] | loading, updating, verifying and notifying visitors and accounts |
+//! | [`users`] | loading, updating, verifying and notifying visitors and accounts |
 //! | [`session`] | browser sessions, id rotation, cookies, submission tokens |
 //! | [`api`] | problem documents, extractors, the OpenAPI document |
 //! | [`ui`] | routes of pages and forms, flash messages, components |
@@ -55,7 +55,6 @@ pub mod email;
 pub mod factors;
 pub mod gate;
 pub mod hardware_tokens;
-pub mod holders;
 pub mod import;
 pub mod maintenance;
 pub mod oidc;
@@ -68,6 +67,7 @@ mod services;
 pub mod session;
 pub mod sign_in;
 pub mod ui;
+pub mod users;
 pub mod vault;
 pub mod walkthrough;
 

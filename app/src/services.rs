@@ -14,11 +14,11 @@ use crate::factors::totp::TotpService;
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::{Gate, GateSettings};
 use crate::hardware_tokens::HardwareTokens;
-use crate::holders::{FactorMethod, Holders};
 use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
 use crate::oidc::Provider;
 use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
+use crate::users::{FactorMethod, Users};
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::Grade;
@@ -28,7 +28,7 @@ use postern_core::seal::MasterBytes;
 pub struct Services {
     pub backend: Arc<Backend>,
     pub emails: EmailQueue,
-    pub holders: Holders,
+    pub users: Users,
     pub notes: Notes,
     pub submissions: Submissions,
     pub email_codes: EmailCodes,
@@ -69,32 +69,32 @@ impl Services {
         let second_factors = methods.iter().filter(|method| method.grade() > Grade::Mail);
         let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
-        let holders = Holders::new(backend.clone(), factors, emails.clone());
+        let users = Users::new(backend.clone(), factors, emails.clone());
         let notes = Notes::new(backend.clone());
-        let email_codes = EmailCodes::new(holders.clone());
-        let clients = Clients::new(holders.clone(), emails.clone());
-        let gate = Gate::new(holders.clone(), GateSettings::default());
-        let oidc = Provider::new(holders.clone());
+        let email_codes = EmailCodes::new(users.clone());
+        let clients = Clients::new(users.clone(), emails.clone());
+        let gate = Gate::new(users.clone(), GateSettings::default());
+        let oidc = Provider::new(users.clone());
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
-            totp: TotpService::new(holders.clone()),
-            hotp: HotpService::new(holders.clone()),
-            security_keys: SecurityKeys::new(holders.clone()),
-            recovery_codes: RecoveryCodeService::new(holders.clone()),
-            sign_in: SignIn::new(holders.clone(), email_codes.clone(), notes.clone(), methods.into()),
-            accounts: Accounts::new(holders.clone(), email_codes.clone()),
-            reports: Reports::new(holders.clone()),
-            demo: Demo::new(holders.clone()),
-            admin: AdminService::new(holders.clone(), email_codes.clone(), clients.clone(), gate.clone(), oidc.clone()),
-            hardware_tokens: HardwareTokens::new(holders.clone()),
-            maintenance: Maintenance::new(holders.clone(), emails.clone(), Arc::new(identity)),
+            totp: TotpService::new(users.clone()),
+            hotp: HotpService::new(users.clone()),
+            security_keys: SecurityKeys::new(users.clone()),
+            recovery_codes: RecoveryCodeService::new(users.clone()),
+            sign_in: SignIn::new(users.clone(), email_codes.clone(), notes.clone(), methods.into()),
+            accounts: Accounts::new(users.clone(), email_codes.clone()),
+            reports: Reports::new(users.clone()),
+            demo: Demo::new(users.clone()),
+            admin: AdminService::new(users.clone(), email_codes.clone(), clients.clone(), gate.clone(), oidc.clone()),
+            hardware_tokens: HardwareTokens::new(users.clone()),
+            maintenance: Maintenance::new(users.clone(), emails.clone(), Arc::new(identity)),
             certificates: Certificates::new(backend.clone()),
             clients,
             gate,
             oidc,
             backend,
             emails,
-            holders,
+            users,
             notes,
             email_codes,
         })

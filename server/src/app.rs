@@ -194,7 +194,7 @@ impl App {
             config,
             services,
             factors: factor_modules(config, platform),
-            sessions: Arc::new(Sessions::new(session_store, services.holders.clone(), config.public_origin.is_https())),
+            sessions: Arc::new(Sessions::new(session_store, services.users.clone(), config.public_origin.is_https())),
             vaults,
             streams,
             health: self.health.clone(),
@@ -231,8 +231,8 @@ impl App {
             services.maintenance.add_checkpoint(last_commit).await;
         }
         tasks.add(backups.run());
-        tasks.add(indexing::follow_changes(services.holders.clone()));
-        tasks.add(indexing::run_upkeep(services.holders.clone()));
+        tasks.add(indexing::follow_changes(services.users.clone()));
+        tasks.add(indexing::run_upkeep(services.users.clone()));
         tasks.add(logout::deliver(services.oidc.logouts.clone()));
         tasks.add(logout::sweep(services.oidc.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
@@ -274,7 +274,7 @@ impl App {
             reason = self.health.store.watch() => bail!("store data loss detected: {reason}"),
         }
         while tasks.join_next().await.is_some() {}
-        indexing::flush(&self.services.holders).await;
+        indexing::flush(&self.services.users).await;
         Ok(())
     }
 }

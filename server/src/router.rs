@@ -48,11 +48,11 @@ pub struct RouterConfig<'a> {
 fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let RouterConfig { config, services, factors, .. } = dependencies;
     let clients = services.clients.clone().with_gateway_key(config.gateway_key.clone());
-    let quorum = Quorum::new(services.backend.clone(), services.holders.audit.clone());
+    let quorum = Quorum::new(services.backend.clone(), services.users.audit.clone());
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
-        factors.routes(&services.holders),
+        factors.routes(&services.users),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         account::routes(&services.accounts, services.gate.clone(), services.oidc.clone()),
         hardware_tokens::routes(services.hardware_tokens.clone()),
@@ -62,7 +62,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         unless_off(config.features.clients, clients::routes(clients, services.email_codes.clone())),
         unless_off(config.features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
         unless_off(config.features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
-        walkthrough::routes(services.holders.clone()),
+        walkthrough::routes(services.users.clone()),
     ]);
     if services.backend.settings.is_demo { services.demo.attach(routes) } else { routes }.provide(factors.clone())
 }
@@ -74,7 +74,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let (asset_routes, assets) = assets::routes(&config.branding);
     let is_walkthrough_public = config.features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
-    let (site, gate) = (SiteData::new(&services.holders, assets, walkthrough_is_home), services.gate.clone());
+    let (site, gate) = (SiteData::new(&services.users, assets, walkthrough_is_home), services.gate.clone());
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);

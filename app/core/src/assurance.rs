@@ -7,8 +7,8 @@
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, Proof, Refusal,
-    SessionHandle, Timestamp,
+    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Proof, Refusal, SessionHandle,
+    Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -50,20 +50,20 @@ fn highest_grade<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> Grade {
 }
 
 /// Returns the account's required assurance level.
-pub fn required_grade(holder: &Holder) -> Grade {
-    let remembered = holder.account.as_ref().map(|account| account.required_grade).unwrap_or_default();
-    remembered.max(highest_grade(holder.factors.iter()))
+pub fn required_grade(user: &User) -> Grade {
+    let remembered = user.account.as_ref().map(|account| account.required_grade).unwrap_or_default();
+    remembered.max(highest_grade(user.factors.iter()))
 }
 
 /// Returns whether sign-in requires a second factor. This can be true even if none is currently usable.
-pub fn requires_second_factor(holder: &Holder) -> bool {
-    required_grade(holder) > Grade::Mail
+pub fn requires_second_factor(user: &User) -> bool {
+    required_grade(user) > Grade::Mail
 }
 
 /// Returns the kinds of confirmed factors whose assurance level is at least `minimum`.
-pub fn kinds_with_grade(holder: &Holder, minimum: Grade) -> Vec<FactorKind> {
+pub fn kinds_with_grade(user: &User, minimum: Grade) -> Vec<FactorKind> {
     let mut kinds = Vec::new();
-    for factor in &holder.factors {
+    for factor in &user.factors {
         if factor.confirmed_at.is_some() && grade(factor) >= minimum && !kinds.contains(&factor.kind) {
             kinds.push(factor.kind.clone());
         }
@@ -72,32 +72,32 @@ pub fn kinds_with_grade(holder: &Holder, minimum: Grade) -> Vec<FactorKind> {
 }
 
 /// Returns the session's access level.
-pub fn level(holder: &Holder, session: SessionHandle) -> Level {
-    let proofs = holder.proofs(session);
-    if holder.account.is_none() {
+pub fn level(user: &User, session: SessionHandle) -> Level {
+    let proofs = user.proofs(session);
+    if user.account.is_none() {
         return Level::for_visitor(proofs);
     }
-    let is_remembered = holder.session_origin(session).is_some_and(|origin| origin.is_remembered);
-    Level::for_account(proofs, requires_second_factor(holder), is_remembered)
+    let is_remembered = user.session_origin(session).is_some_and(|origin| origin.is_remembered);
+    Level::for_account(proofs, requires_second_factor(user), is_remembered)
 }
 
 /// Returns whether a session redeemed a recovery link within the last 10 minutes, and may therefore enrol factors.
-pub fn is_recovering(holder: &Holder, session: SessionHandle, now: Timestamp) -> bool {
-    holder.session_origin(session).is_some_and(|origin| origin.is_recovery && now <= origin.at + MAX_PROOF_AGE)
+pub fn is_recovering(user: &User, session: SessionHandle, now: Timestamp) -> bool {
+    user.session_origin(session).is_some_and(|origin| origin.is_recovery && now <= origin.at + MAX_PROOF_AGE)
 }
 
 /// Returns the highest assurance level verified in this session within the last 10 minutes.
-pub fn fresh_grade(holder: &Holder, session: SessionHandle, now: Timestamp) -> Option<Grade> {
-    step_up::grade_within(MAX_PROOF_AGE, holder.proofs(session), now)
+pub fn fresh_grade(user: &User, session: SessionHandle, now: Timestamp) -> Option<Grade> {
+    step_up::grade_within(MAX_PROOF_AGE, user.proofs(session), now)
 }
 
-fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
-    let required = required_grade(holder);
+fn needed_grade(action: AccountAction, user: &User) -> Grade {
+    let required = required_grade(user);
     let review_grade =
-        |id| holder.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
+        |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => holder.any_factor(id).map(grade).max(review_grade(id)),
+        AccountAction::RemoveFactor(id) => user.any_factor(id).map(grade).max(review_grade(id)),
         AccountAction::KeepFactor(id) => review_grade(id),
         AccountAction::ApproveKey | AccountAction::ChangeAddress | AccountAction::Delete => Some(required),
         AccountAction::CreateAppPassword(level) => Some(Grade::for_level(level)),
@@ -111,18 +111,13 @@ fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
 ///
 /// [`Refusal::StepUp`] if step-up is required; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`] if no
 /// usable factor is strong enough.
-pub fn authorize(
-    action: AccountAction,
-    holder: &Holder,
-    session: SessionHandle,
-    now: Timestamp,
-) -> Result<Grade, Refusal> {
-    if action == AccountAction::AddFactor && is_recovering(holder, session, now) {
+pub fn authorize(action: AccountAction, user: &User, session: SessionHandle, now: Timestamp) -> Result<Grade, Refusal> {
+    if action == AccountAction::AddFactor && is_recovering(user, session, now) {
         return Ok(Grade::Key);
     }
-    let needed = needed_grade(action, holder);
-    fresh_grade(holder, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
-        match (kinds_with_grade(holder, needed), needed) {
+    let needed = needed_grade(action, user);
+    fresh_grade(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
+        match (kinds_with_grade(user, needed), needed) {
             (with, _) if !with.is_empty() => Refusal::StepUp { with },
             (_, Grade::Key) => Refusal::ApprovedKeyNeeded,
             _ => Refusal::SecondFactorNeeded,
@@ -133,34 +128,34 @@ pub fn authorize(
 /// Adds or replaces a confirmed factor and returns its assurance level. Adding the account's first second factor
 /// revokes all sessions except `actor`.
 pub fn add_factor(
-    holder: &mut Holder,
+    user: &mut User,
     mut factor: FactorRecord,
     authorized_by: Grade,
     actor: SessionHandle,
     now: Timestamp,
 ) -> Grade {
-    holder.factors.retain(|other| other.id != factor.id);
-    let required = required_grade(holder);
-    if holder.account.is_some() {
+    user.factors.retain(|other| other.id != factor.id);
+    let required = required_grade(user);
+    if user.account.is_some() {
         factor.provenance.authorized_by = authorized_by;
         factor.provenance.needs_approval =
             factor.kind == security_key::KIND && required == Grade::Key && authorized_by < Grade::Key;
         if required == Grade::Mail {
-            revoke_access(holder, Some(actor));
+            revoke_access(user, Some(actor));
         }
     }
-    if let Some(account) = &mut holder.account
+    if let Some(account) = &mut user.account
         && let Some(credential) = credential_id(&factor)
     {
         account.forget_removed_credential(&credential);
     }
     let (id, grade) = (factor.id, grade(&factor));
-    holder.factors.push(factor);
-    record_addition(holder, &[id], now);
+    user.factors.push(factor);
+    record_addition(user, &[id], now);
     // An attacker with mailbox access can trigger a notification during a recovery. Its link must not suspend the new
     // factor.
-    if is_recovering(holder, actor, now)
-        && let (Some(account), Some(factor)) = (&holder.account, holder.factors.last_mut())
+    if is_recovering(user, actor, now)
+        && let (Some(account), Some(factor)) = (&user.account, user.factors.last_mut())
     {
         factor.provenance.added_by = account.changes.last_unreportable();
     }
@@ -168,60 +163,60 @@ pub fn add_factor(
 }
 
 /// Tags added or upgraded factors with a new change number, so that a "This wasn't me" link can suspend them.
-pub fn record_addition(holder: &mut Holder, ids: &[FactorId], now: Timestamp) {
-    remember_required_grade(holder);
-    let Some(account) = &mut holder.account else { return };
+pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
+    remember_required_grade(user);
+    let Some(account) = &mut user.account else { return };
     let change = account.changes.advance(now);
     account.trusted_browsers.clear();
-    for factor in holder.factors.iter_mut().filter(|factor| ids.contains(&factor.id)) {
+    for factor in user.factors.iter_mut().filter(|factor| ids.contains(&factor.id)) {
         factor.provenance.added_by = change;
     }
 }
 
-fn remember_required_grade(holder: &mut Holder) {
-    let required = required_grade(holder);
-    if let Some(account) = &mut holder.account {
+fn remember_required_grade(user: &mut User) {
+    let required = required_grade(user);
+    if let Some(account) = &mut user.account {
         account.required_grade = required;
         account.has_had_second_factor |= required > Grade::Mail;
     }
 }
 
 /// Makes a suspended factor usable again. Does nothing if there is no such factor.
-pub fn keep_factor(holder: &mut Holder, id: FactorId, now: Timestamp) {
-    let Some(account) = &mut holder.account else { return };
+pub fn keep_factor(user: &mut User, id: FactorId, now: Timestamp) {
+    let Some(account) = &mut user.account else { return };
     let Some(factor) = account.suspended.extract_if(.., |factor| factor.id == id).next() else { return };
-    holder.factors.push(factor);
-    record_addition(holder, &[id], now);
+    user.factors.push(factor);
+    record_addition(user, &[id], now);
 }
 
 /// Returns whether the factor is a usable, approved security key.
-pub fn is_approved_key(holder: &Holder, id: FactorId) -> bool {
-    holder.factor(id).is_some_and(|factor| grade(factor) == Grade::Key)
+pub fn is_approved_key(user: &User, id: FactorId) -> bool {
+    user.factor(id).is_some_and(|factor| grade(factor) == Grade::Key)
 }
 
 /// Approves a usable security key. That counts as adding it, unless it was approved already: then it gains nothing, and
 /// a "This wasn't me" link that is younger than the key must not reach it.
-pub fn approve_key(holder: &mut Holder, id: FactorId, now: Timestamp) {
-    let was_approved = is_approved_key(holder, id);
-    for key in holder.factors.iter_mut().filter(|factor| factor.id == id) {
+pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
+    let was_approved = is_approved_key(user, id);
+    for key in user.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
         key.provenance.authorized_by = Grade::Key;
     }
     // A suspended security key may be an attacker's, so a phished code must not be enough to reinstate it.
-    let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
+    let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
     for key in suspended.filter(|factor| grade(factor) == Grade::Key) {
         key.provenance.authorized_by = Grade::Key;
     }
     if !was_approved {
-        record_addition(holder, &[id], now);
+        record_addition(user, &[id], now);
     }
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
-pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
-    let required = required_grade(holder);
-    if holder.any_factor(id).is_some_and(|factor| is_second_factor(factor) && grade(factor) == required) {
-        highest_grade(holder.all_factors().filter(|factor| factor.id != id))
+pub fn required_grade_without(user: &User, id: FactorId) -> Grade {
+    let required = required_grade(user);
+    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && grade(factor) == required) {
+        highest_grade(user.all_factors().filter(|factor| factor.id != id))
     } else {
         required
     }
@@ -233,38 +228,38 @@ pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
 /// # Errors
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
-pub fn remove_as_owner(holder: &mut Holder, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
-    let (required, had_second) = (required_grade_without(holder, id), has_second_factor(holder));
-    revoke_factors(holder, Some(actor), |factor| {
+pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
+    let (required, had_second) = (required_grade_without(user, id), has_second_factor(user));
+    revoke_factors(user, Some(actor), |factor| {
         factor.id == id || (required == Grade::Mail && factor.kind == recovery_codes::KIND)
     });
-    if required > Grade::Mail && had_second && !has_second_factor(holder) {
+    if required > Grade::Mail && had_second && !has_second_factor(user) {
         return Err(Refusal::LastUsableFactor);
     }
-    if let Some(account) = &mut holder.account {
+    if let Some(account) = &mut user.account {
         account.required_grade = required;
     }
     // Delete the session, or it would become valid again if the required assurance level dropped.
-    if level(holder, actor) == Level::NONE {
-        holder.sessions.retain(|session| session.handle != actor);
+    if level(user, actor) == Level::NONE {
+        user.sessions.retain(|session| session.handle != actor);
     }
     Ok(())
 }
 
 /// Removes the selected factors and revokes the sessions (except `actor`), trusted browsers and app password levels
 /// that depend on them. The required assurance level is unchanged.
-pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
-    remember_required_grade(holder);
-    let credentials: Vec<_> = holder.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
-    let ids: Vec<_> = holder.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
+pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
+    remember_required_grade(user);
+    let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
+    let ids: Vec<_> = user.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
     for id in ids {
-        holder.remove(id, actor);
+        user.remove(id, actor);
     }
-    holder.sessions.retain(|session| {
+    user.sessions.retain(|session| {
         Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
     });
-    let max_level = highest_grade(holder.factors.iter()).level();
-    let Some(account) = &mut holder.account else { return };
+    let max_level = highest_grade(user.factors.iter()).level();
+    let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
     for credential in credentials {
         account.remember_removed_credential(credential);
@@ -286,12 +281,11 @@ fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
 
 /// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
 /// passwords, OpenID Connect grants and admin tokens.
-pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
-    holder.sessions.retain(|session| Some(session.handle) == actor);
-    holder
-        .factors
+pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
+    user.sessions.retain(|session| Some(session.handle) == actor);
+    user.factors
         .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
-    if let Some(account) = &mut holder.account {
+    if let Some(account) = &mut user.account {
         account.end_sign_ins();
         account.trusted_browsers.clear();
         account.app_passwords.clear();
@@ -300,32 +294,32 @@ pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
 }
 
 /// Disables an account: revokes all access and the recovery link. Its factors and history are kept.
-pub fn disable(holder: &mut Holder, now: Timestamp) {
-    revoke_access(holder, None);
-    if let Some(account) = &mut holder.account {
+pub fn disable(user: &mut User, now: Timestamp) {
+    revoke_access(user, None);
+    if let Some(account) = &mut user.account {
         account.disabled_at.get_or_insert(now);
         account.recovery_link = None;
     }
 }
 
 /// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.
-pub fn is_confirmed_for_role(holder: &Holder, key: FactorId) -> bool {
-    !holder.is_disabled()
-        && holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
-        && is_approved_key(holder, key)
+pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
+    !user.is_disabled()
+        && user.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
+        && is_approved_key(user, key)
 }
 
 /// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised
 /// them.
-pub fn valid_admin_tokens(holder: &Holder, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
-    holder.admin_tokens().iter().filter(move |token| now < token.expires_at && is_confirmed_for_role(holder, token.key))
+pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
+    user.admin_tokens().iter().filter(move |token| now < token.expires_at && is_confirmed_for_role(user, token.key))
 }
 
 /// Returns the session's latest proof that lets it use the account's role.
-pub fn role_proof(holder: &Holder, session: SessionHandle) -> Option<&Proof> {
-    let proofs = holder.proofs(session).iter().filter(|_| level(holder, session).number() == Grade::Key.level());
+pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
+    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == Grade::Key.level());
     proofs
-        .filter(|proof| proof.grade == Grade::Key && is_confirmed_for_role(holder, proof.factor))
+        .filter(|proof| proof.grade == Grade::Key && is_confirmed_for_role(user, proof.factor))
         .max_by_key(|proof| proof.at)
 }
 
@@ -336,19 +330,19 @@ pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
 
 /// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors that
 /// were added by that change or later. Removes no confirmed factor and restores nothing.
-pub fn report(holder: &mut Holder, address: FactorId, since: ChangeNumber, now: Timestamp) {
-    remember_required_grade(holder);
-    revoke_access(holder, None);
-    let Some(account) = &mut holder.account else { return };
-    account.suspended.extend(holder.factors.extract_if(.., |factor| is_suspect(factor, since)));
+pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Timestamp) {
+    remember_required_grade(user);
+    revoke_access(user, None);
+    let Some(account) = &mut user.account else { return };
+    account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
     account.forget_devices();
     account.changes.record_report(address, since, now);
 }
 
 /// Consumes the recovery link: revokes all access, removes suspended factors and invalidates "This wasn't me" links.
-pub fn redeem_recovery_link(holder: &mut Holder, now: Timestamp) {
-    revoke_access(holder, None);
-    if let Some(account) = &mut holder.account {
+pub fn redeem_recovery_link(user: &mut User, now: Timestamp) {
+    revoke_access(user, None);
+    if let Some(account) = &mut user.account {
         account.recovery_link = None;
         for credential in std::mem::take(&mut account.suspended).iter().filter_map(credential_id) {
             account.remember_removed_credential(credential);
@@ -380,9 +374,9 @@ pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
 /// # Errors
 ///
 /// If the state of the key cannot be read.
-pub fn record_user_verification(holder: &mut Holder, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
-    let has_email = holder.proofs(session).iter().any(|proof| proof.grade == Grade::Mail);
-    for key in holder.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
+pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
+    let has_email = user.proofs(session).iter().any(|proof| proof.grade == Grade::Mail);
+    for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
         key.provenance.verified_user_with_email |= has_email && security_key::State::read(&key.state)?.verified;
     }
     Ok(())

@@ -16,7 +16,7 @@
 //! | [`engine`] | verification: count the attempt, verify the answer, consume it |
 //! | `testing` | an in-memory store, a settable clock, software security keys, and the conformance suite for stores |
 //!
-//! Where to start: [`model::Holder`] is the user record, [`port::Store`] is the database interface, and verification
+//! Where to start: [`model::User`] is the user record, [`port::Store`] is the database interface, and verification
 //! goes through [`engine::count_attempt`] and [`engine::verify`].
 
 #![deny(missing_docs)]

@@ -5,10 +5,10 @@ use postern_core::model::Timestamp;
 
 use crate::api::prelude::*;
 use crate::api::schemas::FactorKind;
-use crate::holders::Holders;
 use crate::session::StartSession;
+use crate::users::Users;
 
-pub(super) fn routes() -> ApiRouter<Holders> {
+pub(super) fn routes() -> ApiRouter<Users> {
     routes!(show, end)
 }
 
@@ -64,9 +64,9 @@ struct FactorResponse {
         ErrorResponses<(SessionRoute, SessionStart)>,
     ),
 )]
-async fn show(State(holders): State<Holders>, request: Parts) -> ApiResult<impl IntoResponse> {
+async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl IntoResponse> {
     let visit = ActiveSession::of(&request, StartSession::WithoutCookie).await?.visit;
-    let state = holders.load_visit_state(&visit).await?;
+    let state = users.load_visit_state(&visit).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),
         id: factor.id.to_string(),

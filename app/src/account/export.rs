@@ -82,13 +82,13 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, visit: &Visit) -> Result<Export> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         let Account { user_name, display_name, created_at, groups, app_passwords, .. } =
             state.account().ok_or(Refusal::NoSession)?;
-        self.holders
-            .update(visit, |holder, tx| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-                tx.record(holder, visit, &EMAIL, &AccountChange::Exported)
+        self.users
+            .update(visit, |user, tx| {
+                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+                tx.record(user, visit, &EMAIL, &AccountChange::Exported)
             })
             .await?;
         let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {

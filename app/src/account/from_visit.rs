@@ -2,12 +2,12 @@
 
 use super::service::Accounts;
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, SignedIn, UniqueKey, VisitState, address_of, credentials, log_result, session_origin};
+use crate::users::{AuthEvent, SignedIn, UniqueKey, VisitState, address_of, credentials, log_result, session_origin};
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Holder, Refusal, SessionEntry, Timestamp, Visit,
+    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Refusal, SessionEntry, Timestamp, User, Visit,
 };
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
@@ -50,56 +50,56 @@ impl Accounts {
         if visit.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
-        let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
-        let address = check_fresh(visit, &holder, selected, now)?;
-        if self.holders.index.find_by_address(&address, now).await?.is_some() {
+        let (user, _) = self.users.load(visit, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
+        let address = check_fresh(visit, &user, selected, now)?;
+        if self.users.index.find_by_address(&address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        let account = self.holders.prepare_account(visit.session.holder, &address, visit.browser.language, now).await?;
-        let mut new_holder = holder;
-        new_holder.factors.retain(|factor| selected.contains(&factor.id));
-        for credential in credentials(&new_holder)? {
-            self.holders.index.reserve(UniqueKey::Credential(&credential), visit.session.holder, now).await?;
+        let account = self.users.prepare_account(visit.session.user, &address, visit.browser.language, now).await?;
+        let mut new_user = user;
+        new_user.factors.retain(|factor| selected.contains(&factor.id));
+        for credential in credentials(&new_user)? {
+            self.users.index.reserve(UniqueKey::Credential(&credential), visit.session.user, now).await?;
         }
-        let signed_in_visit = self.holders.account_visit(visit, visit.session.holder, now);
-        let device = self.holders.new_device(visit.session.holder);
-        self.holders
-            .update(visit, |holder, tx| {
+        let signed_in_visit = self.users.account_visit(visit, visit.session.user, now);
+        let device = self.users.new_device(visit.session.user);
+        self.users
+            .update(visit, |user, tx| {
                 // Another tab may have since verified a different email address, which has not been reserved.
-                let current = check_fresh(visit, holder, selected, tx.now)?;
+                let current = check_fresh(visit, user, selected, tx.now)?;
                 if current.normalized() != address.normalized() {
                     return Err(Refusal::NotRecentlyVerified.into());
                 }
-                convert_to_account(holder, account.clone(), &signed_in_visit, device, selected, tx.now);
-                tx.record(holder, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
+                convert_to_account(user, account.clone(), &signed_in_visit, device, selected, tx.now);
+                tx.record(user, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
-        self.holders.index.protect_addresses(&signed_in_visit).await;
-        self.holders.invitations.accept(&address).await;
-        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        self.users.index.protect_addresses(&signed_in_visit).await;
+        self.users.invitations.accept(&address).await;
+        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 }
 
 /// Returns whether this session verified the factor in the last 10 minutes.
-fn is_fresh(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
-    let proofs = holder.proofs(visit.session.handle).iter();
+fn is_fresh(user: &User, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
+    let proofs = user.proofs(visit.session.handle).iter();
     proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + MAX_PROOF_AGE)
 }
 
 /// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
-fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
-    let address = address_of(holder)?.ok_or(Refusal::NotRecentlyVerified)?;
-    let email = holder.find_by_kind(&email_code::KIND).map(|record| record.id);
-    let is_enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
-    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(holder, visit, *id, now);
+fn check_fresh(visit: &Visit, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
+    let address = address_of(user)?.ok_or(Refusal::NotRecentlyVerified)?;
+    let email = user.find_by_kind(&email_code::KIND).map(|record| record.id);
+    let is_enrolled = |id: &FactorId| user.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
+    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, visit, *id, now);
     let all_fresh = email.iter().chain(selected).all(is_verified);
     if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
 }
 
 /// Converts an anonymous user's record into a signed-in account, dropping unselected factors.
 fn convert_to_account(
-    holder: &mut Holder,
+    user: &mut User,
     mut account: Account,
     signed_in_visit: &Visit,
     device: DeviceId,
@@ -109,13 +109,13 @@ fn convert_to_account(
     let handle = signed_in_visit.session.handle;
     let is_selected = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
     let dropped: Vec<FactorId> =
-        holder.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
+        user.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
     for id in dropped {
-        holder.remove(id, Some(handle));
+        user.remove(id, Some(handle));
     }
-    let proofs = holder.proofs(handle).to_vec();
-    holder.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_visit)) });
+    let proofs = user.proofs(handle).to_vec();
+    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_visit)) });
     account.renew_device(&signed_in_visit.browser.devices, device);
-    holder.account = Some(account);
-    assurance::record_addition(holder, selected, now);
+    user.account = Some(account);
+    assurance::record_addition(user, selected, now);
 }

@@ -24,11 +24,11 @@ pub use service::Accounts;
 
 /// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate` and `provider`.
 pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
-    let holders = &accounts.holders;
+    let users = &accounts.users;
     pages::overview::routes()
         .provide(gate)
         .provide(provider)
-        .provide(SecurityKeys::new(holders.clone()))
+        .provide(SecurityKeys::new(users.clone()))
         .merge(pages::save_visit::routes())
         .merge(pages::remove_factor::routes())
         .merge(pages::end_sessions::routes())
@@ -36,6 +36,6 @@ pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
         .provide(accounts.clone())
-        .merge(pages::report::routes(Reports::new(holders.clone()), Notes::new(Arc::clone(&holders.backend))))
-        .api(api::routes().with_state(holders.clone()))
+        .merge(pages::report::routes(Reports::new(users.clone()), Notes::new(Arc::clone(&users.backend))))
+        .api(api::routes().with_state(users.clone()))
 }

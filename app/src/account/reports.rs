@@ -6,12 +6,12 @@ use std::sync::Arc;
 use crate::audit::{Action, Actor};
 use crate::backend::Backend;
 use crate::email::{AccountChange, ReportEffects};
-use crate::holders::{Holders, ReportTicket, UniqueKey, report_ticket_key, restore_address};
 use crate::i18n;
+use crate::users::{ReportTicket, UniqueKey, Users, report_ticket_key, restore_address};
 use postern_core::assurance;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
-use postern_core::model::{EventKind, FactorId, Holder, PendingSignIn, Refusal, Session, Timestamp, Visit};
+use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, Timestamp, User, Visit};
 use postern_core::rules::limits;
 
 /// The event behind a "This wasn't me" link, and the effects of reporting it.
@@ -38,22 +38,22 @@ pub enum RestoreRequirement {
 #[derive(Clone)]
 pub struct Reports {
     backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
 }
 
 impl Reports {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(&users.backend), users }
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
-    async fn load_report_ticket(&self, visit: &Visit, token: &str) -> Result<(ReportTicket, Holder)> {
-        let Some(ticket) = self.holders.links.open_ticket::<ReportTicket>(&report_ticket_key(), token) else {
+    async fn load_report_ticket(&self, visit: &Visit, token: &str) -> Result<(ReportTicket, User)> {
+        let Some(ticket) = self.users.links.open_ticket::<ReportTicket>(&report_ticket_key(), token) else {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %visit.network);
             return Err(Refusal::LinkExpired.into());
         };
         let now = self.backend.now();
-        let found = self.holders.repository.load(ticket.holder, now).await?.filter(|_| now < ticket.expires_at);
+        let found = self.users.repository.load(ticket.user, now).await?.filter(|_| now < ticket.expires_at);
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
@@ -63,8 +63,8 @@ impl Reports {
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
     pub async fn preview(&self, visit: &Visit, token: &str) -> Result<ReportLinkDetails> {
-        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
-        let effects = ticket.effects(&holder, self.backend.settings.session_timeouts, self.backend.now())?;
+        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+        let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
         Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
@@ -74,21 +74,20 @@ impl Reports {
     ///
     /// As [`Self::preview`].
     pub async fn report(&self, visit: &Visit, token: &str) -> Result<ReportEffects> {
-        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
-        let id = ticket.holder;
-        self.holders.index.renew_entries(id, &holder, self.backend.now()).await?;
+        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+        let id = ticket.user;
+        self.users.index.renew_entries(id, &user, self.backend.now()).await?;
         let mut reporter = visit.clone();
-        reporter.session.holder = id;
-        let reported = self.holders.update_account(id, |holder, tx| {
-            let effects = ticket.effects(holder, self.backend.settings.session_timeouts, tx.now)?;
-            assurance::report(holder, ticket.scope.address, ticket.first_reportable_change(holder), tx.now);
-            let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
+        reporter.session.user = id;
+        let reported = self.users.update_account(id, |user, tx| {
+            let effects = ticket.effects(user, self.backend.settings.session_timeouts, tx.now)?;
+            assurance::report(user, ticket.scope.address, ticket.first_reportable_change(user), tx.now);
+            let event = self.users.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
             tx.effects.event = Some(event);
-            let event = self.holders.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(visit.network));
-            tx.audit.push(event.about(id, holder));
-            tx.notify(holder, &reporter, &AccountChange::Reported(effects.clone()))?;
-            if let Some((former, mut copy)) =
-                ticket.former_address(holder, tx.now).zip(tx.notifications.first().cloned())
+            let event = self.users.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(visit.network));
+            tx.audit.push(event.about(id, user));
+            tx.notify(user, &reporter, &AccountChange::Reported(effects.clone()))?;
+            if let Some((former, mut copy)) = ticket.former_address(user, tx.now).zip(tx.notifications.first().cloned())
             {
                 copy.email.to = email_code::State::read(&former.record.state)?.address;
                 tx.notifications.push(copy);
@@ -100,7 +99,7 @@ impl Reports {
             UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::LinkExpired.into(),
             other => other,
         })?;
-        tracing::info!(target: "postern::auth", holder = %id, network = %visit.network, "unauthorised change reported");
+        tracing::info!(target: "postern::auth", user = %id, network = %visit.network, "unauthorised change reported");
         Ok(effects)
     }
 
@@ -111,9 +110,9 @@ impl Reports {
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid or expired.
     pub async fn address_restore_requirement(&self, visit: &Visit, token: &str) -> Result<Option<RestoreRequirement>> {
-        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
+        let (ticket, user) = self.load_report_ticket(visit, token).await?;
         let now = self.backend.now();
-        Ok(ticket.former_address(&holder, now).and_then(|former| restore_requirement(&holder, former.record.id, now)))
+        Ok(ticket.former_address(&user, now).and_then(|former| restore_requirement(&user, former.record.id, now)))
     }
 
     /// Starts restoring the email address that the link was sent to. Returns a session with a pending sign-in if a
@@ -123,41 +122,41 @@ impl Reports {
     ///
     /// [`Refusal::LinkExpired`] if the link cannot restore an address.
     pub async fn begin_address_restore(&self, visit: &Visit, token: &str) -> Result<Option<Session>> {
-        let (ticket, holder) = self.load_report_ticket(visit, token).await?;
-        let (id, now) = (ticket.holder, self.backend.now());
-        let former = &ticket.former_address(&holder, now).ok_or(Refusal::LinkExpired)?.record;
+        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+        let (id, now) = (ticket.user, self.backend.now());
+        let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
-        self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
-        self.holders.index.renew_entries(id, &holder, now).await?;
-        if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
-            let epoch = holder.sign_in_epoch().unwrap_or_default();
-            let session = self.holders.with_time_to_sign_in(visit).session;
+        self.users.index.reserve(UniqueKey::Address(&address), id, now).await?;
+        self.users.index.renew_entries(id, &user, now).await?;
+        if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
+            let epoch = user.sign_in_epoch().unwrap_or_default();
+            let session = self.users.with_time_to_sign_in(visit).session;
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
-                PendingSignIn { holder: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
+                PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
-        let owner = self.holders.account_visit(visit, id, now);
-        self.holders
-            .update_account(id, |holder, tx| {
-                let former = ticket.former_address(holder, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
-                if restore_requirement(holder, former, tx.now) != Some(RestoreRequirement::Link) {
+        let owner = self.users.account_visit(visit, id, now);
+        self.users
+            .update_account(id, |user, tx| {
+                let former = ticket.former_address(user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
+                if restore_requirement(user, former, tx.now) != Some(RestoreRequirement::Link) {
                     return Err(Refusal::LinkExpired.into());
                 }
-                restore_address(holder, former, &owner, tx)?;
-                tx.log(holder, &owner, &EMAIL, EventKind::AddressRestored)?;
+                restore_address(user, former, &owner, tx)?;
+                tx.log(user, &owner, &EMAIL, EventKind::AddressRestored)?;
                 Ok(None)
             })
             .await
     }
 }
 
-fn restore_requirement(holder: &Holder, address: FactorId, now: Timestamp) -> Option<RestoreRequirement> {
-    let account = holder.account.as_ref()?;
+fn restore_requirement(user: &User, address: FactorId, now: Timestamp) -> Option<RestoreRequirement> {
+    let account = user.account.as_ref()?;
     let former = account.former_address(address, now)?;
-    Some(if !account.has_had_second_factor && !assurance::requires_second_factor(holder) {
+    Some(if !account.has_had_second_factor && !assurance::requires_second_factor(user) {
         RestoreRequirement::Link
-    } else if holder.factors.iter().any(|factor| assurance::can_restore(factor, former)) {
+    } else if user.factors.iter().any(|factor| assurance::can_restore(factor, former)) {
         RestoreRequirement::OlderFactor
     } else {
         RestoreRequirement::Operator

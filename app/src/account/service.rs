@@ -7,8 +7,8 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::hardware_tokens::HardwareTokens;
-use crate::holders::{
-    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_session, checked_display_name, deletion_notifications,
+use crate::users::{
+    AuthEvent, UniqueKey, Users, VisitState, address_of, check_session, checked_display_name, deletion_notifications,
     has_address, keys, log, log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
@@ -17,21 +17,21 @@ use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::security_key;
 use postern_core::metrics;
 use postern_core::model::{
-    AppPasswordId, Code, EmailAddress, Event, FactorId, Holder, Language, Proof, Refusal, SessionHandle, Timestamp,
-    TrustedBrowser, Visit,
+    AppPasswordId, Code, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionHandle, Timestamp,
+    TrustedBrowser, User, Visit,
 };
 
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
 pub struct Accounts {
     pub(super) backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
     pub(super) email_codes: EmailCodes,
 }
 
 impl Accounts {
-    pub(crate) fn new(holders: Holders, email_codes: EmailCodes) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, email_codes }
+    pub(crate) fn new(users: Users, email_codes: EmailCodes) -> Self {
+        Self { backend: Arc::clone(&users.backend), users, email_codes }
     }
 
     /// Returns the user's activity log, newest first.
@@ -40,8 +40,8 @@ impl Accounts {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn activity(&self, visit: &Visit) -> Result<Vec<Event>> {
         let now = self.backend.now();
-        self.holders.load(visit, now).await?;
-        Ok(self.holders.activity.list(visit.session.holder, now).await?)
+        self.users.load(visit, now).await?;
+        Ok(self.users.activity.list(visit.session.user, now).await?)
     }
 
     /// Ends one other session of the account.
@@ -66,31 +66,31 @@ impl Accounts {
 
     async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Result<()> {
         let current = visit.session.handle;
-        self.holders
-            .update(visit, |holder, tx| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-                let ends_tokens = all && !holder.admin_tokens().is_empty();
-                if let Some(account) = holder.account.as_mut().filter(|_| all) {
+        self.users
+            .update(visit, |user, tx| {
+                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+                let ends_tokens = all && !user.admin_tokens().is_empty();
+                if let Some(account) = user.account.as_mut().filter(|_| all) {
                     account.forget_devices_except(&visit.browser.devices);
                     account.end_sign_ins();
                     account.revoke_admin_tokens();
                 }
-                let before = holder.sessions.len();
-                holder.sessions.retain(|session| session.handle == current || !should_end(session.handle));
-                if holder.sessions.len() == before && !ends_tokens {
+                let before = user.sessions.len();
+                user.sessions.retain(|session| session.handle == current || !should_end(session.handle));
+                if user.sessions.len() == before && !ends_tokens {
                     // No other session was left, but the grants of this one have ended.
-                    tx.audit.extend(all.then(|| self.holders.session_event(Action::SessionsEnded, holder, visit)));
+                    tx.audit.extend(all.then(|| self.users.session_event(Action::SessionsEnded, user, visit)));
                     return Ok(());
                 }
-                tx.record(holder, visit, &EMAIL, &AccountChange::SessionsEnded)
+                tx.record(user, visit, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await
     }
 
     async fn authorize_address_change(&self, visit: &Visit) -> Result<VisitState> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        self.users.authorize(AccountAction::ChangeAddress, visit, state.user(), state.now)?;
         Ok(state)
     }
 
@@ -101,7 +101,7 @@ impl Accounts {
     pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Result<SendReceipt> {
         let state = self.authorize_address_change(visit).await?;
         let new: EmailAddress = address.parse().map_err(Refusal::from)?;
-        if has_address(state.holder(), &new)? {
+        if has_address(state.user(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
         }
         if !self.backend.settings.sign_up.allows_change_to(&new) {
@@ -118,7 +118,7 @@ impl Accounts {
     pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
         let state = self.authorize_address_change(visit).await?;
-        self.holders.index.renew_entries(visit.session.holder, state.holder(), state.now).await?;
+        self.users.index.renew_entries(visit.session.user, state.user(), state.now).await?;
         let outcome = match self.email_codes.consume(visit, Purpose::ChangeAddress, code).await {
             Ok(address) => self.change_address(visit, address, state.now).await,
             Err(error) => Err(error),
@@ -127,20 +127,20 @@ impl Accounts {
     }
 
     async fn change_address(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<EmailAddress> {
-        self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
+        self.users.index.reserve(UniqueKey::Address(&address), visit.session.user, now).await?;
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         let dropped = self
-            .holders
-            .update(visit, |holder, tx| {
-                let grade = self.holders.authorize(AccountAction::ChangeAddress, visit, holder, tx.now)?;
-                tx.notify(holder, visit, &AccountChange::AddressReplaced(address.masked()))?;
-                let previous = holder.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
-                let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
+            .users
+            .update(visit, |user, tx| {
+                let grade = self.users.authorize(AccountAction::ChangeAddress, visit, user, tx.now)?;
+                tx.notify(user, visit, &AccountChange::AddressReplaced(address.masked()))?;
+                let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
+                let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
-                holder.sessions.retain(|session| session.handle == handle);
-                holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
-                tx.record(holder, visit, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
-                let replaced = previous.filter(|previous| previous.id != factor).zip(holder.account.as_mut());
+                user.sessions.retain(|session| session.handle == handle);
+                user.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                tx.record(user, visit, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                let replaced = previous.filter(|previous| previous.id != factor).zip(user.account.as_mut());
                 let dropped = replaced.map(|(previous, account)| {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
@@ -149,8 +149,8 @@ impl Accounts {
                 Ok(dropped.unwrap_or_default())
             })
             .await?;
-        self.holders.index.release_addresses(&dropped, visit.session.holder, now).await;
-        self.holders.index.protect_addresses(visit).await;
+        self.users.index.release_addresses(&dropped, visit.session.user, now).await;
+        self.users.index.protect_addresses(visit).await;
         Ok(address)
     }
 
@@ -162,9 +162,9 @@ impl Accounts {
     pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Result<()> {
         let state = self.authorize_address_change(visit).await?;
         let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-        self.holders.index.free_address(&address, Some(visit.session.holder)).await?;
+        self.users.index.free_address(&address, Some(visit.session.user)).await?;
         let change = AccountChange::AddressReleased(address.masked());
-        metrics::best_effort("activity", self.holders.record(state.holder(), visit, &EMAIL, &change).await);
+        metrics::best_effort("activity", self.users.record(state.user(), visit, &EMAIL, &change).await);
         Ok(())
     }
 
@@ -173,9 +173,9 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
     pub async fn set_language(&self, visit: &Visit, language: Language) -> Result<()> {
-        self.holders
-            .update(visit, |holder, _| {
-                holder.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
+        self.users
+            .update(visit, |user, _| {
+                user.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
                 Ok(())
             })
             .await
@@ -187,11 +187,11 @@ impl Accounts {
     /// Fails if the name is invalid, or the session has ended or needs a step-up.
     pub async fn set_display_name(&self, visit: &Visit, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
-        self.holders
-            .update(visit, |holder, tx| {
-                holder.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
-                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-                tx.audit.push(self.holders.session_event(Action::AccountRenamed, holder, visit));
+        self.users
+            .update(visit, |user, tx| {
+                user.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
+                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+                tx.audit.push(self.users.session_event(Action::AccountRenamed, user, visit));
                 Ok(())
             })
             .await
@@ -203,29 +203,26 @@ impl Accounts {
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Result<()> {
-        let (now, id) = (self.backend.now(), visit.session.holder);
-        let key = keys::holder(id);
+        let (now, id) = (self.backend.now(), visit.session.user);
+        let key = keys::user(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
-            check_session(visit, Some(&holder), self.backend.settings.session_timeouts, now)?;
-            let address = self.authorize_deletion(visit, &holder, confirmation, now)?;
-            self.holders.index.renew_entries(id, &holder, now).await?;
-            HardwareTokens::new(self.holders.clone()).save_states(&holder).await?;
-            let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
-            let notifications = deletion_notifications(&holder, notification, now)?;
+            let user: User = update.load().await?.ok_or(Refusal::NoSession)?;
+            check_session(visit, Some(&user), self.backend.settings.session_timeouts, now)?;
+            let address = self.authorize_deletion(visit, &user, confirmation, now)?;
+            self.users.index.renew_entries(id, &user, now).await?;
+            HardwareTokens::new(self.users.clone()).save_states(&user).await?;
+            let notification = self.users.notifier.prepare(&user, visit, &AccountChange::Deleted, now)?;
+            let notifications = deletion_notifications(&user, notification, now)?;
             // Compare-and-delete, because the session may have ended or the email address changed since the checks
             // above.
-            let event = self.holders.session_event(Action::AccountDeleted, &holder, visit).address(&address);
-            if self.holders.delete_record(&update, event).await? {
+            let event = self.users.session_event(Action::AccountDeleted, &user, visit).address(&address);
+            if self.users.delete_record(&update, event).await? {
                 if releases_address {
-                    metrics::best_effort(
-                        "address reservation",
-                        self.holders.index.unprotect_address(&address, id).await,
-                    );
+                    metrics::best_effort("address reservation", self.users.index.unprotect_address(&address, id).await);
                 }
-                metrics::best_effort("account cleanup", self.holders.purge_account(id, &holder, &address, now).await);
-                self.holders.notifier.send(notifications, now).await;
+                metrics::best_effort("account cleanup", self.users.purge_account(id, &user, &address, now).await);
+                self.users.notifier.send(notifications, now).await;
                 log(visit, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }
@@ -236,15 +233,15 @@ impl Accounts {
     fn authorize_deletion(
         &self,
         visit: &Visit,
-        holder: &Holder,
+        user: &User,
         confirmation: &str,
         now: Timestamp,
     ) -> Result<EmailAddress> {
-        if holder.account.is_none() {
+        if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
-        self.holders.authorize(AccountAction::Delete, visit, holder, now)?;
-        let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
+        self.users.authorize(AccountAction::Delete, visit, user, now)?;
+        let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
         if is_confirmed { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
@@ -252,7 +249,7 @@ impl Accounts {
 
     /// Returns the trusted browsers of the account, the oldest first.
     pub fn trusted_browsers<'s>(&self, state: &'s VisitState) -> Vec<&'s TrustedBrowser> {
-        self.holders.trusted_browsers(state.holder(), state.now)
+        self.users.trusted_browsers(state.user(), state.now)
     }
 
     /// Revokes the trusted browser identified by `session`, or all of them if `None`. Does not end any session.
@@ -260,14 +257,14 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Result<()> {
-        self.holders
-            .update(visit, |holder, tx| {
-                if let Some(account) = &mut holder.account {
+        self.users
+            .update(visit, |user, tx| {
+                if let Some(account) = &mut user.account {
                     match session {
                         Some(session) => account.trusted_browsers.remove(session),
                         None => account.trusted_browsers.clear(),
                     }
-                    tx.audit.push(self.holders.session_event(Action::TrustRevoked, holder, visit));
+                    tx.audit.push(self.users.session_event(Action::TrustRevoked, user, visit));
                 }
                 Ok(())
             })
@@ -280,12 +277,12 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
     pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Result<String> {
-        self.holders
-            .update(visit, |holder, tx| {
-                let factor = holder.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.holders.authorize(AccountAction::KeepFactor(id), visit, holder, tx.now)?;
-                assurance::keep_factor(holder, id, tx.now);
-                tx.record(holder, visit, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
+        self.users
+            .update(visit, |user, tx| {
+                let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
+                self.users.authorize(AccountAction::KeepFactor(id), visit, user, tx.now)?;
+                assurance::keep_factor(user, id, tx.now);
+                tx.record(user, visit, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
                 Ok(factor.name)
             })
             .await
@@ -297,14 +294,14 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
     pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Result<String> {
-        self.holders
-            .update(visit, |holder, tx| {
-                let unapproved = holder.factors.iter().filter(|factor| factor.provenance.needs_approval);
+        self.users
+            .update(visit, |user, tx| {
+                let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
-                self.holders.authorize(AccountAction::ApproveKey, visit, holder, tx.now)?;
-                assurance::approve_key(holder, key.id, tx.now);
-                tx.record(holder, visit, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
+                self.users.authorize(AccountAction::ApproveKey, visit, user, tx.now)?;
+                assurance::approve_key(user, key.id, tx.now);
+                tx.record(user, visit, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
                 Ok(key.name)
             })
             .await
@@ -315,15 +312,15 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Result<()> {
-        self.holders
-            .update(visit, |holder, tx| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-                let passwords = &mut holder.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
+        self.users
+            .update(visit, |user, tx| {
+                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+                let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
                 };
                 let name = passwords.remove(index).name;
-                tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordRemoved(name))
+                tx.record(user, visit, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
     }

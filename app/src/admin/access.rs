@@ -6,8 +6,8 @@ use std::time::Duration;
 use postern_core::assurance;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Holder, Network, Permission,
-    Refusal, Secret, Visit,
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Network, Permission, Refusal,
+    Secret, User, Visit,
 };
 use postern_core::port::Count;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
@@ -16,8 +16,8 @@ use super::error::{AdminRefusal, Result};
 use super::service::AdminService;
 use crate::audit::{Action, Actor, ActorKind, ActorToken, AuditEvent};
 use crate::email::AccountChange;
-use crate::holders::{VisitState, checked_name};
 use crate::session::Notes;
+use crate::users::{VisitState, checked_name};
 
 /// The maximum number of admin tokens of an account.
 const MAX_TOKENS: usize = 10;
@@ -62,13 +62,13 @@ impl Authorizer {
     ///
     /// `Forbidden` without a role, `KeyNotConfirmed` without a confirmed key, and otherwise a step-up with that key.
     pub fn for_session(&self, visit: &Visit, state: &VisitState) -> Result<AdminService, AdminRefusal> {
-        let holder = state.holder();
-        let grant = holder.role().ok_or(AdminRefusal::Forbidden)?;
-        let Some(proof) = assurance::role_proof(holder, visit.session.handle) else {
-            return Err(if has_confirmed_key(holder) { step_up() } else { AdminRefusal::KeyNotConfirmed });
+        let user = state.user();
+        let grant = user.role().ok_or(AdminRefusal::Forbidden)?;
+        let Some(proof) = assurance::role_proof(user, visit.session.handle) else {
+            return Err(if has_confirmed_key(user) { step_up() } else { AdminRefusal::KeyNotConfirmed });
         };
         Ok(self.0.acting_as(Operator {
-            actor: Actor::account(ActorKind::Session, visit.session.holder, holder),
+            actor: Actor::account(ActorKind::Session, visit.session.user, user),
             permissions: grant.role.permissions().to_vec(),
             network: Some(visit.network),
             is_stale: state.now > proof.at + MAX_PROOF_AGE,
@@ -85,16 +85,15 @@ impl Authorizer {
     pub async fn for_token(&self, text: &str, network: Network) -> Result<AdminService> {
         let (backend, value) = (&self.0.backend, text.parse::<AdminTokenValue>().ok());
         if let Some(value) = &value
-            && let Some((holder, _)) = self.0.holders.repository.load(value.0.holder, backend.now()).await?
-            && let Some(grant) = holder.role()
-            && let Some(token) =
-                assurance::valid_admin_tokens(&holder, backend.now()).find(|token| token.matches(value))
+            && let Some((user, _)) = self.0.users.repository.load(value.0.user, backend.now()).await?
+            && let Some(grant) = user.role()
+            && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
             let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
             return Ok(self.0.acting_as(Operator {
                 actor: Actor {
                     token: Some(ActorToken { id: token.id, name: token.name.clone() }),
-                    ..Actor::account(ActorKind::AdminToken, value.0.holder, &holder)
+                    ..Actor::account(ActorKind::AdminToken, value.0.user, &user)
                 },
                 permissions: permissions.collect(),
                 network: Some(network),
@@ -172,8 +171,8 @@ impl AdminService {
     }
 
     /// Checks that the operator may change this account. Whoever could change an account with a role could take it over.
-    pub(super) fn check_target(&self, holder: &Holder) -> Result<(), AdminRefusal> {
-        if holder.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
+    pub(super) fn check_target(&self, user: &User) -> Result<(), AdminRefusal> {
+        if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
     }
 
     /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.
@@ -183,7 +182,7 @@ impl AdminService {
 
     /// Returns an audit event by this operator.
     pub fn event(&self, action: Action) -> AuditEvent {
-        let event = self.holders.audit.event(action, self.operator.actor.clone(), self.operator.network);
+        let event = self.users.audit.event(action, self.operator.actor.clone(), self.operator.network);
         AuditEvent { level: self.operator.key.map(|_| Grade::Key.level()), ..event }
     }
 
@@ -200,7 +199,7 @@ impl AdminService {
     /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
     pub async fn create_token(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
         let (visit, key) = self.token_owner()?;
-        let id = visit.session.holder;
+        let id = visit.session.user;
         let name = checked_name(new.name)?;
         if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.has(*scope)) {
             return Err(AdminRefusal::invalid("scope").into());
@@ -211,10 +210,10 @@ impl AdminService {
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
-        let created = self.holders.update_account_with(id, |holder, tx| {
+        let created = self.users.update_account_with(id, |user, tx| {
             // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = assurance::role_proof(holder, visit.session.handle).is_some();
-            let grant = holder.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
+            let is_current = assurance::role_proof(user, visit.session.handle).is_some();
+            let grant = user.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
             let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
             tokens.retain(|token| tx.now < token.expires_at);
             if tokens.len() >= MAX_TOKENS {
@@ -223,7 +222,7 @@ impl AdminService {
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
             let change = AccountChange::AdminTokenCreated(name.clone());
-            Ok(tx.record(holder, visit, &email_code::KIND, &change)?)
+            Ok(tx.record(user, visit, &email_code::KIND, &change)?)
         });
         created.await.map(|()| value.to_text())
     }
@@ -235,13 +234,13 @@ impl AdminService {
     /// Fails unless the operator is a session with a fresh key.
     pub async fn revoke_token(&self, token: AppPasswordId) -> Result<()> {
         let (visit, _) = self.token_owner()?;
-        let id = visit.session.holder;
-        self.holders
-            .update_account_with(id, |holder, tx| {
-                let grant = holder.account.as_mut().and_then(|account| account.role.as_mut());
+        let id = visit.session.user;
+        self.users
+            .update_account_with(id, |user, tx| {
+                let grant = user.account.as_mut().and_then(|account| account.role.as_mut());
                 let removed = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next());
                 tx.audit
-                    .extend(removed.map(|it| self.event(Action::AdminTokenRevoked).about(id, holder).detail(it.name)));
+                    .extend(removed.map(|it| self.event(Action::AdminTokenRevoked).about(id, user).detail(it.name)));
                 Ok(())
             })
             .await
@@ -249,8 +248,8 @@ impl AdminService {
 }
 
 /// Returns whether the account has a usable key with which its role works.
-pub(super) fn has_confirmed_key(holder: &Holder) -> bool {
-    holder.factors.iter().any(|factor| assurance::is_confirmed_for_role(holder, factor.id))
+pub(super) fn has_confirmed_key(user: &User) -> bool {
+    user.factors.iter().any(|factor| assurance::is_confirmed_for_role(user, factor.id))
 }
 
 fn step_up() -> AdminRefusal {

@@ -407,7 +407,7 @@ struct SerialPath {
 
 /// Take a hardware token back
 ///
-/// The holder loses the factor. To assign a token, change the account with `assign-token`.
+/// The user loses the factor. To assign a token, change the account with `assign-token`.
 #[utoipa::path(
     delete,
     path = "/hardware-tokens/{serial}/holder",

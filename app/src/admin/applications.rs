@@ -73,7 +73,7 @@ impl AdminService {
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.require(ReadAccounts)?;
         let (application, found) = (self.find_application(application).await?, self.find_account(account).await?);
-        Ok((self.provider.explain(&application, &found.holder), Provider::preview_claims(found.id, &found.holder)?))
+        Ok((self.provider.explain(&application, &found.user), Provider::preview_claims(found.id, &found.user)?))
     }
 
     /// Registers an application under a new client id.
@@ -195,11 +195,7 @@ impl AdminService {
         let event = AuditEvent { application: Some(application.audit_name()), ..self.event(action) };
         // A deletion cannot have side effects, so a removal writes a record that has already expired.
         let expires_at = (action == Action::ApplicationRemoved).then(|| event.at - CLOCK_SKEW);
-        Ok(self
-            .holders
-            .audit
-            .write(update, application, expires_at, Some(event.detail(&application.client_id)))
-            .await?)
+        Ok(self.users.audit.write(update, application, expires_at, Some(event.detail(&application.client_id))).await?)
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.

@@ -4,7 +4,7 @@ use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, ReadAuditLog};
-use postern_core::model::{HolderId, Timestamp};
+use postern_core::model::{Timestamp, UserId};
 use postern_core::port::Order;
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
@@ -13,8 +13,8 @@ use super::error::{AdminRefusal, Result};
 use super::operation::non_blank;
 use super::service::AdminService;
 use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
-use crate::holders::Coverage;
 use crate::partitions::Paged;
+use crate::users::Coverage;
 
 /// The number of events on a page.
 const PAGE_SIZE: usize = 50;
@@ -114,15 +114,15 @@ impl AdminService {
     /// Fails if the operator may not read the audit log, or a member of the query is invalid.
     pub async fn audit_events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
         let filter = self.prepare_query(query).await?;
-        Ok(self.holders.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+        Ok(self.users.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
     }
 
     /// Returns the latest events of one account, which the help desk may see too.
-    pub(super) async fn recent_events(&self, id: HolderId, limit: usize) -> Result<Paged<AuditRecord>> {
+    pub(super) async fn recent_events(&self, id: UserId, limit: usize) -> Result<Paged<AuditRecord>> {
         self.require(ReadAccounts)?;
         self.catch_up().await;
         let filter = AuditFilter { account: Some(id), ..AuditFilter::default() };
-        Ok(self.holders.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
+        Ok(self.users.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
     }
 
     /// Streams the matching events, oldest first and in constant memory. The export is audited itself.
@@ -135,7 +135,7 @@ impl AdminService {
         query: &AuditQuery,
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
-        let (filter, audit) = (self.prepare_query(query).await?, self.holders.audit.clone());
+        let (filter, audit) = (self.prepare_query(query).await?, self.users.audit.clone());
         metrics::best_effort("audit event", audit.record(self.event(Action::AuditExported)).await);
         // The state is the cursor, and whether nothing was written yet. `None` ends the stream.
         let batches = stream::try_unfold(Some((None, true)), move |state| {
@@ -158,21 +158,21 @@ impl AdminService {
     pub async fn verify_audit_log(&self) -> Result<Verification> {
         self.require(ReadAuditLog)?;
         self.catch_up().await;
-        Ok(self.holders.audit.verify().await?)
+        Ok(self.users.audit.verify().await?)
     }
 
     pub(super) async fn statistics(&self) -> Result<Statistics> {
         self.require(ReadAccounts)?;
         self.catch_up().await;
         Ok(Statistics {
-            days: self.holders.audit.daily_counts().await?,
-            coverage: self.holders.directory.coverage().await?,
+            days: self.users.audit.daily_counts().await?,
+            coverage: self.users.directory.coverage().await?,
         })
     }
 
     /// Indexes what this instance has written, so that operators see their own changes. Reading goes on if it fails.
     pub(super) async fn catch_up(&self) {
-        metrics::best_effort("indexing", self.holders.indexer.flush().await);
+        metrics::best_effort("indexing", self.users.indexer.flush().await);
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {

@@ -6,7 +6,7 @@ use futures::future::try_join_all;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
-use postern_core::model::{AssignedToken, FactorState, Holder, HolderId, Network, Secret};
+use postern_core::model::{AssignedToken, FactorState, Network, Secret, User, UserId};
 use postern_core::port::{Expect, SideEffects, WorkOrder, WorkPriority};
 
 use super::error::{AdminRefusal, Result};
@@ -15,10 +15,10 @@ use super::views::{HardwareTokenView, TokenImportReport};
 use crate::audit::Action;
 use crate::email::AccountChange;
 use crate::hardware_tokens::{InventoryRecord, SeedFile, TokenSeed, TokenState, read_seed_file};
-use crate::holders::{FoundAccount, Transaction};
 use crate::i18n;
 use crate::import::FileProblem;
 use crate::partitions::Paged;
+use crate::users::{FoundAccount, Transaction};
 
 /// The number of tokens on a page.
 const PAGE_SIZE: usize = 100;
@@ -93,12 +93,12 @@ impl AdminService {
         let mut update = records.update(&key, now);
         let is_free = update.load().await?.is_none_or(|known| is_replaceable(&known));
         let event = self.event(Action::HardwareTokenImported).detail(&serial);
-        let record = InventoryRecord { serial, state, was_used: false, holder: None, previous_holder: None };
-        let is_added = owns_seed && is_free && self.holders.audit.write(&update, &record, None, Some(event)).await?;
+        let record = InventoryRecord { serial, state, was_used: false, user: None, previous_user: None };
+        let is_added = owns_seed && is_free && self.users.audit.write(&update, &record, None, Some(event)).await?;
         if is_added { Ok(()) } else { Err(InternalError::Contended) }
     }
 
-    /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. The previous holder loses
+    /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. The previous user loses
     /// the factor. If this is interrupted, repeating it completes it.
     ///
     /// # Errors
@@ -110,40 +110,40 @@ impl AdminService {
             Some(account) => Some(self.find_target(SupportAccounts, account).await?),
             None => None,
         };
-        if target.as_ref().is_some_and(|found| other_tokens(&found.holder, serial) >= MAX_ASSIGNED) {
+        if target.as_ref().is_some_and(|found| other_tokens(&found.user, serial) >= MAX_ASSIGNED) {
             return Err(AdminRefusal::TooMany.into());
         }
         let key = self.hardware_tokens.key(serial);
         let mut update = self.backend.records.update(&key, self.backend.now());
         loop {
             let mut record: InventoryRecord = update.load().await?.ok_or(AdminRefusal::NoHardwareToken)?;
-            let previous = record.previous_holder.take();
+            let previous = record.previous_user.take();
             if let Some(previous) = previous {
                 let last_state = self.withdraw(previous, serial).await?;
                 record.was_used |= last_state.as_ref().is_none_or(|state| !state.expose().is_empty());
                 record.state = last_state.iter().try_fold(record.state, TokenState::merge)?;
-            } else if record.holder == target.as_ref().map(|found| found.id) {
+            } else if record.user == target.as_ref().map(|found| found.id) {
                 break;
             } else {
-                if let Some(found) = self.load_account(record.holder).await? {
-                    self.check_target(&found.holder)?;
+                if let Some(found) = self.load_account(record.user).await? {
+                    self.check_target(&found.user)?;
                 }
-                record.previous_holder = std::mem::replace(&mut record.holder, target.as_ref().map(|found| found.id));
+                record.previous_user = std::mem::replace(&mut record.user, target.as_ref().map(|found| found.id));
             }
             if update.write(&record, None, SideEffects::default()).await?.is_some()
                 && let Some(previous) = self.load_account(previous).await?
             {
                 // The inventory has the token's state now, so the account can forget it.
-                let forget = |holder: &mut Holder, _: &mut Transaction<'_>| -> Result<()> {
-                    account_mut(holder)?.hardware_tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
+                let forget = |user: &mut User, _: &mut Transaction<'_>| -> Result<()> {
+                    account_mut(user)?.hardware_tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
                     Ok(())
                 };
-                self.holders.update_account_with(previous.id, forget).await?;
+                self.users.update_account_with(previous.id, forget).await?;
             }
         }
         let Some(target) = target else { return Ok(()) };
-        self.update_account(&target, |holder| {
-            let tokens = &mut account_mut(holder)?.hardware_tokens;
+        self.update_account(&target, |user| {
+            let tokens = &mut account_mut(user)?.hardware_tokens;
             tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
             if tokens.iter().all(|token| token.serial != serial) {
                 let (factor, last_state) = (self.backend.entropy.id(), Secret::new(Vec::new()));
@@ -155,10 +155,10 @@ impl AdminService {
     }
 
     /// Returns an account's tokens to the inventory, so that their counters outlive the account.
-    pub(super) async fn take_back_tokens(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<()> {
-        for token in holder.account.iter().flat_map(|account| &account.hardware_tokens) {
-            let holder = self.hardware_tokens.load(&token.serial).await?.and_then(|record| record.holder);
-            if holder == Some(*id) {
+    pub(super) async fn take_back_tokens(&self, FoundAccount { id, user }: &FoundAccount) -> Result<()> {
+        for token in user.account.iter().flat_map(|account| &account.hardware_tokens) {
+            let user = self.hardware_tokens.load(&token.serial).await?.and_then(|record| record.user);
+            if user == Some(*id) {
                 Box::pin(self.assign_token(&token.serial, None)).await?;
             }
         }
@@ -166,19 +166,19 @@ impl AdminService {
     }
 
     /// Removes a token's factor from an account. Returns its last state, or `None` if the account no longer exists.
-    async fn withdraw(&self, id: HolderId, serial: &str) -> Result<Option<FactorState>> {
+    async fn withdraw(&self, id: UserId, serial: &str) -> Result<Option<FactorState>> {
         let Some(found) = self.load_account(Some(id)).await? else { return Ok(None) };
         let mut last_state = Secret::new(Vec::new());
-        self.update_account(&found, |holder| {
+        self.update_account(&found, |user| {
             let mut change = Change::from(self.event(Action::HardwareTokenWithdrawn).detail(serial));
-            let mut tokens = account_mut(holder)?.hardware_tokens.iter_mut();
+            let mut tokens = account_mut(user)?.hardware_tokens.iter_mut();
             let Some(token) = tokens.find(|token| token.serial == serial) else { return Ok(change) };
             token.is_withdrawn = true;
             last_state = token.last_state.clone();
             let id = token.factor;
-            if let Some(factor) = holder.any_factor(id) {
+            if let Some(factor) = user.any_factor(id) {
                 change.notification = Some(AccountChange::FactorRemoved(factor.name.clone()));
-                assurance::revoke_factors(holder, None, |factor| factor.id == id);
+                assurance::revoke_factors(user, None, |factor| factor.id == id);
             }
             Ok(change)
         })
@@ -194,22 +194,22 @@ impl AdminService {
     pub async fn hardware_tokens(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
         self.require(ReadAccounts)?;
         let Paged { items, next } = self.hardware_tokens.page(cursor, PAGE_SIZE).await?;
-        let holders = try_join_all(items.iter().map(|record| self.load_account(record.holder))).await?;
-        let views = items.into_iter().zip(holders).map(|(record, holder)| HardwareTokenView::new(record, holder));
+        let users = try_join_all(items.iter().map(|record| self.load_account(record.user))).await?;
+        let views = items.into_iter().zip(users).map(|(record, user)| HardwareTokenView::new(record, user));
         Ok(Paged { items: views.collect(), next })
     }
 
-    async fn load_account(&self, id: Option<HolderId>) -> Result<Option<FoundAccount>, InternalError> {
+    async fn load_account(&self, id: Option<UserId>) -> Result<Option<FoundAccount>, InternalError> {
         let Some(id) = id else { return Ok(None) };
-        Ok(self.holders.repository.load(id, self.backend.now()).await?.map(|(holder, _)| FoundAccount { id, holder }))
+        Ok(self.users.repository.load(id, self.backend.now()).await?.map(|(user, _)| FoundAccount { id, user }))
     }
 }
 
 /// Returns whether an import may correct the seed or the settings of a token.
 const fn is_replaceable(token: &InventoryRecord) -> bool {
-    !token.was_used && token.holder.is_none() && token.previous_holder.is_none()
+    !token.was_used && token.user.is_none() && token.previous_user.is_none()
 }
 
-fn other_tokens(holder: &Holder, serial: &str) -> usize {
-    holder.account.iter().flat_map(|account| &account.hardware_tokens).filter(|token| token.serial != serial).count()
+fn other_tokens(user: &User, serial: &str) -> usize {
+    user.account.iter().flat_map(|account| &account.hardware_tokens).filter(|token| token.serial != serial).count()
 }

@@ -11,14 +11,14 @@ use super::service::{AccountRef, AdminService};
 use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView};
 use crate::gate::AccessVerdict;
 use crate::hardware_tokens::HardwareTokens;
-use crate::holders::{AccountFilter, AccountStatus, FoundAccount, address_of};
 use crate::partitions::Paged;
+use crate::users::{AccountFilter, AccountStatus, FoundAccount, address_of};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{
-    Account, EmailAddress, Event, FactorRecord, Grade, Holder, HolderId, Network, NextAttempt, SessionOrigin, Timestamp,
+    Account, EmailAddress, Event, FactorRecord, Grade, Network, NextAttempt, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
@@ -63,15 +63,15 @@ impl AdminService {
         self.require(ReadAccounts)?;
         let filter = query.parse()?;
         self.catch_up().await;
-        let Paged { items, next } = self.holders.directory.page(&filter, cursor, PAGE_SIZE).await?;
+        let Paged { items, next } = self.users.directory.page(&filter, cursor, PAGE_SIZE).await?;
         let summarize = |found| InternalError::skip_unreadable(self.summarize(found)).transpose();
         Ok(Paged { items: items.iter().filter_map(summarize).collect::<Result<_, _>>()?, next })
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
-    fn summarize(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<Option<AccountSummary>, InternalError> {
-        let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
-        let sessions = sessions(holder, self.backend.settings.session_timeouts, self.backend.now());
+    fn summarize(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Option<AccountSummary>, InternalError> {
+        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
+        let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
         let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
         Ok(Some(AccountSummary {
             id: id.to_string(),
@@ -81,8 +81,8 @@ impl AdminService {
             created_at: account.created_at.rfc3339(),
             last_used_at: last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
             disabled_at: account.disabled_at.map(Timestamp::rfc3339),
-            role: holder.role().map(|grant| grant.role),
-            factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
+            role: user.role().map(|grant| grant.role),
+            factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
             sessions: sessions.len(),
             app_passwords: account.app_passwords.len(),
             groups: account.groups.clone(),
@@ -97,13 +97,12 @@ impl AdminService {
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.require(ReadAccounts)?;
         let (found, now) = (self.find_account(account).await?, self.backend.now());
-        let (summary, holder) = (self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?, &found.holder);
-        let factors = second_factors(holder)
-            .chain(holder.suspended())
-            .map(|record| factor(holder, record, self.is_command_line()));
+        let (summary, user) = (self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?, &found.user);
+        let factors =
+            second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
-        let activity = self.holders.activity.list(found.id, now).await?;
-        let history = holder.account.iter().flat_map(Account::address_history);
+        let activity = self.users.activity.list(found.id, now).await?;
+        let history = user.account.iter().flat_map(Account::address_history);
         Ok(AccountView {
             id: summary.id,
             user_name: summary.user_name,
@@ -116,10 +115,10 @@ impl AdminService {
             role: summary.role,
             groups: summary.groups,
             factors,
-            unconfirmed_tokens: HardwareTokens::unconfirmed(holder).map(|token| token.serial.clone()).collect(),
-            sessions: sessions(holder, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
+            unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
+            sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
             app_passwords: summary.app_passwords,
-            admin_tokens: assurance::valid_admin_tokens(holder, now).map(Into::into).collect(),
+            admin_tokens: assurance::valid_admin_tokens(user, now).map(Into::into).collect(),
             older_events: activity.len().saturating_sub(MAX_EVENTS),
             activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
         })
@@ -135,21 +134,17 @@ impl AdminService {
         self.require(ReadAccounts)?;
         let now = self.backend.now();
         let (address, mut reasons, applications) = match self.find_account(account).await {
-            Ok(FoundAccount { id, holder }) => {
-                let address = address_of(&holder)?.ok_or(AdminRefusal::NoAccount)?;
+            Ok(FoundAccount { id, user }) => {
+                let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
                 let mut reasons = Vec::new();
                 if let Ok(given) = account.to_string().parse::<EmailAddress>()
                     && given.normalized() != address.normalized()
-                    && self.holders.index.is_protected(&given).await?
+                    && self.users.index.is_protected(&given).await?
                 {
                     reasons.push(Reason::AddressReserved);
                 }
-                reasons.extend(self.reasons_with_account(id, &holder, now).await?);
-                (
-                    address,
-                    reasons,
-                    [self.gate.applications(&holder), self.provider.applications(&holder).await?].concat(),
-                )
+                reasons.extend(self.reasons_with_account(id, &user, now).await?);
+                (address, reasons, [self.gate.applications(&user), self.provider.applications(&user).await?].concat())
             }
             Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
                 let address = account.to_string().parse().map_err(|_| AdminRefusal::NoAccount)?;
@@ -173,45 +168,45 @@ impl AdminService {
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::invalid("url"))?;
-        Ok(self.gate.explain(&self.find_account(account).await?.holder, &target))
+        Ok(self.gate.explain(&self.find_account(account).await?.user, &target))
     }
 
     async fn reason_without_account(&self, address: &EmailAddress) -> Result<Reason, InternalError> {
-        if self.holders.index.is_protected(address).await? {
+        if self.users.index.is_protected(address).await? {
             return Ok(Reason::AddressReserved);
         }
-        if let Some(invitation) = self.holders.invitations.find_valid(address).await? {
+        if let Some(invitation) = self.users.invitations.find_valid(address).await? {
             return Ok(Reason::Invited { until: invitation.expires_at.rfc3339() });
         }
         Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
     }
 
-    async fn reasons_with_account(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Reason>> {
-        let mut reasons = Vec::from_iter(holder.is_disabled().then_some(Reason::Disabled));
-        for kind in self.holders.factors.kinds() {
-            if !second_factors(holder).any(|record| record.kind == kind) {
+    async fn reasons_with_account(&self, id: UserId, user: &User, now: Timestamp) -> Result<Vec<Reason>> {
+        let mut reasons = Vec::from_iter(user.is_disabled().then_some(Reason::Disabled));
+        for kind in self.users.factors.kinds() {
+            if !second_factors(user).any(|record| record.kind == kind) {
                 continue;
             }
             let factor = kind.to_string();
-            match self.holders.next_attempt_for_user(id, &kind, now).await? {
+            match self.users.next_attempt_for_user(id, &kind, now).await? {
                 NextAttempt::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
                 NextAttempt::Never => reasons.push(Reason::FactorBlocked { factor }),
                 NextAttempt::Left(_) => {}
             }
         }
-        let required = assurance::required_grade(holder);
-        if assurance::kinds_with_grade(holder, required.min(Grade::Code)).is_empty() {
+        let required = assurance::required_grade(user);
+        if assurance::kinds_with_grade(user, required.min(Grade::Code)).is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
-        } else if assurance::kinds_with_grade(holder, required).is_empty() {
+        } else if assurance::kinds_with_grade(user, required).is_empty() {
             reasons.push(Reason::ApprovedKeyNeeded);
         }
-        if holder.suspended().next().is_some() {
+        if user.suspended().next().is_some() {
             reasons.push(Reason::FactorsSuspended);
         }
-        if self.holders.lacks_second_factor(holder) {
+        if self.users.lacks_second_factor(user) {
             reasons.push(Reason::SecondFactorNeeded);
         }
-        if let Some(codes) = holder.find_by_kind(&recovery_codes::KIND)
+        if let Some(codes) = user.find_by_kind(&recovery_codes::KIND)
             && recovery_codes::State::read(&codes.state)?.remaining() == 0
         {
             reasons.push(Reason::NoRecoveryCodeLeft);
@@ -240,18 +235,18 @@ impl AdminService {
 }
 
 /// Returns the confirmed factors except the email address, including recovery codes.
-fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
-    holder.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
+fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
+    user.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
 }
 
-fn sessions(holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
-    let origins = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
+fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
+    let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
     let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_listed(origin, now)).collect();
     listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     listed
 }
 
-fn factor(holder: &Holder, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
+fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
@@ -263,8 +258,8 @@ fn factor(holder: &Holder, record: &FactorRecord, shows_fingerprint: bool) -> Re
         left: left.map(|codes| codes.remaining()),
         fingerprint: security_key::fingerprint(record).filter(|_| shows_fingerprint),
         needs_approval: record.provenance.needs_approval,
-        confirmed_for_role: holder.role().is_some_and(|grant| grant.confirmed_keys.contains(&record.id)),
-        suspended: holder.factor(record.id).is_none(),
+        confirmed_for_role: user.role().is_some_and(|grant| grant.confirmed_keys.contains(&record.id)),
+        suspended: user.factor(record.id).is_none(),
     })
 }
 

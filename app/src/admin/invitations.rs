@@ -12,9 +12,9 @@ use super::invitees::InviteeFile;
 use super::service::AdminService;
 use super::views::{Invitation, InvitationReport};
 use crate::audit::Action;
-use crate::holders::{InvitationRecord, Invitee};
 use crate::import::FileProblem;
 use crate::partitions::Paged;
+use crate::users::{InvitationRecord, Invitee};
 use crate::{email, i18n};
 
 /// The number of invitations on a page.
@@ -62,14 +62,14 @@ impl AdminService {
             } else if self.has_account(address).await? {
                 report.have_account += 1;
                 report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
-            } else if self.holders.index.is_protected(address).await? {
+            } else if self.users.index.is_protected(address).await? {
                 problems.push(FileProblem::new(&place, t!("import-address-reserved")));
             } else if let Some(name) = user_name
-                && !self.holders.user_names.is_available(name, address).await?
+                && !self.users.user_names.is_available(name, address).await?
             {
                 problems.push(FileProblem::new(&place, t!("import-name-taken")));
             } else {
-                let earlier = self.holders.invitations.load(address).await?;
+                let earlier = self.users.invitations.load(address).await?;
                 match self.merge(invitee.clone(), earlier.clone()) {
                     Err(refusal) => problems.push(FileProblem::new(&place, refusal.message())),
                     Ok(new) if earlier.is_some_and(|it| it.is_same_as(&new, self.backend.now())) => {
@@ -83,7 +83,7 @@ impl AdminService {
             return Err(AdminRefusal::from(problems).into());
         }
         for invitee in invitees {
-            let earlier = self.holders.invitations.find_valid(&invitee.address).await?;
+            let earlier = self.users.invitations.find_valid(&invitee.address).await?;
             let earlier_groups = earlier.map(|earlier| earlier.invitee.groups).unwrap_or_default();
             let sent = self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await?;
             report.add(&sent, &earlier_groups);
@@ -110,7 +110,7 @@ impl AdminService {
     /// `NoInvitation` if the address has none. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke_invitation(&self, address: &EmailAddress) -> Result<()> {
         self.require(SupportAccounts)?;
-        let (key, now) = (self.holders.invitations.key(address), self.backend.now());
+        let (key, now) = (self.users.invitations.key(address), self.backend.now());
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut record: InvitationRecord = update.load().await?.ok_or(AdminRefusal::NoInvitation)?;
@@ -120,9 +120,9 @@ impl AdminService {
             // A deletion cannot have side effects, so this writes a record that has already expired.
             record.expires_at = now - limits::CLOCK_SKEW;
             let event = self.event(Action::InvitationRevoked).address(address);
-            if self.holders.audit.write(&update, &record, Some(record.expires_at), Some(event)).await? {
+            if self.users.audit.write(&update, &record, Some(record.expires_at), Some(event)).await? {
                 if let Some(name) = &record.invitee.user_name {
-                    self.holders.user_names.reserve(name, address, record.expires_at).await?;
+                    self.users.user_names.reserve(name, address, record.expires_at).await?;
                 }
                 return Ok(());
             }
@@ -136,7 +136,7 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn invitations(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
         self.require(ReadAccounts)?;
-        let mut page = self.holders.invitations.page(cursor, PAGE_SIZE).await?;
+        let mut page = self.users.invitations.page(cursor, PAGE_SIZE).await?;
         page.items.sort_by_key(|record| record.invitee.address.normalized());
         Ok(page.map(|record| Invitation::new(record, self.backend.now())))
     }
@@ -169,14 +169,14 @@ impl AdminService {
         if self.has_account(address).await? {
             return Err(Refusal::AddressTaken.into());
         }
-        if self.holders.index.is_protected(address).await? {
+        if self.users.index.is_protected(address).await? {
             return Err(Refusal::AddressReserved.into());
         }
         Ok(())
     }
 
     async fn has_account(&self, address: &EmailAddress) -> Result<bool> {
-        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.is_some())
+        Ok(self.users.index.find_by_address(address, self.backend.now()).await?.is_some())
     }
 
     /// Stores and emails the invitation that `prepare` makes of the address's earlier one.
@@ -185,7 +185,7 @@ impl AdminService {
         address: &EmailAddress,
         prepare: impl Fn(Option<InvitationRecord>) -> Result<InvitationRecord, AdminRefusal>,
     ) -> Result<Invitation> {
-        let key = self.holders.invitations.key(address);
+        let key = self.users.invitations.key(address);
         let now = self.backend.now();
         let expires_at = now + limits::INVITATION_LIFETIME;
         let mut update = self.backend.records.update(&key, now);
@@ -193,18 +193,18 @@ impl AdminService {
             let record = InvitationRecord { expires_at, is_sent: false, ..prepare(update.load().await?)? };
             let Invitee { address, user_name, groups, .. } = &record.invitee;
             if let Some(name) = user_name
-                && !self.holders.user_names.reserve(name, address, record.kept_until()).await?
+                && !self.users.user_names.reserve(name, address, record.kept_until()).await?
             {
                 return Err(AdminRefusal::from(vec![FileProblem::new("", t!("import-name-taken"))]).into());
             }
             let mut event = self.event(Action::InvitationSent).address(address);
             event.detail =
                 (!groups.is_empty()).then(|| groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(" "));
-            if self.holders.audit.write(&update, &record, Some(record.kept_until()), Some(event)).await? {
+            if self.users.audit.write(&update, &record, Some(record.kept_until()), Some(event)).await? {
                 break record;
             }
         };
-        self.holders.invitations.open_period(record.expires_at).await?;
+        self.users.invitations.open_period(record.expires_at).await?;
         let Invitee { address, language, .. } = &record.invitee;
         let email = i18n::with_language(*language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;

@@ -10,8 +10,8 @@ use utoipa::ToSchema;
 use super::error::AdminRefusal;
 use super::operation::non_blank;
 use super::service::MAX_GROUPS;
-use crate::holders::{Invitee, checked_display_name};
 use crate::import::{Csv, Field, FileProblem, Row, column_key, quoted};
+use crate::users::{Invitee, checked_display_name};
 
 /// Beside one of the other names, `address` is a postal address.
 const ADDRESS: Field = &["email", "emailaddress", "mail", "address"];

@@ -2,7 +2,7 @@
 
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ManageRoles;
-use postern_core::model::{Holder, HolderId, Role, RoleGrant};
+use postern_core::model::{Role, RoleGrant, User, UserId};
 use postern_core::port::{Key, SideEffects};
 
 use super::access::has_confirmed_key;
@@ -10,7 +10,7 @@ use super::error::{AdminRefusal, Result};
 use super::service::{AccountRef, AdminService, Change, account_mut};
 use crate::audit::Action;
 use crate::email::AccountChange;
-use crate::holders::FoundAccount;
+use crate::users::FoundAccount;
 
 impl AdminService {
     /// Gives an account a role, which replaces any other. It works once a key is confirmed for it: here by its
@@ -22,25 +22,25 @@ impl AdminService {
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
         let mut found = self.find_target(ManageRoles, account).await?;
         self.require_person()?;
-        let grant = |holder: &mut Holder| -> Result<Change> {
+        let grant = |user: &mut User| -> Result<Change> {
             // The help desk may have issued it.
-            account_mut(holder)?.recovery_link = None;
-            let slot = &mut account_mut(holder)?.role;
+            account_mut(user)?.recovery_link = None;
+            let slot = &mut account_mut(user)?.role;
             // A key that was confirmed for a lesser role must be confirmed again.
             let kept = slot.take().filter(|old| [role, Role::Administrator].contains(&old.role));
             let (confirmed_keys, tokens) = kept.map(|old| (old.confirmed_keys, old.tokens)).unwrap_or_default();
             *slot = Some(RoleGrant { role, confirmed_keys, tokens });
-            fingerprint.map(|fingerprint| self.confirm_key(holder, fingerprint)).transpose()?;
+            fingerprint.map(|fingerprint| self.confirm_key(user, fingerprint)).transpose()?;
             Ok(self.notify(AccountChange::RoleChanged(Some(role))))
         };
-        let mut granted = found.holder.clone();
+        let mut granted = found.user.clone();
         grant(&mut granted)?;
         if role != Role::Administrator {
             self.step_down(&found).await?;
         }
         self.list_administrator(found.id, Some(role)).await?;
         // Makes the index entries permanent before the account is.
-        found.holder = granted;
+        found.user = granted;
         self.update_account(&found, grant).await
     }
 
@@ -52,8 +52,8 @@ impl AdminService {
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_target(ManageRoles, account).await?;
         self.step_down(&found).await?;
-        self.update_account(&found, |holder| {
-            let grant = account_mut(holder)?.role.take().ok_or_else(|| AdminRefusal::invalid("role"))?;
+        self.update_account(&found, |user| {
+            let grant = account_mut(user)?.role.take().ok_or_else(|| AdminRefusal::invalid("role"))?;
             let event = self.event(Action::RoleRevoked).detail(grant.role.name());
             Ok(Change { event, notification: Some(AccountChange::RoleChanged(None)) })
         })
@@ -61,11 +61,11 @@ impl AdminService {
     }
 
     /// Adds an account to the list of administrators, if that is its role.
-    pub(super) async fn list_administrator(&self, id: HolderId, role: Option<Role>) -> Result<(), InternalError> {
+    pub(super) async fn list_administrator(&self, id: UserId, role: Option<Role>) -> Result<(), InternalError> {
         let key = administrators_key();
         let mut update = self.backend.records.update(&key, self.backend.now());
         while role == Some(Role::Administrator) {
-            let mut ids: Vec<HolderId> = update.load().await?.unwrap_or_default();
+            let mut ids: Vec<UserId> = update.load().await?.unwrap_or_default();
             ids.retain(|other| *other != id);
             ids.push(id);
             if update.write(&ids, None, SideEffects::default()).await?.is_some() {
@@ -79,17 +79,17 @@ impl AdminService {
     /// over, or the operator is the command line, which can appoint one at any time.
     ///
     /// Accounts are separate records, so the list is what stops two administrators from removing each other at once.
-    pub(super) async fn step_down(&self, FoundAccount { id, holder }: &FoundAccount) -> Result<()> {
+    pub(super) async fn step_down(&self, FoundAccount { id, user }: &FoundAccount) -> Result<()> {
         let (key, now) = (administrators_key(), self.backend.now());
         let mut update = self.backend.records.update(&key, now);
-        while is_administrator(holder) {
-            let mut ids: Vec<HolderId> = update.load().await?.unwrap_or_default();
+        while is_administrator(user) {
+            let mut ids: Vec<UserId> = update.load().await?.unwrap_or_default();
             ids.retain(|other| other != id);
             let mut has_successor = self.is_command_line();
             for other in &ids {
-                let other = self.holders.repository.load(*other, now).await?.map(|(other, _)| other);
+                let other = self.users.repository.load(*other, now).await?.map(|(other, _)| other);
                 has_successor |= other.is_some_and(|other| {
-                    is_administrator(&other) && (has_confirmed_key(&other) || !has_confirmed_key(holder))
+                    is_administrator(&other) && (has_confirmed_key(&other) || !has_confirmed_key(user))
                 });
             }
             if !has_successor {
@@ -103,8 +103,8 @@ impl AdminService {
     }
 }
 
-fn is_administrator(holder: &Holder) -> bool {
-    !holder.is_disabled() && holder.role().is_some_and(|grant| grant.role == Role::Administrator)
+fn is_administrator(user: &User) -> bool {
+    !user.is_disabled() && user.role().is_some_and(|grant| grant.role == Role::Administrator)
 }
 
 fn administrators_key() -> Key {

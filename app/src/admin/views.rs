@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use crate::gate::ApplicationVerdict;
 use crate::hardware_tokens::InventoryRecord;
-use crate::holders::{FoundAccount, InvitationRecord};
 use crate::import::FileProblem;
+use crate::users::{FoundAccount, InvitationRecord};
 use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, UserName};
 
 /// The schema of [`DisplayAddress`].
@@ -344,19 +344,19 @@ pub struct HardwareTokenView {
     /// `totp` or `hotp`.
     pub kind: String,
     /// The user name of the account that it is assigned to.
-    pub holder: Option<String>,
-    /// Whether the holder has confirmed it, so that it is a factor of their account.
+    #[serde(rename = "holder")]
+    pub user: Option<String>,
+    /// Whether the user has confirmed it, so that it is a factor of their account.
     pub confirmed: bool,
 }
 
 impl HardwareTokenView {
     pub(super) fn new(record: InventoryRecord, found: Option<FoundAccount>) -> Self {
-        let holder = found.map(|found| found.holder).unwrap_or_default();
-        let mut assigned = holder.account.iter().flat_map(|account| &account.hardware_tokens);
-        let confirmed =
-            assigned.any(|token| token.serial == record.serial && holder.any_factor(token.factor).is_some());
-        let holder = holder.account.map(|account| account.user_name.into());
-        Self { kind: record.state.kind().to_string(), serial: record.serial, holder, confirmed }
+        let user = found.map(|found| found.user).unwrap_or_default();
+        let mut assigned = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        let confirmed = assigned.any(|token| token.serial == record.serial && user.any_factor(token.factor).is_some());
+        let user = user.account.map(|account| account.user_name.into());
+        Self { kind: record.state.kind().to_string(), serial: record.serial, user, confirmed }
     }
 }
 

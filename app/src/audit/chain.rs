@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use data_encoding::HEXLOWER;
 use futures::future::try_join_all;
 use postern_core::engine::InternalError;
-use postern_core::model::{EmailAddress, FactorKind, HolderId, Timestamp};
+use postern_core::model::{EmailAddress, FactorKind, Timestamp, UserId};
 use postern_core::port::{Content, IndexRange, Key, LoadedRecord, Order, SideEffects, StoredValue};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
@@ -218,7 +218,7 @@ impl AuditLog {
     }
 
     /// Returns the index of the events in which an account is the actor or the subject.
-    pub(super) fn by_account(&self, id: HolderId) -> String {
+    pub(super) fn by_account(&self, id: UserId) -> String {
         format!("audit-index/{}", self.backend.search_term("audit account", &id.to_string()))
     }
 

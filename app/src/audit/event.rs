@@ -1,6 +1,6 @@
 //! Audit events and their exported form.
 
-use postern_core::model::{AppPasswordId, EmailAddress, EventKind, FactorKind, Holder, HolderId, Timestamp};
+use postern_core::model::{AppPasswordId, EmailAddress, EventKind, FactorKind, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -150,14 +150,14 @@ impl From<EventKind> for Action {
 /// The account that an event is about. Its user name is never reused, so it stays meaningful after a deletion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject {
-    pub id: HolderId,
+    pub id: UserId,
     pub user_name: String,
 }
 
 impl Subject {
-    /// Returns `None` unless the holder is an account.
-    pub fn new(id: HolderId, holder: &Holder) -> Option<Self> {
-        holder.account.as_ref().map(|account| Self { id, user_name: account.user_name.to_string() })
+    /// Returns `None` unless the user is an account.
+    pub fn new(id: UserId, user: &User) -> Option<Self> {
+        user.account.as_ref().map(|account| Self { id, user_name: account.user_name.to_string() })
     }
 }
 
@@ -191,7 +191,7 @@ impl ActorKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actor {
     pub kind: ActorKind,
-    pub id: Option<HolderId>,
+    pub id: Option<UserId>,
     /// The user name of the account, or the Unix user of a command.
     pub name: Option<String>,
     /// The admin token that was presented.
@@ -209,8 +209,8 @@ pub struct ActorToken {
 impl Actor {
     pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None, token: None };
 
-    pub fn account(kind: ActorKind, id: HolderId, holder: &Holder) -> Self {
-        let name = holder.account.as_ref().map(|account| account.user_name.to_string());
+    pub fn account(kind: ActorKind, id: UserId, user: &User) -> Self {
+        let name = user.account.as_ref().map(|account| account.user_name.to_string());
         Self { kind, id: Some(id), name, token: None }
     }
 }
@@ -241,8 +241,8 @@ pub struct AuditEvent {
 
 impl AuditEvent {
     #[must_use]
-    pub fn about(self, id: HolderId, holder: &Holder) -> Self {
-        Self { subject: Subject::new(id, holder), ..self }
+    pub fn about(self, id: UserId, user: &User) -> Self {
+        Self { subject: Subject::new(id, user), ..self }
     }
 
     #[must_use]
@@ -255,7 +255,7 @@ impl AuditEvent {
         Self { address: Some(address.clone()), ..self }
     }
 
-    pub fn subject_id(&self) -> Option<HolderId> {
+    pub fn subject_id(&self) -> Option<UserId> {
         self.subject.as_ref().map(|subject| subject.id)
     }
 

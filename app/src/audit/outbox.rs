@@ -9,7 +9,7 @@ use std::time::Duration;
 use data_encoding::HEXLOWER;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, Update};
-use postern_core::model::{FactorKind, HolderId, Network, Timestamp};
+use postern_core::model::{FactorKind, Network, Timestamp, UserId};
 use postern_core::port::{Count, Expect, Key, Scan, Scope, SideEffects, StoredValue, Window};
 use serde::Serialize;
 use tokio::sync::Notify;
@@ -45,7 +45,7 @@ struct Queue {
     sequence: AtomicU32,
 }
 
-type AggregateKey = (Action, Option<HolderId>, Option<String>, Option<FactorKind>);
+type AggregateKey = (Action, Option<UserId>, Option<String>, Option<FactorKind>);
 
 /// An event and its key in the outbox.
 #[derive(Clone)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use futures::future::try_join_all;
 use postern_core::engine::InternalError;
-use postern_core::model::{HolderId, Timestamp};
+use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{Key, LoadedRecord, Order};
 
 use super::chain::{BY_TIME, PARTITIONS, entry_key, indexed_sequence};
@@ -19,7 +19,7 @@ const MAX_EXAMINED: usize = 2_000;
 #[derive(Clone, Debug, Default)]
 pub struct AuditFilter {
     /// The actor or the subject.
-    pub account: Option<HolderId>,
+    pub account: Option<UserId>,
     pub application: Option<String>,
     /// The name of an action, or the part before its dot.
     pub action: Option<String>,

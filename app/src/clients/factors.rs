@@ -11,7 +11,7 @@ use postern_core::factor::security_key::{
 };
 use postern_core::factor::{Submission, totp};
 use postern_core::model::Refusal::{BadAssertion, BadRegistration};
-use postern_core::model::{Code, FactorRecord, Holder, KeyResponseError, NextAttempt, Refusal, SubjectId, Timestamp};
+use postern_core::model::{Code, FactorRecord, KeyResponseError, NextAttempt, Refusal, SubjectId, Timestamp, User};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::{engine, metrics};
@@ -20,7 +20,7 @@ use sha2::{Digest, Sha256};
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::UserKind::{SecurityKeys, Totp};
 use super::records::{Caller, FAILURES, UserKind};
-use super::user::User;
+use super::user::ClientUser;
 
 /// A new user with an unconfirmed TOTP secret.
 #[derive(Debug)]
@@ -83,7 +83,7 @@ impl Caller {
         let state = totp::State::new(setting, setting.algorithm.new_secret(|bytes| entropy.fill(bytes)), label);
         let id = entropy.id();
         let factor = FactorRecord::unconfirmed(entropy.id(), totp::KIND, String::new(), state.write(), self.now());
-        User::new(self, Totp, &id).create(&Holder { factors: vec![factor], ..Holder::new_subject(id) }).await?;
+        ClientUser::new(self, Totp, &id).create(&User { factors: vec![factor], ..User::new_subject(id) }).await?;
         let provisioning = Provisioning::for_totp(&state, issuer.as_deref().unwrap_or(self.backend().name()));
         Ok(TotpEnrolment { id, provisioning })
     }
@@ -135,8 +135,8 @@ impl Caller {
     pub(super) async fn throttled_users(&self) -> Result<Vec<(SubjectId, ThrottleState)>> {
         let mut users = Vec::new();
         for (slot, state) in self.slot.throttled().await? {
-            let holder = User::in_slot(self, Totp, &slot).update().load::<Holder>().await?;
-            users.extend(holder.and_then(|holder| holder.subject).map(|subject| (subject.id, state)));
+            let user_record = ClientUser::in_slot(self, Totp, &slot).update().load::<User>().await?;
+            users.extend(user_record.and_then(|user_record| user_record.subject).map(|subject| (subject.id, state)));
         }
         Ok(users)
     }
@@ -156,14 +156,14 @@ impl Caller {
             None => Err(Refusal::NotEnrolled.into()),
         };
         let id = id.unwrap_or_else(|| self.records.entropy.id());
-        let user = User::new(self, SecurityKeys, &id);
+        let user = ClientUser::new(self, SecurityKeys, &id);
         let existing = match existing {
             // No security key is registered yet, so rewrite the record to renew its TTL.
-            Ok(keys) if keys.is_empty() => user.change(|holder| Ok(usable_credentials(holder)?)).await,
+            Ok(keys) if keys.is_empty() => user.change(|user_record| Ok(usable_credentials(user_record)?)).await,
             existing => existing,
         };
         let mut keys = match shared_refusal(&existing) {
-            Some(Refusal::NotEnrolled) => user.create(&Holder::new_subject(id)).await.map(|()| Vec::new())?,
+            Some(Refusal::NotEnrolled) => user.create(&User::new_subject(id)).await.map(|()| Vec::new())?,
             _ => existing?,
         };
         if keys.len() >= limits::MAX_KEYS {
@@ -269,11 +269,11 @@ impl Caller {
     /// `NotEnrolled` if there is no such user.
     pub async fn list_keys(&self, id: &SubjectId) -> Result<Vec<RegisteredKey>> {
         let user = self.user(SecurityKeys, id).await?;
-        let holder = user.load(&mut user.update()).await?;
+        let user_record = user.load(&mut user.update()).await?;
         let read = |&FactorRecord { ref state, added_at, last_used_at, .. }: &FactorRecord| {
             State::read(state).map(|key| RegisteredKey { key, added_at, last_used_at })
         };
-        Ok(holder.factors.iter().map(read).collect::<Result<_, _>>()?)
+        Ok(user_record.factors.iter().map(read).collect::<Result<_, _>>()?)
     }
 
     /// Deletes a user and all their security keys.
@@ -309,18 +309,18 @@ impl Caller {
         let user = self.user(SecurityKeys, id).await?;
         let mut update = user.update();
         loop {
-            let mut holder = user.load(&mut update).await?;
-            let (removed, others): (Vec<_>, Vec<_>) = usable_credentials(&holder)?.into_iter().partition(matches);
+            let mut user_record = user.load(&mut update).await?;
+            let (removed, others): (Vec<_>, Vec<_>) = usable_credentials(&user_record)?.into_iter().partition(matches);
             if removed.is_empty() {
                 return Err(Refusal::NotEnrolled.into());
             }
             if !others.is_empty() {
-                holder.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
-                if user.save(&update, &holder).await?.is_some() {
+                user_record.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
+                if user.save(&update, &user_record).await?.is_some() {
                     user.release_credentials(&removed).await;
                     return Ok(());
                 }
-            } else if user.try_remove(&update, &holder).await? {
+            } else if user.try_remove(&update, &user_record).await? {
                 return Ok(());
             }
         }
@@ -333,8 +333,8 @@ impl Caller {
     /// `InvalidCredentials` if the client was disabled or rotated meanwhile.
     pub async fn begin_u2f(&self, app_id: AppId) -> Result<(SubjectId, u2f::Ceremony)> {
         let id = self.records.entropy.id();
-        let user = User::new(self, SecurityKeys, &id);
-        user.create(&Holder::new_subject(id)).await?;
+        let user = ClientUser::new(self, SecurityKeys, &id);
+        user.create(&User::new_subject(id)).await?;
         Ok((id, self.u2f_ceremony(&user, CeremonyKind::U2fRegistration, app_id).await?))
     }
 
@@ -398,26 +398,26 @@ impl Caller {
         if has_u2f { user.remove().await } else { Err(Refusal::NotEnrolled.into()) }
     }
 
-    async fn u2f_ceremony(&self, user: &User<'_>, kind: CeremonyKind, app_id: AppId) -> Result<u2f::Ceremony> {
+    async fn u2f_ceremony(&self, user: &ClientUser<'_>, kind: CeremonyKind, app_id: AppId) -> Result<u2f::Ceremony> {
         let mut state = u2f::Ceremony { challenge: vec![0; 32], app_id };
         self.records.entropy.fill(&mut state.challenge);
         ceremony::store(&self.records, (user.key.slot(), kind), &state.challenge_hash(), &state, self.now()).await?;
         Ok(state)
     }
 
-    async fn add_key(&self, user: &User<'_>, key: State) -> Result<CredentialId> {
+    async fn add_key(&self, user: &ClientUser<'_>, key: State) -> Result<CredentialId> {
         let id = self.records.entropy.id();
         let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
         user.reserve_credential(&key).await?;
-        let is_first = user.change(|holder| {
-            let keys = usable_credentials(holder)?;
+        let is_first = user.change(|user_record| {
+            let keys = usable_credentials(user_record)?;
             if keys.iter().any(|other| other.credential_id == key.credential_id) {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
             if keys.len() >= limits::MAX_KEYS {
                 return Err(Refusal::TooManyKeys.into());
             }
-            holder.factors.push(factor.clone());
+            user_record.factors.push(factor.clone());
             Ok(keys.is_empty())
         });
         if is_first.await? {

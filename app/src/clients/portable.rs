@@ -12,7 +12,7 @@ use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_crede
 use postern_core::factor::setup_key;
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{
-    Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Holder, Network, Refusal, Secret, SubjectId,
+    Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Network, Refusal, Secret, SubjectId, User,
 };
 use postern_core::port::{Expect, Key};
 use postern_core::rules::limits::MAX_KEYS;
@@ -22,7 +22,7 @@ use super::error::{ClientRefusal, Result, UseCaseError};
 use super::factors::CredentialId;
 use super::records::{Caller, DerivedKeys, UserKind, verifier};
 use super::service::{ApiCredentials, Clients};
-use super::user::User;
+use super::user::ClientUser;
 
 const PAGE_SIZE: usize = 100;
 
@@ -126,7 +126,8 @@ impl Clients {
         let caller = self.verify_not_rotating(credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let mut remaining = Vec::new();
         for kind in UserKind::ALL {
-            remaining.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
+            remaining
+                .extend(caller.user_slots(kind).await?.iter().map(|slot| ClientUser::in_slot(&caller, kind, slot).key));
         }
         let Client { key, address: email, activated, options, .. } = caller.client.clone();
         let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
@@ -145,8 +146,8 @@ impl Clients {
         let (now, records) = (self.backend.now(), &export.caller.records);
         let page = export.remaining.split_off(export.remaining.len().saturating_sub(PAGE_SIZE));
         let users = page.into_iter().map(|key| async move {
-            let found = InternalError::skip_unreadable(records.load::<Holder>(&key, now).await)?;
-            InternalError::skip_unreadable(found.map_or(Ok(None), |(holder, _)| export_user(&holder)))
+            let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
+            InternalError::skip_unreadable(found.map_or(Ok(None), |(user_record, _)| export_user(&user_record)))
         });
         let users: Vec<_> = stream::iter(users).buffered(CONCURRENCY).try_collect().await?;
         Ok(Some(users.into_iter().flatten().collect()))
@@ -224,13 +225,13 @@ impl Clients {
             }
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
         }
-        Ok(Caller::new(&self.holders.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
+        Ok(Caller::new(&self.users.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
     }
 }
 
 async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
     let (uuid, now, is_totp) = (portable.uuid(), caller.now(), matches!(portable, PortableUser::Totp(_)));
-    let user = User::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+    let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
     let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
     if caller.records.store.load(&user.key, now).await?.is_some() {
         return Ok(existing);
@@ -266,7 +267,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
         let entropy = &caller.records.entropy;
         let factor = |state| FactorRecord::confirmed(entropy.id(), user.kind.factor(), String::new(), state, now);
         let factors = states.into_iter().map(factor).collect();
-        match user.create(&Holder { factors, ..Holder::new_subject(uuid) }).await {
+        match user.create(&User { factors, ..User::new_subject(uuid) }).await {
             // Another import has just added the user.
             Err(UseCaseError::InternalError(InternalError::Contended)) => return Ok(existing),
             created => created?,
@@ -289,10 +290,12 @@ fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
 }
 
 /// Converts a user record to the export format. Returns `None` if it has no confirmed factor.
-fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
-    let Some(subject) = holder.subject.as_ref().filter(|subject| subject.transfer.is_none()) else { return Ok(None) };
+fn export_user(user_record: &User) -> Result<Option<PortableUser>, InternalError> {
+    let Some(subject) = user_record.subject.as_ref().filter(|subject| subject.transfer.is_none()) else {
+        return Ok(None);
+    };
     let uuid = subject.id;
-    if let Some(factor) = holder.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
+    if let Some(factor) = user_record.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
         let totp::State { key, period, account, last_step, .. } = totp::State::read(&factor.state)?;
         return Ok(Some(PortableUser::Totp(PortableTotp {
             uuid,
@@ -304,6 +307,6 @@ fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
             last_step,
         })));
     }
-    let keys: Vec<_> = usable_credentials(holder)?.iter().map(PortableKey::from).collect();
+    let keys: Vec<_> = usable_credentials(user_record)?.iter().map(PortableKey::from).collect();
     Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
 }

@@ -20,8 +20,8 @@ use futures::stream::{self, StreamExt as _};
 use postern_core::engine::{self, InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
-    Client, ClientId, ClientOptions, Holder, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
-    TransferState,
+    Client, ClientId, ClientOptions, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
+    TransferState, User,
 };
 use postern_core::port::{Expect, Key, Revision, SideEffects};
 use postern_core::rules::limits;
@@ -29,7 +29,7 @@ use postern_core::rules::throttle::Policy;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::{Caller, ClientSlot, UserKind, credential_index, delete_all};
-use super::user::{User, is_confirmed};
+use super::user::{ClientUser, is_confirmed};
 use crate::backend::Backend;
 
 /// Maximum number of users migrated concurrently.
@@ -203,7 +203,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
     for kind in UserKind::ALL {
         for slot in source.user_slots(kind).await? {
             // Unfreezing bumps the revision, so a concurrent migration cannot delete this user.
-            set_frozen(&User::in_slot(source, kind, &slot), false).await?;
+            set_frozen(&ClientUser::in_slot(source, kind, &slot), false).await?;
         }
     }
     let slot = ClientSlot::new(source.backend(), target.key.as_str());
@@ -243,14 +243,14 @@ impl Caller {
     }
 
     /// Returns a user handle, first migrating the user on demand if a key rotation is in progress.
-    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<User<'_>> {
+    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<ClientUser<'_>> {
         if let Some(from) = &self.source {
             let transfer = Transfer { from, to: self, is_rollback: false };
             // Rejected only if this client was disabled mid-request and the rotation was rolled back.
-            let moved = transfer.move_user(&User::new(from, kind, id)).await;
+            let moved = transfer.move_user(&ClientUser::new(from, kind, id)).await;
             moved.map_err(|error| error.map_refusal(|_| ClientRefusal::InvalidCredentials))?;
         }
-        Ok(User::new(self, kind, id))
+        Ok(ClientUser::new(self, kind, id))
     }
 }
 
@@ -275,7 +275,7 @@ impl Transfer<'_> {
             if started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
                 return false;
             }
-            let moved = self.move_user(&User::in_slot(self.from, kind, &slot)).await;
+            let moved = self.move_user(&ClientUser::in_slot(self.from, kind, &slot)).await;
             if let Err(UseCaseError::InternalError(error)) = &moved {
                 tracing::warn!(client = %self.from.client.id, %error, "client rotation: a record was not moved");
             }
@@ -286,18 +286,18 @@ impl Transfer<'_> {
         Ok((moved, results.len() as u64 - moved))
     }
 
-    async fn move_user(&self, old: &User<'_>) -> Result<()> {
+    async fn move_user(&self, old: &ClientUser<'_>) -> Result<()> {
         let (now, store) = (self.from.now(), &self.from.records.store);
-        let Some((mut holder, revision)) = set_frozen(old, true).await? else { return Ok(()) };
+        let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
         if !source.slot.load().await?.is_some_and(|(source, _)| source.is_rotating(target.client.id, self.is_rollback))
         {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
-        let Some(subject) = &mut holder.subject else { return Ok(()) };
+        let Some(subject) = &mut user_record.subject else { return Ok(()) };
         subject.transfer = None;
-        let new = User::new(self.to, old.kind, &subject.id);
+        let new = ClientUser::new(self.to, old.kind, &subject.id);
 
         // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
         // rollback, where it is the stale original.
@@ -306,14 +306,14 @@ impl Transfer<'_> {
             copy_attempts(old, &new).await?;
         }
         let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
-        let is_written = engine::write_holder(&new, &holder, expect, SideEffects::default(), now).await?.is_some();
+        let is_written = engine::write_user(&new, &user_record, expect, SideEffects::default(), now).await?.is_some();
         if self.is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
-        for credential in usable_credentials(&holder)? {
+        for credential in usable_credentials(&user_record)? {
             new.move_credential(self.from, &credential).await?;
         }
-        if is_written && is_confirmed(&holder) && !self.is_rollback {
+        if is_written && is_confirmed(&user_record) && !self.is_rollback {
             self.to.slot.add_usage(old.kind.counter(), 1).await?;
         }
 
@@ -328,26 +328,26 @@ impl Transfer<'_> {
 }
 
 /// Locks or unlocks a user record for migration. Returns it, or `None` if it is missing or a tombstone.
-async fn set_frozen(user: &User<'_>, is_frozen: bool) -> Result<Option<(Holder, Revision)>, InternalError> {
+async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
     let (state, now) = (is_frozen.then_some(TransferState::Leaving), user.caller.now());
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        let found = user.caller.records.load::<Holder>(&user.key, now).await?;
-        let Some((mut holder, revision)) = found else { return Ok(None) };
-        match holder.subject.as_mut().map(|subject| &mut subject.transfer) {
+        let found = user.caller.records.load::<User>(&user.key, now).await?;
+        let Some((mut user_record, revision)) = found else { return Ok(None) };
+        match user_record.subject.as_mut().map(|subject| &mut subject.transfer) {
             None | Some(Some(TransferState::Removed)) => return Ok(None),
-            Some(current) if *current == state => return Ok(Some((holder, revision))),
+            Some(current) if *current == state => return Ok(Some((user_record, revision))),
             Some(current) => current.clone_from(&state),
         }
         let expect = Expect::Revision(revision);
-        if let Some(revision) = engine::write_holder(user, &holder, expect, SideEffects::default(), now).await? {
-            return Ok(Some((holder, revision)));
+        if let Some(revision) = engine::write_user(user, &user_record, expect, SideEffects::default(), now).await? {
+            return Ok(Some((user_record, revision)));
         }
     }
     Err(InternalError::Contended)
 }
 
 /// Copies the failure count, so that key rotation does not reset a user's backoff.
-async fn copy_attempts(from: &User<'_>, to: &User<'_>) -> Result<(), InternalError> {
+async fn copy_attempts(from: &ClientUser<'_>, to: &ClientUser<'_>) -> Result<(), InternalError> {
     let (now, store) = (from.caller.now(), &from.caller.records.store);
     let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);
     let copied = if failures > 0 { store.throttle_state(&to.attempts(), now).await?.failures } else { 0 };

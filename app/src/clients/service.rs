@@ -26,7 +26,7 @@ use super::rotation::{self, Rotation};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
-use crate::holders::{Holders, VisitState};
+use crate::users::{Users, VisitState};
 
 /// Rate limit on API key requests, per network and email address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
@@ -41,7 +41,7 @@ const MAX_UNSAVED_SECRETS: usize = 5;
 #[derive(Clone)]
 pub struct Clients {
     pub(super) backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
     emails: EmailQueue,
     gateway_key: Option<Arc<Secret<String>>>,
 }
@@ -86,8 +86,8 @@ pub struct ClientSummary {
 }
 
 impl Clients {
-    pub fn new(holders: Holders, emails: EmailQueue) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, emails, gateway_key: None }
+    pub fn new(users: Users, emails: EmailQueue) -> Self {
+        Self { backend: Arc::clone(&users.backend), users, emails, gateway_key: None }
     }
 
     /// Sets the gateway key that callers must present to request or activate API keys.
@@ -108,7 +108,7 @@ impl Clients {
 
     /// Returns an audit event about an API key. It names the key by its first characters.
     fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
-        let event = self.holders.audit.event(action, actor.clone(), network);
+        let event = self.users.audit.event(action, actor.clone(), network);
         event.address(&client.address).detail(client.key.as_str().get(..8).unwrap_or_default())
     }
 
@@ -193,7 +193,7 @@ impl Clients {
         }
         // The key is listed first: if the owner is disabled after this check, the key is suspended with the others.
         self.add_to_owner(&client).await?;
-        if self.holders.index.is_disabled(owner, self.backend.now()).await? {
+        if self.users.index.is_disabled(owner, self.backend.now()).await? {
             return Err(Refusal::AccountDisabled.into());
         }
         let mut bytes = [0; 32];
@@ -204,7 +204,7 @@ impl Clients {
         activation.verifier = verifier;
         activation.unsaved.extend(is_from_ui.then_some(verifier));
         let event = self.event(Action::ApiKeyActivated, actor, Some(network), &client);
-        if !slot.write_audited(&client, revision, &self.holders.audit, event).await? {
+        if !slot.write_audited(&client, revision, &self.users.audit, event).await? {
             return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
         }
         tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
@@ -269,7 +269,7 @@ impl Clients {
         }
         let keys = DerivedKeys::new(&secret);
         let found = found.filter(|(client, _)| !client.is_suspended);
-        Ok(found.map(|(client, revision)| (Caller::new(&self.holders.factors, slot, client, keys, network), revision)))
+        Ok(found.map(|(client, revision)| (Caller::new(&self.users.factors, slot, client, keys, network), revision)))
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -302,7 +302,7 @@ impl Clients {
         }
         let rotation = rotation::rotate(&from, &to).await?;
         let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
-        self.holders.audit.record(event).await?;
+        self.users.audit.record(event).await?;
         let (client, to) = (from.client.id, to.client.id);
         let moved = rotation.totp_complete + rotation.keys_complete;
         let left = rotation.totp_incomplete + rotation.keys_incomplete;
@@ -317,7 +317,7 @@ impl Clients {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
-        if state.account().is_none() && self.holders.index.has_account(&address, state.now).await? {
+        if state.account().is_none() && self.users.index.has_account(&address, state.now).await? {
             return Err(ClientRefusal::AddressHasAccount.into());
         }
         Ok(address)
@@ -366,7 +366,7 @@ impl Clients {
     /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
     pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Result<()> {
         if visit.is_signed_in() {
-            return Ok(self.holders.check_may_manage(visit, state)?);
+            return Ok(self.users.check_may_manage(visit, state)?);
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
             Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
@@ -377,11 +377,11 @@ impl Clients {
     pub(super) async fn disable_owned(&self, visit: &Visit, id: &str) -> Result<()> {
         // A malformed id should not cause a step-up.
         id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(visit, &state)?;
         let actor = match state.account() {
-            Some(_) => Actor::account(ActorKind::Session, visit.session.holder, state.holder()),
+            Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
             None => Actor::ANONYMOUS,
         };
         self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(visit.network)).await
@@ -413,7 +413,7 @@ impl Clients {
             let was_enabled = client.disabled_at.replace(self.backend.now()).is_none();
             was_enabled.then(|| self.event(Action::ApiKeyDisabled, actor, network, client))
         };
-        let client = self.slot(key).update_audited(&self.holders.audit, disable).await?.id;
+        let client = self.slot(key).update_audited(&self.users.audit, disable).await?.id;
         let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
         tracing::info!(target: "postern::auth", %client, result = "disabled", by, "client");
         Ok(())
@@ -450,7 +450,7 @@ impl Clients {
         delete_all(&self.backend, &credential_index(&client)).await?;
         self.remove_from_owner(&client).await?;
         slot.reset_usage().await?;
-        self.holders.audit.record(self.event(Action::ApiKeyDeleted, operator, None, &client)).await?;
+        self.users.audit.record(self.event(Action::ApiKeyDeleted, operator, None, &client)).await?;
         self.backend.store.delete(&slot.key, Expect::Anything, self.backend.now()).await?;
         tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
         Ok(())

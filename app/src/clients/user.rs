@@ -10,7 +10,7 @@ use postern_core::engine::{self, Committed, InternalError, Records, Update, Veri
 use postern_core::factor::Factors;
 use postern_core::factor::security_key::{AppId, State, usable_credentials};
 use postern_core::metrics;
-use postern_core::model::{FactorRecord, Holder, Refusal, Subject, SubjectId, Timestamp, TransferState};
+use postern_core::model::{FactorRecord, Refusal, Subject, SubjectId, Timestamp, TransferState, User};
 use postern_core::port::{Expect, Key, Revision, SideEffects};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
@@ -25,7 +25,7 @@ const TOMBSTONE_TTL: Duration = Duration::from_mins(10);
 const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
 /// Handle to a user record, which may not exist.
-pub(super) struct User<'a> {
+pub(super) struct ClientUser<'a> {
     pub caller: &'a Caller,
     pub kind: UserKind,
     pub key: Key,
@@ -38,7 +38,7 @@ struct IndexEntry {
     reserved_at: Timestamp,
 }
 
-impl VerificationContext for User<'_> {
+impl VerificationContext for ClientUser<'_> {
     type PriorState = ();
     type Output = Verified;
     type Refusal = ClientRefusal;
@@ -51,7 +51,7 @@ impl VerificationContext for User<'_> {
         &self.caller.factors
     }
 
-    fn holder_key(&self) -> &Key {
+    fn user_key(&self) -> &Key {
         &self.key
     }
 
@@ -59,32 +59,32 @@ impl VerificationContext for User<'_> {
         limits::SUBJECT
     }
 
-    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
-        (!is_confirmed(holder)).then_some(now + self.caller.client.options.enrolment_lifetime())
+    fn expires_at(&self, user_record: &User, now: Timestamp) -> Option<Timestamp> {
+        (!is_confirmed(user_record)).then_some(now + self.caller.client.options.enrolment_lifetime())
     }
 
     fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
         record.confirmed_at.is_none() && now >= record.added_at + self.caller.client.options.enrolment_lifetime()
     }
 
-    fn admit(&self, holder: &Holder, _now: Timestamp) -> Result<(), ClientRefusal> {
-        match holder.transfer() {
+    fn admit(&self, user_record: &User, _now: Timestamp) -> Result<(), ClientRefusal> {
+        match user_record.transfer() {
             Some(TransferState::Leaving) => Err(ClientRefusal::InvalidCredentials),
             Some(TransferState::Removed) => Err(Refusal::NotEnrolled.into()),
             None => Ok(()),
         }
     }
 
-    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
+    fn accept(&self, _: &mut User, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
         Ok(Committed { output: verified.clone(), effects: SideEffects::default() })
     }
 }
 
-pub(super) fn is_confirmed(holder: &Holder) -> bool {
-    holder.factors.iter().any(|factor| factor.confirmed_at.is_some())
+pub(super) fn is_confirmed(user_record: &User) -> bool {
+    user_record.factors.iter().any(|factor| factor.confirmed_at.is_some())
 }
 
-impl<'a> User<'a> {
+impl<'a> ClientUser<'a> {
     pub fn new(caller: &'a Caller, kind: UserKind, id: &SubjectId) -> Self {
         Self::in_slot(caller, kind, &caller.index.name("subject", &id.to_string()))
     }
@@ -103,10 +103,10 @@ impl<'a> User<'a> {
     }
 
     /// Loads the record. Fails if it is missing, a tombstone, or being moved to another client.
-    pub async fn load(&self, update: &mut Update<'_>) -> Result<Holder> {
-        let holder = update.load().await?.ok_or(Refusal::NotEnrolled)?;
-        self.admit(&holder, self.caller.now())?;
-        Ok(holder)
+    pub async fn load(&self, update: &mut Update<'_>) -> Result<User> {
+        let user_record = update.load().await?.ok_or(Refusal::NotEnrolled)?;
+        self.admit(&user_record, self.caller.now())?;
+        Ok(user_record)
     }
 
     pub async fn security_keys(&self) -> Result<Vec<State>> {
@@ -114,17 +114,17 @@ impl<'a> User<'a> {
     }
 
     /// Writes the record. Returns `None` if it has changed since `update` loaded it.
-    pub async fn save(&self, update: &Update<'_>, holder: &Holder) -> Result<Option<Revision>, InternalError> {
-        update.write(holder, self.expires_at(holder, self.caller.now()), SideEffects::default()).await
+    pub async fn save(&self, update: &Update<'_>, user_record: &User) -> Result<Option<Revision>, InternalError> {
+        update.write(user_record, self.expires_at(user_record, self.caller.now()), SideEffects::default()).await
     }
 
     /// Changes the record by compare-and-set.
-    pub async fn change<T>(&self, change: impl Fn(&mut Holder) -> Result<T>) -> Result<T> {
+    pub async fn change<T>(&self, change: impl Fn(&mut User) -> Result<T>) -> Result<T> {
         let mut update = self.update();
         loop {
-            let mut holder = self.load(&mut update).await?;
-            let result = change(&mut holder)?;
-            if self.save(&update, &holder).await?.is_some() {
+            let mut user_record = self.load(&mut update).await?;
+            let result = change(&mut user_record)?;
+            if self.save(&update, &user_record).await?.is_some() {
                 return Ok(result);
             }
         }
@@ -132,8 +132,8 @@ impl<'a> User<'a> {
 
     /// Creates the user record, or fails with [`InternalError::Contended`] if it exists. Undoes the write if a key
     /// rotation started mid-request, since the rotation could miss the new user.
-    pub async fn create(&self, holder: &Holder) -> Result<()> {
-        self.save(&self.update(), holder).await?.ok_or(InternalError::Contended)?;
+    pub async fn create(&self, user_record: &User) -> Result<()> {
+        self.save(&self.update(), user_record).await?.ok_or(InternalError::Contended)?;
         let client = self.caller.slot.load().await?;
         if client.is_none_or(|(client, _)| client.rotated.is_some() || client.disabled_at.is_some()) {
             self.records().store.delete(&self.key, Expect::Anything, self.caller.now()).await?;
@@ -145,8 +145,8 @@ impl<'a> User<'a> {
     pub async fn remove(&self) -> Result<()> {
         let mut update = self.update();
         loop {
-            let holder = self.load(&mut update).await?;
-            if self.try_remove(&update, &holder).await? {
+            let user_record = self.load(&mut update).await?;
+            if self.try_remove(&update, &user_record).await? {
                 return Ok(());
             }
         }
@@ -154,19 +154,19 @@ impl<'a> User<'a> {
 
     /// Deletes the user, their attempt counter and their index entries. Returns `false` on a write conflict. Leaves a
     /// tombstone during key rotation, so that a concurrent migration cannot resurrect the user.
-    pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Result<bool> {
-        let is_removed = match (&self.caller.source, &holder.subject) {
+    pub async fn try_remove(&self, update: &Update<'_>, user_record: &User) -> Result<bool> {
+        let is_removed = match (&self.caller.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
-                let (tombstone, now) = (Holder { subject, ..Holder::default() }, self.caller.now());
+                let (tombstone, now) = (User { subject, ..User::default() }, self.caller.now());
                 update.write(&tombstone, Some(now + TOMBSTONE_TTL), SideEffects::default()).await?.is_some()
             }
             _ => update.delete().await?,
         };
         if is_removed {
             metrics::best_effort("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
-            self.release_credentials(&usable_credentials(holder)?).await;
-            if is_confirmed(holder) {
+            self.release_credentials(&usable_credentials(user_record)?).await;
+            if is_confirmed(user_record) {
                 self.caller.slot.record_usage(self.kind.counter(), -1).await;
             }
         }
@@ -232,6 +232,8 @@ fn index_key(caller: &Caller, credential: &State) -> Key {
 
 /// Returns whether the user referenced by `entry` still owns the credential.
 async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
-    let holder = User::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<Holder>().await?;
-    Ok(usable_credentials(&holder.unwrap_or_default())?.iter().any(|key| qualified_id(key) == qualified_id(credential)))
+    let user_record = ClientUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<User>().await?;
+    Ok(usable_credentials(&user_record.unwrap_or_default())?
+        .iter()
+        .any(|key| qualified_id(key) == qualified_id(credential)))
 }

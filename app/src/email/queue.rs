@@ -15,7 +15,7 @@ use crate::backend::Backend;
 use crate::i18n;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::address_of;
-use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Holder, Network, Refusal, SendLimit, Timestamp};
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp, User};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
@@ -120,13 +120,13 @@ impl EmailQueue {
     /// Renders the email about a restore, or returns `None` if its account is disabled or deleted.
     async fn render_restore_notice(&self, notice: RestoreNoticeJob) -> Result<Option<Email>, InternalError> {
         let RestoreNoticeJob { account, as_of, restored_at } = notice;
-        let Some((holder, _)) = self.backend.records.load::<Holder>(&account, self.backend.now()).await? else {
+        let Some((user, _)) = self.backend.records.load::<User>(&account, self.backend.now()).await? else {
             return Ok(None);
         };
-        let Some(account) = holder.account.as_ref().filter(|_| !holder.is_disabled()) else { return Ok(None) };
+        let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled()) else { return Ok(None) };
         let render =
             |to| i18n::with_language(account.language, || template::restored(self.sender(), to, as_of, restored_at));
-        Ok(address_of(&holder)?.map(render))
+        Ok(address_of(&user)?.map(render))
     }
 
     /// Queues a notification, or adds it to the digest if too many of its kind were sent. `merge_links` combines

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::app_passwords::AppPasswordRequest;
 use super::service::Gate;
-use crate::holders::{FACTOR_NAME_FIELD, checked_name};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
+use crate::users::{FACTOR_NAME_FIELD, checked_name};
 use postern_core::model::{Refusal, Secret, Timestamp};
 
 const PAGE: Page = Page::NewAppPassword;

@@ -7,12 +7,12 @@ use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
-use crate::holders::{ApplicationAccess, AuthEvent, VisitState, address_of, checked_name, keys, log};
+use crate::users::{ApplicationAccess, AuthEvent, VisitState, address_of, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, Holder, LastUse, Membership, Refusal, Secret, Session, SessionHandle, SessionKind,
+    AppPassword, AppPasswordValue, LastUse, Membership, Refusal, Secret, Session, SessionHandle, SessionKind, User,
     Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects};
@@ -100,13 +100,13 @@ impl Gate {
         }
         let name = checked_name(access.name)?;
         let entropy = &*self.backend.entropy;
-        let value = AppPasswordValue::new(visit.session.holder, entropy.id(), entropy.id());
-        self.holders
-            .update(visit, |holder, tx| {
+        let value = AppPasswordValue::new(visit.session.user, entropy.id(), entropy.id());
+        self.users
+            .update(visit, |user, tx| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.holders.authorize(AccountAction::CreateAppPassword(level), visit, holder, tx.now)?;
-                let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
-                let account = holder.account.as_mut().ok_or(Refusal::NoSession)?;
+                self.users.authorize(AccountAction::CreateAppPassword(level), visit, user, tx.now)?;
+                let address = address_of(user)?.ok_or(Refusal::NoSession)?;
+                let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     passwords.retain(|password| password.is_live(tx.now));
@@ -119,7 +119,7 @@ impl Gate {
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
                 passwords.push(password);
-                tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
+                tx.record(user, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
             .await?;
         log(visit, &EMAIL, AuthEvent::AppPasswordCreated);
@@ -153,11 +153,11 @@ impl Gate {
             let access = ApplicationAccess { application, by: ActorKind::AppPassword, level: state.level, network };
             // An app password has no session, so its first access of each day is audited.
             let name = format!("{} {application}", epoch_day(state.now));
-            let remember = |holder: &mut Holder| {
-                let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
+            let remember = |user: &mut User| {
+                let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.app_passwords);
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
-            self.holders.record_access(&mut state, access, remember).await?;
+            self.users.record_access(&mut state, access, remember).await?;
             return Ok(self.identity(&state, state.level, &address));
         }
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
@@ -178,11 +178,11 @@ impl Gate {
         requirements: &[&Requirement],
     ) -> Result<Option<VisitState>, InternalError> {
         let now = self.backend.now();
-        let Some((mut holder, revision)) = self.holders.repository.load(value.holder, now).await? else {
+        let Some((mut user, revision)) = self.users.repository.load(value.user, now).await? else {
             return Ok(None);
         };
-        let Some(address) = address_of(&holder)? else { return Ok(None) };
-        let Some(account) = &mut holder.account else { return Ok(None) };
+        let Some(address) = address_of(&user)? else { return Ok(None) };
+        let Some(account) = &mut user.account else { return Ok(None) };
         let found = account.app_passwords.iter_mut().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
@@ -202,30 +202,28 @@ impl Gate {
             password.last_use = Some(LastUse { at: now, network: request.network.to_string() });
             // After a conflict or on a full disk, a later request updates the time.
             let written = async {
-                let (key, expires_at) =
-                    (keys::holder(value.holder), self.holders.repository.account_expiry(&holder, now));
+                let (key, expires_at) = (keys::user(value.user), self.users.repository.account_expiry(&user, now));
                 // This write extends the account's TTL, so its index entries must be renewed too.
                 if expires_at.is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
-                    self.holders.index.renew_entries(value.holder, &holder, now).await?;
+                    self.users.index.renew_entries(value.user, &user, now).await?;
                 }
                 let expect = Expect::Revision(revision);
-                self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await
+                self.backend.records.write(&key, expect, &user, expires_at, SideEffects::default(), now).await
             };
             self.backend.check_last_use_write(written.await)?;
         }
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {
             handle: SessionHandle::from(*value.id.as_bytes()),
-            holder: value.holder,
+            user: value.user,
             kind: SessionKind::Account,
             started_at: now,
             expires_at: now,
             pending: None,
             generation: Session::ANY_GENERATION,
         };
-        let (must_enrol, timeouts) =
-            (self.holders.lacks_second_factor(&holder), self.backend.settings.session_timeouts);
-        Ok(Some(VisitState { session, now, level, must_enrol, timeouts, holder }))
+        let (must_enrol, timeouts) = (self.users.lacks_second_factor(&user), self.backend.settings.session_timeouts);
+        Ok(Some(VisitState { session, now, level, must_enrol, timeouts, user }))
     }
 }
 

@@ -1,14 +1,14 @@
 //! Explains what the access rules mean for an account, without a session.
 
 use postern_core::assurance;
-use postern_core::model::{Grade, Holder};
+use postern_core::model::{Grade, User};
 use postern_core::rules::gate::{HostPattern, Member, Method, Requirement, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
 use super::error::{GateRefusal, UseCaseError};
 use super::service::{Gate, check_account};
-use crate::holders::{Holders, address_of};
+use crate::users::{Users, address_of};
 
 /// Whether an account can open a URL, if it signs in with its strongest factor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,27 +68,26 @@ pub struct ApplicationVerdict {
 
 impl Gate {
     /// Evaluates the rules for a `GET` request to `target`.
-    pub(crate) fn explain(&self, holder: &Holder, target: &Target) -> AccessVerdict {
+    pub(crate) fn explain(&self, user: &User, target: &Target) -> AccessVerdict {
         let settings = self.settings();
         let requirements = match self.requirements(&settings, target, &Method::get()) {
             Ok(Some((requirements, _))) => requirements,
             Ok(None) => return AccessVerdict::Public,
             Err(_) => return AccessVerdict::NoRule,
         };
-        let verdicts =
-            requirements.into_iter().map(|requirement| explain_requirement(&self.holders, holder, requirement));
+        let verdicts = requirements.into_iter().map(|requirement| explain_requirement(&self.users, user, requirement));
         verdicts.min_by_key(|verdict| (verdict.is_entitled(), verdict.is_allowed())).unwrap_or(AccessVerdict::NoRule)
     }
 
     /// Returns each host that a rule restricts by name, with the verdict for its shortest path that the account is
     /// entitled to.
-    pub fn applications(&self, holder: &Holder) -> Vec<ApplicationVerdict> {
+    pub fn applications(&self, user: &User) -> Vec<ApplicationVerdict> {
         let (settings, mut applications) = (self.settings(), Vec::new());
         for rule in settings.rules.iter().filter(|rule| rule.requirement().is_some()) {
             for host in rule.hosts.iter().filter(|host| matches!(host, HostPattern::Exact(_))).map(HostPattern::name) {
                 for path in std::iter::once("/".to_owned()).chain(rule.paths.iter().map(ToString::to_string)) {
                     let Ok(target) = Target::new("https", host, &path) else { continue };
-                    let access = self.explain(holder, &target);
+                    let access = self.explain(user, &target);
                     applications.push(ApplicationVerdict { name: host.to_owned(), url: target.to_string(), access });
                 }
             }
@@ -102,8 +101,8 @@ impl Gate {
 }
 
 /// Evaluates a requirement for an account that signs in with its strongest factor.
-pub(crate) fn explain_requirement(holders: &Holders, holder: &Holder, requirement: &Requirement) -> AccessVerdict {
-    let (Some(account), Ok(Some(address)), false) = (&holder.account, address_of(holder), holder.is_disabled()) else {
+pub(crate) fn explain_requirement(users: &Users, user: &User, requirement: &Requirement) -> AccessVerdict {
+    let (Some(account), Ok(Some(address)), false) = (&user.account, address_of(user), user.is_disabled()) else {
         return AccessVerdict::Disabled;
     };
     let Some(rule) = requirement.for_account(&address, &account.groups) else {
@@ -112,13 +111,13 @@ pub(crate) fn explain_requirement(holders: &Holders, holder: &Holder, requiremen
             groups: members.filter_map(Member::group).map(ToString::to_string).collect(),
         };
     };
-    let lowest = if holders.lacks_second_factor(holder) { Grade::Code } else { Grade::Mail };
-    let lowest = lowest.max(assurance::required_grade(holder).min(Grade::Code));
-    let is_usable = |grade: &Grade| !assurance::kinds_with_grade(holder, *grade).is_empty();
+    let lowest = if users.lacks_second_factor(user) { Grade::Code } else { Grade::Mail };
+    let lowest = lowest.max(assurance::required_grade(user).min(Grade::Code));
+    let is_usable = |grade: &Grade| !assurance::kinds_with_grade(user, *grade).is_empty();
     let reachable = [Grade::Key, Grade::Code].into_iter().find(is_usable).unwrap_or_default().level();
     // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
     let rule = Requirement { level: rule.level.max(lowest.level()), max_age: None, ..rule.clone() };
-    match check_account(&rule, holder, Level::for_app_password(reachable), &[], holders.backend.now()) {
+    match check_account(&rule, user, Level::for_app_password(reachable), &[], users.backend.now()) {
         Ok(_) => AccessVerdict::Allowed { level: rule.level },
         Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox))) => AccessVerdict::MailboxNotVerified,
         Err(_) => AccessVerdict::LevelTooLow { level: rule.level, reachable },

@@ -14,13 +14,13 @@ use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 use super::error::{GateRefusal, PassState, UseCaseError};
 use super::service::{Gate, RefusedUser};
 use super::tokens::{COOKIE, PassCookie};
-use crate::holders::VisitState;
 use crate::i18n::support_contact;
 use crate::session::{Notes, cookies};
 use crate::ui::prelude::*;
 use crate::ui::{
     ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
 };
+use crate::users::VisitState;
 
 const PAGE: Page = Page::Gate;
 
@@ -128,7 +128,7 @@ async fn step_up(
     let (host, required_grade) = (page.host, required_grade(refusal));
     let with = match refusal {
         GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
-        _ => assurance::kinds_with_grade(state.holder(), required_grade),
+        _ => assurance::kinds_with_grade(state.user(), required_grade),
     };
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
@@ -137,7 +137,7 @@ async fn step_up(
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
     let (heading, text, link) = if required_grade != Grade::Key {
         (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), account)
-    } else if assurance::required_grade(state.holder()) >= Grade::Key {
+    } else if assurance::required_grade(state.user()) >= Grade::Key {
         let message = message!("recovery-approved-key-needed");
         (needs_key, format!("{} {}", message.title, message.text), account)
     } else {

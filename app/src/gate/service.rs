@@ -5,7 +5,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{EmailAddress, GroupName, Holder, Network, Proof, Timestamp};
+use postern_core::model::{EmailAddress, GroupName, Network, Proof, Timestamp, User};
 use postern_core::rules::gate::{
     Member, Method, Requirement, Rules, SessionProofs, Shortfall, Target, Unmatched, is_within,
 };
@@ -16,7 +16,7 @@ use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::tokens::{Pass, PassCookie, Tokens};
 use crate::audit::ActorKind;
 use crate::backend::Backend;
-use crate::holders::{ApplicationAccess, Holders, VisitState, address_of};
+use crate::users::{ApplicationAccess, Users, VisitState, address_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
@@ -40,7 +40,7 @@ pub enum RemoteUser {
 #[derive(Clone)]
 pub struct Gate {
     pub(super) backend: Arc<Backend>,
-    pub(super) holders: Arc<Holders>,
+    pub(super) users: Arc<Users>,
     settings: Arc<RwLock<Arc<GateSettings>>>,
     portal_host: Arc<str>,
     pub(super) tokens: Arc<Tokens>,
@@ -97,14 +97,14 @@ pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requi
 }
 
 impl Gate {
-    pub fn new(holders: Holders, settings: GateSettings) -> Self {
-        let origin = format!("{}/", holders.backend.settings.origin).parse::<Target>();
+    pub fn new(users: Users, settings: GateSettings) -> Self {
+        let origin = format!("{}/", users.backend.settings.origin).parse::<Target>();
         let portal_host = origin.map_or_else(|_| Arc::from(""), |origin| origin.host().into());
-        let (backend, settings) = (Arc::clone(&holders.backend), Arc::new(RwLock::new(Arc::new(settings))));
+        let (backend, settings) = (Arc::clone(&users.backend), Arc::new(RwLock::new(Arc::new(settings))));
         Self {
             tokens: Arc::new(Tokens::new(Arc::clone(&backend))),
             backend,
-            holders: Arc::new(holders),
+            users: Arc::new(users),
             settings,
             portal_host,
         }
@@ -136,16 +136,15 @@ impl Gate {
             check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
         let (application, handle) = (request.target.host(), state.session.handle);
         let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
-        let remember =
-            |holder: &mut Holder| holder.opened_applications(handle).is_some_and(|it| it.insert(application));
-        self.holders.record_access(&mut state, access, remember).await?;
+        let remember = |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(application));
+        self.users.record_access(&mut state, access, remember).await?;
         Ok(self.identity(&state, level, &address))
     }
 
     async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, VisitState)> {
         let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.holders.touch_session(&pass.visit(request.network)).await;
+        let admitted = self.users.touch_session(&pass.visit(request.network)).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((pass, state))
     }
@@ -214,13 +213,19 @@ impl Gate {
 
     pub(super) fn identity(&self, state: &VisitState, level: Level, address: &EmailAddress) -> Identity {
         let email = address.normalized();
-        let user = match self.settings().remote_user {
-            RemoteUser::Id => state.session.holder.to_string(),
+        let remote_user = match self.settings().remote_user {
+            RemoteUser::Id => state.session.user.to_string(),
             RemoteUser::Email => email.clone(),
         };
         let groups = state.account().map(|account| account.groups.clone()).unwrap_or_default();
         let name = state.account().and_then(|account| account.display_name.clone());
-        Identity { user, email, name: name.unwrap_or_else(|| address.to_punycode()), groups, level: level.number() }
+        Identity {
+            user: remote_user,
+            email,
+            name: name.unwrap_or_else(|| address.to_punycode()),
+            groups,
+            level: level.number(),
+        }
     }
 }
 
@@ -240,28 +245,28 @@ pub(crate) fn check_session(
     level: Level,
     until: Timestamp,
 ) -> Result<EmailAddress> {
-    let mut proofs = state.holder().proofs(state.session.handle).to_vec();
+    let mut proofs = state.user().proofs(state.session.handle).to_vec();
     // Allow for clock skew between instances.
     proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
-    let address = check_account(requirement, state.holder(), level, &proofs, state.now)?;
+    let address = check_account(requirement, state.user(), level, &proofs, state.now)?;
     if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(address) }
 }
 
 /// Checks an account that was authenticated with this level and these proofs, and returns its email address.
 pub(crate) fn check_account(
     requirement: &Requirement,
-    holder: &Holder,
+    user: &User,
     level: Level,
     proofs: &[Proof],
     now: Timestamp,
 ) -> Result<EmailAddress> {
-    let account = holder.account.as_ref().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
-    let address = address_of(holder)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let account = user.account.as_ref().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let address = address_of(user)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let session = SessionProofs {
         address: &address,
         groups: &account.groups,
-        mailbox_verified_at: holder.find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
-        has_second_factor: assurance::requires_second_factor(holder),
+        mailbox_verified_at: user.find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
+        has_second_factor: assurance::requires_second_factor(user),
         level,
         proofs,
     };

@@ -12,7 +12,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use http::{HeaderMap, HeaderValue};
 use postern_core::engine::InternalError;
-use postern_core::model::{Browser, HolderId, Network, Session, SessionHandle, SessionKind, Timestamp, Visit};
+use postern_core::model::{Browser, Network, Session, SessionHandle, SessionKind, Timestamp, UserId, Visit};
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::gate::Target;
 use postern_core::rules::level::Level;
@@ -21,9 +21,9 @@ use serde::{Deserialize, Serialize};
 
 use super::error::PassState;
 use crate::backend::Backend;
-use crate::holders::{RecordCache, VisitState};
 use crate::session::cookies;
 use crate::ui::ApplicationRequest;
+use crate::users::{RecordCache, VisitState};
 
 /// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
 pub const COOKIE: &str = "__Secure-postern-gate";
@@ -40,7 +40,8 @@ const CODE_TTL: Duration = Duration::from_mins(2);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
-    holder: HolderId,
+    #[serde(rename = "holder")]
+    user: UserId,
     handle: SessionHandle,
     started_at: Timestamp,
     expires_at: Timestamp,
@@ -63,7 +64,7 @@ impl Pass {
     pub fn visit(&self, network: Network) -> Visit {
         let session = Session {
             handle: self.handle,
-            holder: self.holder,
+            user: self.user,
             kind: SessionKind::Account,
             started_at: self.started_at,
             expires_at: self.expires_at,
@@ -124,8 +125,8 @@ impl Tokens {
     }
 
     pub fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
-        let Session { handle, holder, started_at, expires_at, .. } = state.session;
-        let pass = Pass { holder, handle, started_at, expires_at, level: state.level, issued_at: state.now };
+        let Session { handle, user, started_at, expires_at, .. } = state.session;
+        let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now };
         let value = self.encrypt(&format!("gate-pass/{domain}"), &pass)?;
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
     }

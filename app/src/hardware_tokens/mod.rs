@@ -1,5 +1,5 @@
 //! Hardware tokens whose seed was set in the factory. Operators import them into an inventory and assign them, and the
-//! holder confirms a token with two codes. From then on it is an ordinary TOTP or HOTP factor.
+//! user confirms a token with two codes. From then on it is an ordinary TOTP or HOTP factor.
 
 mod csv;
 mod page;
@@ -18,7 +18,7 @@ use postern_core::model::Timestamp;
 use crate::import::FileProblem;
 use crate::ui::Routes;
 
-/// Returns the page on which holders confirm their tokens.
+/// Returns the page on which users confirm their tokens.
 pub fn routes(tokens: HardwareTokens) -> Routes {
     page::routes().provide(tokens)
 }

@@ -19,7 +19,7 @@ async fn load_page() -> UiResult {
     state.account().ok_or(Refusal::NoSession)?;
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
-    let tokens = HardwareTokens::unconfirmed(state.holder());
+    let tokens = HardwareTokens::unconfirmed(state.user());
     let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
         return Ok(Reply::redirect(Page::Account));
     };

@@ -1,4 +1,4 @@
-//! The inventory of hardware tokens, and their confirmation by the holder.
+//! The inventory of hardware tokens, and their confirmation by the user.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::hotp;
 use postern_core::model::{
-    AssignedToken, Code, FactorKind, FactorRecord, Holder, HolderId, NextAttempt, Proof, Refusal, Visit,
+    AssignedToken, Code, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, User, UserId, Visit,
 };
 use postern_core::port::{Key, Order, SideEffects};
 use postern_core::rules::limits;
@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use super::seed::TokenState;
 use crate::backend::Backend;
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, Holders, keys, log_result};
 use crate::partitions::{Paged, Partitions};
+use crate::users::{AuthEvent, Users, keys, log_result};
 
 const PARTITIONS: Partitions = Partitions("hardware-tokens");
 const INDEX: &str = "hardware-token";
@@ -32,23 +32,25 @@ pub(crate) struct InventoryRecord {
     pub serial: String,
     /// The state when the token was imported or last withdrawn.
     pub state: TokenState,
-    /// Whether a holder has ever confirmed the token. Until then, an import may correct its seed.
+    /// Whether a user has ever confirmed the token. Until then, an import may correct its seed.
     pub was_used: bool,
-    pub holder: Option<HolderId>,
+    #[serde(rename = "holder")]
+    pub user: Option<UserId>,
     /// The account that the token is being withdrawn from. Until that is done, nobody can confirm it.
-    pub previous_holder: Option<HolderId>,
+    #[serde(rename = "previous_holder")]
+    pub previous_user: Option<UserId>,
 }
 
-/// Stores hardware tokens, and lets holders confirm them.
+/// Stores hardware tokens, and lets users confirm them.
 #[derive(Clone)]
 pub struct HardwareTokens {
     backend: Arc<Backend>,
-    holders: Holders,
+    users: Users,
 }
 
 impl HardwareTokens {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(&users.backend), users }
     }
 
     /// Returns the store key of a token. Serial numbers are printed on tokens, so they need no hashing.
@@ -77,8 +79,8 @@ impl HardwareTokens {
     }
 
     /// Copies the state of an account's tokens to the inventory, so that used codes stay used after its deletion.
-    pub(crate) async fn save_states(&self, holder: &Holder) -> Result<(), InternalError> {
-        let tokens = holder.account.iter().flat_map(|account| &account.hardware_tokens);
+    pub(crate) async fn save_states(&self, user: &User) -> Result<(), InternalError> {
+        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
         for token in tokens.filter(|token| !token.last_state.expose().is_empty()) {
             let key = self.key(&token.serial);
             let mut update = self.backend.records.update(&key, self.backend.now());
@@ -93,13 +95,13 @@ impl HardwareTokens {
     }
 
     /// Returns the tokens that are assigned to an account and wait for its confirmation.
-    pub fn unconfirmed(holder: &Holder) -> impl Iterator<Item = &AssignedToken> {
-        let tokens = holder.account.iter().flat_map(|account| &account.hardware_tokens);
-        tokens.filter(|token| !token.is_withdrawn && holder.any_factor(token.factor).is_none())
+    pub fn unconfirmed(user: &User) -> impl Iterator<Item = &AssignedToken> {
+        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        tokens.filter(|token| !token.is_withdrawn && user.any_factor(token.factor).is_none())
     }
 
     /// Makes an assigned token a factor of the account, and returns its name. Two consecutive codes show that the
-    /// holder has the token, and where its counter or clock stands.
+    /// user has the token, and where its counter or clock stands.
     ///
     /// # Errors
     ///
@@ -109,13 +111,12 @@ impl HardwareTokens {
     }
 
     async fn try_confirm(&self, visit: &Visit, serial: &str, first: &Code, second: &Code) -> Result<String> {
-        let (id, handle, state) =
-            (visit.session.holder, visit.session.handle, self.holders.load_visit_state(visit).await?);
+        let (id, handle, state) = (visit.session.user, visit.session.handle, self.users.load_visit_state(visit).await?);
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
-        let factor = Self::unconfirmed(state.holder()).find(|token| token.serial == serial).map(|token| token.factor);
+        let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
-        self.holders.check_may_add(visit, &state)?;
-        let record = self.load(serial).await?.filter(|it| it.holder == Some(id) && it.previous_holder.is_none());
+        self.users.check_may_add(visit, &state)?;
+        let record = self.load(serial).await?.filter(|it| it.user == Some(id) && it.previous_user.is_none());
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
         let attempts = keys::attempts(id, &CONFIRMATION);
         let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
@@ -123,26 +124,25 @@ impl HardwareTokens {
             return Err(Refusal::Throttled { until }.into());
         }
         let (kind, name) = (token.kind(), t!("hardware-token-name", serial = serial));
-        let confirmed = self.holders.update(visit, |holder, tx| {
-            let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
-            let assigned =
-                Self::unconfirmed(holder).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
+        let confirmed = self.users.update(visit, |user, tx| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+            let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
             let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
-            if holder.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {
+            if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
             let state = token.clone().merge(&assigned.last_state)?.synchronise(first, second, tx.now);
             let state = state.ok_or(Refusal::Wrong { next: NextAttempt::Left(1), hint: None })?;
-            holder.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
+            user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
             let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, tx.now);
-            let grade = assurance::add_factor(holder, record, authorized_by, handle, tx.now);
-            holder.record_proof(handle, Proof::new(factor, grade, tx.now));
-            holder.save_token_state(factor);
+            let grade = assurance::add_factor(user, record, authorized_by, handle, tx.now);
+            user.record_proof(handle, Proof::new(factor, grade, tx.now));
+            user.save_token_state(factor);
             tx.effects.reset = Some(attempts.clone());
-            tx.record(holder, visit, &kind, &AccountChange::FactorAdded(name.clone()))
+            tx.record(user, visit, &kind, &AccountChange::FactorAdded(name.clone()))
         });
         confirmed.await?;
-        self.holders.index.protect_addresses(visit).await;
+        self.users.index.protect_addresses(visit).await;
         Ok(name)
     }
 }

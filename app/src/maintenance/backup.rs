@@ -8,11 +8,11 @@ use super::service::{Maintenance, emptied_key};
 use super::version::{MOVED, STORE_VERSION, write_version};
 use crate::audit::AuditSnapshot;
 use crate::backend::identity_key;
-use crate::holders::Directory;
-use crate::holders::keys::HOLDER;
+use crate::users::Directory;
+use crate::users::keys::USER;
 use postern_core::engine::{Result, records};
 use postern_core::metrics;
-use postern_core::model::{Holder, Timestamp};
+use postern_core::model::{Timestamp, User};
 use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
 use postern_core::seal::Sealer;
 
@@ -128,14 +128,14 @@ pub(super) fn backup_seal_key() -> Key {
 
 /// Returns whether a store key refers to a user record or an account index entry.
 pub fn is_account_key(key: &Key) -> bool {
-    key.name() == HOLDER || key.name().starts_with("account-of-")
+    key.name() == USER || key.name().starts_with("account-of-")
 }
 
 /// Returns whether a value is an account or an index entry. These are backed up regardless of TTL.
 fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) -> bool {
     match content {
-        Content::Record(record, _) if key.name() == HOLDER => {
-            records::open::<Holder>(sealer, key, &record.value).is_ok_and(|holder| holder.account.is_some())
+        Content::Record(record, _) if key.name() == USER => {
+            records::open::<User>(sealer, key, &record.value).is_ok_and(|user| user.account.is_some())
         }
         _ => is_account_key(key),
     }

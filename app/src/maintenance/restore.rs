@@ -16,11 +16,11 @@ use super::open::restored_key;
 use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
-use crate::holders::keys::{HOLDER, deletions_key};
-use crate::holders::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of};
+use crate::users::keys::{USER, deletions_key};
+use crate::users::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
-use postern_core::model::{EmailAddress, Holder, Timestamp};
+use postern_core::model::{EmailAddress, Timestamp, User};
 use postern_core::port::{
     Content, Entropy, Expect, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
 };
@@ -292,8 +292,8 @@ impl Restorer {
     /// key.
     fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
         match content {
-            Content::Record(record, _) if key.name() == HOLDER => {
-                !records::open::<Holder>(&self.sealer, key, &record.value).is_ok_and(|holder| holder.account.is_none())
+            Content::Record(record, _) if key.name() == USER => {
+                !records::open::<User>(&self.sealer, key, &record.value).is_ok_and(|user| user.account.is_none())
             }
             _ => matches!(key.name(), VAULT | "client"),
         }
@@ -333,7 +333,7 @@ impl Restorer {
                     if !matches!(store.load(&owner, self.now).await, Ok(None)) {
                         continue;
                     }
-                    if key.name() == HOLDER && expires_at.is_none_or(|expires_at| expires_at > self.now) {
+                    if key.name() == USER && expires_at.is_none_or(|expires_at| expires_at > self.now) {
                         return;
                     }
                     absent.push(id.clone());
@@ -351,17 +351,17 @@ impl Restorer {
     /// Checks that a value is readable. If it is an account, ends its sessions and returns its address.
     fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<EmailAddress>, InternalError> {
         let sealed = match content {
-            Content::Record(record, _) if key.name() == HOLDER => {
-                let mut holder = records::open::<Holder>(&self.sealer, key, &record.value)?;
-                holder.sessions.clear();
-                if let Some(account) = &mut holder.account {
+            Content::Record(record, _) if key.name() == USER => {
+                let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
+                user.sessions.clear();
+                if let Some(account) = &mut user.account {
                     account.end_sign_ins();
                 }
                 if is_stale {
-                    self.invalidate_stale_credentials(&mut holder)?;
+                    self.invalidate_stale_credentials(&mut user)?;
                 }
-                record.value = records::seal(&self.sealer, key, &holder, &*self.entropy)?;
-                return Ok(holder.account.as_ref().and(address_of(&holder)?));
+                record.value = records::seal(&self.sealer, key, &user, &*self.entropy)?;
+                return Ok(user.account.as_ref().and(address_of(&user)?));
             }
             Content::Record(record, _) => std::slice::from_ref(&record.value),
             Content::Log(entries, _) => entries.as_slice(),
@@ -376,15 +376,15 @@ impl Restorer {
     }
 
     /// Invalidates credentials that may have been used or revoked since the backup.
-    fn invalidate_stale_credentials(&self, holder: &mut Holder) -> Result<(), InternalError> {
-        if let Some(account) = &mut holder.account {
+    fn invalidate_stale_credentials(&self, user: &mut User) -> Result<(), InternalError> {
+        if let Some(account) = &mut user.account {
             account.forget_devices();
             account.app_passwords.clear();
             account.role.iter_mut().for_each(|grant| grant.tokens.clear());
             account.recovery_link = None;
         }
-        let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
-        for record in holder.factors.iter_mut().chain(suspended) {
+        let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
+        for record in user.factors.iter_mut().chain(suspended) {
             if let Some(factor) = self.factors.get(&record.kind) {
                 record.state = factor.after_restore(&record.state, self.now)?;
             }
@@ -436,7 +436,7 @@ impl RestorePlan {
         // one.
         let (mut written, total) = (0, values.len());
         let history: Values = values.extract_if(.., |(key, _), _| *key == checkpoints()).collect();
-        let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == HOLDER).collect();
+        let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == USER).collect();
         for stage in [values, accounts, history] {
             let mut stage = stage.into_iter().map(|((key, _), content)| StoredValue { key, content });
             while stage.len() > 0 {
@@ -463,12 +463,12 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
-        self.holders.reindex_after_restore().await?;
+        self.users.reindex_after_restore().await?;
         if report.is_move {
             return Ok(());
         }
         let now = self.backend.now();
-        let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
+        let mut scan = self.backend.store.scan(Scope::Named(USER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             let queued = stream::iter(values).map(|value| self.notify_of_restore(value, as_of, now));
             queued.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<()>().await?;
@@ -477,8 +477,8 @@ impl Maintenance {
     }
 
     async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
-        let Some(holder) = self.backend.records.decrypt_scanned::<Holder>(&value)? else { return Ok(()) };
-        if holder.account.is_some() {
+        let Some(user) = self.backend.records.decrypt_scanned::<User>(&value)? else { return Ok(()) };
+        if user.account.is_some() {
             self.emails.enqueue_restore_notice(value.key, as_of, now).await?;
         }
         Ok(())

@@ -14,7 +14,7 @@ use super::open::{StoreIdentity, is_canary};
 use super::version::MOVED;
 use crate::backend::{Backend, identity_key};
 use crate::email::EmailQueue;
-use crate::holders::Holders;
+use crate::users::Users;
 use postern_core::engine::Result;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, StoreError, Write};
@@ -55,14 +55,14 @@ impl From<StoreError> for NotReady {
 #[derive(Clone)]
 pub struct Maintenance {
     pub(super) backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
     pub(super) emails: EmailQueue,
     pub(super) identity: Arc<StoreIdentity>,
 }
 
 impl Maintenance {
-    pub(crate) fn new(holders: Holders, emails: EmailQueue, identity: Arc<StoreIdentity>) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, emails, identity }
+    pub(crate) fn new(users: Users, emails: EmailQueue, identity: Arc<StoreIdentity>) -> Self {
+        Self { backend: Arc::clone(&users.backend), users, emails, identity }
     }
 
     /// Returns whether the store was empty when this process opened it.

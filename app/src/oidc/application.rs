@@ -8,7 +8,7 @@ use url::{Host, Url};
 
 use super::keys::Algorithm;
 use super::token::Hash;
-use crate::holders::checked_name;
+use crate::users::checked_name;
 
 const DEFAULT_LEVEL: u8 = 2;
 const MAX_CLIENT_ID_LEN: usize = 64;

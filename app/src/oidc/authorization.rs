@@ -17,8 +17,8 @@ use super::request::{AuthorizationRequest, Callback, Parameters};
 use super::token::{Token, TokenKind};
 use crate::audit::{Action, AuditEvent};
 use crate::gate::{self, GateRefusal, PassState, check_session};
-use crate::holders::VisitState;
 use crate::ui::PendingId;
+use crate::users::VisitState;
 
 impl Provider {
     /// Returns the application of an authorization request, and where its response goes.
@@ -68,21 +68,21 @@ impl Provider {
     ) -> gate::Result<Secret<String>> {
         let signed_out =
             |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
-        let state = self.holders.load_visit_state(visit).await.map_err(signed_out)?;
+        let state = self.users.load_visit_state(visit).await.map_err(signed_out)?;
         let authentication = authenticate(&state, &application.settings.requirement, request, requested_at)?;
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
         let (entropy, session) = (&*self.backend.entropy, &visit.session);
         let secret = Secret::new(entropy.id::<[u8; 16]>());
-        let code = Token { kind: TokenKind::Code, holder: session.holder, grant: entropy.id(), secret };
+        let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
         let (redirect_uri, challenge) = (request.redirect_uri, request.challenge);
         let grant = Grant {
             id: code.grant,
             client_id: application.client_id.clone(),
             session: session.handle,
-            session_started_at: state.holder().session_origin(session.handle).map_or(state.now, |origin| origin.at),
-            epoch: state.holder().sign_in_epoch().unwrap_or_default(),
+            session_started_at: state.user().session_origin(session.handle).map_or(state.now, |origin| origin.at),
+            epoch: state.user().sign_in_epoch().unwrap_or_default(),
             authentication,
             nonce: request.nonce.clone(),
             pending_id: request.pending_id,
@@ -94,13 +94,13 @@ impl Provider {
             scopes,
         };
         self.record_grant(visit, application, grant.expires_at).await.map_err(signed_out)?;
-        self.grants.update(session.holder, |grants, _| grants.push(grant.clone())).await?;
+        self.grants.update(session.user, |grants, _| grants.push(grant.clone())).await?;
         Ok(code.to_text(&self.backend.lookup))
     }
 
     /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
     pub(super) async fn is_completed(&self, visit: &Visit, id: PendingId) -> Result<bool, InternalError> {
-        let Some((_, grants)) = self.grants.load(visit.session.holder).await? else { return Ok(false) };
+        let Some((_, grants)) = self.grants.load(visit.session.user).await? else { return Ok(false) };
         Ok(grants.iter().any(|grant| grant.pending_id == Some(id) && grant.is_redeemed()))
     }
 
@@ -111,11 +111,11 @@ impl Provider {
         application: &Application,
         expires_at: Timestamp,
     ) -> postern_core::engine::Result<()> {
-        let recorded = self.holders.update(visit, |holder, tx| {
-            let Some(origin) = holder.session_origin_mut(visit.session.handle) else { return Ok(()) };
+        let recorded = self.users.update(visit, |user, tx| {
+            let Some(origin) = user.session_origin_mut(visit.session.handle) else { return Ok(()) };
             origin.grants_until = origin.grants_until.max(Some(expires_at));
             if origin.opened.insert(&application.audit_name()) {
-                let event = self.holders.session_event(Action::ApplicationOpened, holder, visit);
+                let event = self.users.session_event(Action::ApplicationOpened, user, visit);
                 tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             }
             Ok(())

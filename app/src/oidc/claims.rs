@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorId, Grade, Holder, HolderId, Proof, Timestamp};
+use postern_core::model::{FactorId, Grade, Proof, Timestamp, User, UserId};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use crate::holders::{VisitState, address_of};
+use crate::users::{VisitState, address_of};
 
 const ACR_PREFIX: &str = "urn:postern:level:";
 
@@ -53,21 +53,21 @@ pub(super) fn acr(level: u8) -> String {
 }
 
 /// Returns the claims about an account that the scopes cover (OpenID Connect Core §5.4).
-pub(super) fn about(id: HolderId, holder: &Holder, scopes: &Scopes) -> Result<Claims, InternalError> {
+pub(super) fn about(id: UserId, user: &User, scopes: &Scopes) -> Result<Claims, InternalError> {
     let mut claims = Claims::new();
     let mut add = |name: &str, value: Value| claims.insert(name.to_owned(), value);
     add("sub", json!(id));
-    let Some(account) = &holder.account else { return Ok(claims) };
+    let Some(account) = &user.account else { return Ok(claims) };
     if scopes.contains(&Scope::Profile) {
         add("name", json!(account.display_name.as_deref().unwrap_or(account.user_name.as_str())));
         add("preferred_username", json!(account.user_name));
     }
     if scopes.contains(&Scope::Email)
-        && let Some(address) = address_of(holder)?
+        && let Some(address) = address_of(user)?
     {
         add("email", json!(address.normalized()));
         // An address that an operator has set is unverified until its first email code.
-        let is_verified = holder.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
+        let is_verified = user.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
         add("email_verified", json!(is_verified));
     }
     if scopes.contains(&Scope::Groups) {
@@ -94,11 +94,11 @@ pub(super) struct Authentication {
 impl Authentication {
     /// `required_level` is the level that the session was checked for: at least `reported_level`.
     pub fn new(state: &VisitState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
-        let holder = state.holder();
+        let user = state.user();
         let mut methods = Vec::new();
-        let proofs = holder.proofs(state.session.handle);
+        let proofs = user.proofs(state.session.handle);
         for proof in proofs {
-            let key = holder.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
+            let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
             match key.map(|key| security_key::State::read(&key.state)).transpose()? {
                 // A phisher can add a key that is not approved, so applications must not take it for one.
                 Some(_) if proof.grade < Grade::Key => {}

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use percent_encoding::percent_decode_str;
-use postern_core::model::{Holder, Network, Secret, Timestamp};
+use postern_core::model::{Network, Secret, Timestamp, User};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -131,10 +131,10 @@ impl Provider {
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
         // Loaded first, so that a failure uses nothing up.
         let (keys, now) = (self.keys.load().await?, self.backend.now());
-        let exchanged = self.grants.update(token.holder, |grants, holder| -> Result<(Grant, Holder), OAuthError> {
+        let exchanged = self.grants.update(token.user, |grants, user| -> Result<(Grant, User), OAuthError> {
             let index =
                 grants.iter().position(|grant| grant.id == token.grant && grant.client_id == application.client_id);
-            let index = index.filter(|index| grants[*index].is_valid(holder, application, &self.backend.settings, now));
+            let index = index.filter(|index| grants[*index].is_valid(user, application, &self.backend.settings, now));
             let index = index.ok_or_else(invalid)?;
             match presented.decide(token.hash(), &grants[index], application, now)? {
                 Decision::Issue(scopes) => self.replace_tokens(&mut grants[index], &token, scopes, now),
@@ -144,10 +144,10 @@ impl Provider {
                     return Err(InvalidGrant.because("the code or token was used before; its grant is revoked"));
                 }
             }
-            Ok((grants[index].clone(), holder.clone()))
+            Ok((grants[index].clone(), user.clone()))
         });
-        let (grant, holder) = exchanged.await??;
-        self.token_response(&keys, application, &token, &grant, &holder)?.ok_or_else(|| invalid().into())
+        let (grant, user) = exchanged.await??;
+        self.token_response(&keys, application, &token, &grant, &user)?.ok_or_else(|| invalid().into())
     }
 
     fn replace_tokens(&self, grant: &mut Grant, presented: &Token, scopes: Scopes, now: Timestamp) {
@@ -167,7 +167,7 @@ impl Provider {
         application: &Application,
         presented: &Token,
         grant: &Grant,
-        holder: &Holder,
+        user: &User,
     ) -> Result<Option<TokenResponse>> {
         let (lookup, now) = (&self.backend.lookup, self.backend.now());
         let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
@@ -190,7 +190,7 @@ impl Provider {
             "at_hash": BASE64URL_NOPAD.encode(&Hash::of(access_token.expose()).as_bytes()[..16]),
         });
         let nonce = grant.nonce.clone().map(|nonce| ("nonce".to_owned(), Value::from(nonce)));
-        for (name, value) in claims::about(presented.holder, holder, &stored.scopes)?.into_iter().chain(nonce) {
+        for (name, value) in claims::about(presented.user, user, &stored.scopes)?.into_iter().chain(nonce) {
             id_token[name] = value;
         }
         Ok(Some(TokenResponse {
@@ -210,13 +210,13 @@ impl Provider {
     pub async fn userinfo(&self, access_token: &str) -> Result<Claims> {
         let invalid = || InvalidToken.because("the access token is invalid, expired or revoked");
         let token = Token::parse(TokenKind::Access, access_token, &self.backend.lookup).ok_or_else(invalid)?;
-        let ((holder, grants), now) = (self.grants.load(token.holder).await?.ok_or_else(invalid)?, self.backend.now());
+        let ((user, grants), now) = (self.grants.load(token.user).await?.ok_or_else(invalid)?, self.backend.now());
         let (grant, hash) = (grants.iter().find(|grant| grant.id == token.grant).ok_or_else(invalid)?, token.hash());
         let stored =
             grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
         let application = self.registry.find(&grant.client_id).await?;
-        application.filter(|it| grant.is_valid(&holder, it, &self.backend.settings, now)).ok_or_else(invalid)?;
-        Ok(claims::about(token.holder, &holder, &stored.scopes)?)
+        application.filter(|it| grant.is_valid(&user, it, &self.backend.settings, now)).ok_or_else(invalid)?;
+        Ok(claims::about(token.user, &user, &stored.scopes)?)
     }
 
     /// Revokes an access token, or a refresh token with all tokens of its grant. A token that is invalid or belongs to
@@ -228,7 +228,7 @@ impl Provider {
         let (application, text) = (self.authenticate_client(client).await?, client.form.required("token")?);
         let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
-        let revoked = self.grants.update(token.holder, |grants, _| {
+        let revoked = self.grants.update(token.user, |grants, _| {
             for grant in grants.iter_mut().filter(|it| it.id == token.grant && it.client_id == application.client_id) {
                 match token.kind {
                     TokenKind::Refresh => grant.revoke_tokens(),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::assurance;
-use postern_core::model::{GrantId, Holder, SessionHandle, Timestamp};
+use postern_core::model::{GrantId, SessionHandle, Timestamp, User};
 use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 
@@ -93,9 +93,9 @@ impl Grant {
     }
 
     /// Returns the session that a `sid` claim names, unless the account's epoch has advanced since.
-    pub fn session_of(sid: &str, holder: &Holder) -> Option<SessionHandle> {
+    pub fn session_of(sid: &str, user: &User) -> Option<SessionHandle> {
         let (handle, epoch) = sid.split_once('.')?;
-        handle.parse().ok().filter(|_| epoch.parse().ok() == holder.sign_in_epoch())
+        handle.parse().ok().filter(|_| epoch.parse().ok() == user.sign_in_epoch())
     }
 
     pub const fn is_redeemed(&self) -> bool {
@@ -115,21 +115,21 @@ impl Grant {
 
     /// Returns whether the account still lists the grant's session, in the same epoch, and with the level and factors
     /// that proved the grant. A timeout leaves the session listed.
-    pub fn has_session(&self, holder: &Holder) -> bool {
-        let has_proof = |factor| holder.proofs(self.session).iter().any(|proof| proof.factor == factor);
-        holder.session_origin(self.session).is_some_and(|origin| origin.at == self.session_started_at)
-            && holder.sign_in_epoch() == Some(self.epoch)
-            && assurance::level(holder, self.session) >= self.authentication.level
+    pub fn has_session(&self, user: &User) -> bool {
+        let has_proof = |factor| user.proofs(self.session).iter().any(|proof| proof.factor == factor);
+        user.session_origin(self.session).is_some_and(|origin| origin.at == self.session_started_at)
+            && user.sign_in_epoch() == Some(self.epoch)
+            && assurance::level(user, self.session) >= self.authentication.level
             && self.authentication.factors.iter().copied().all(has_proof)
     }
 
     /// Returns whether the grant still gives access: it has its session, and the application still admits the account.
-    pub fn is_valid(&self, holder: &Holder, application: &Application, settings: &Settings, now: Timestamp) -> bool {
+    pub fn is_valid(&self, user: &User, application: &Application, settings: &Settings, now: Timestamp) -> bool {
         let requirement = &application.settings.requirement;
         let level = requirement.level.max(if settings.require_second_factor { 2 } else { 1 });
         let requirement = Requirement { level, max_age: None, ..requirement.clone() };
         now < self.ends_at()
-            && self.has_session(holder)
-            && check_account(&requirement, holder, self.authentication.level, &[], now).is_ok()
+            && self.has_session(user)
+            && check_account(&requirement, user, self.authentication.level, &[], now).is_ok()
     }
 }

@@ -8,14 +8,14 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::{InternalError, Update};
 use postern_core::metrics;
-use postern_core::model::{Holder, HolderId};
+use postern_core::model::{User, UserId};
 use postern_core::port::{Key, SideEffects};
 
 use super::grant::Grant;
 use super::logout::LogoutQueue;
 use super::registry::Registry;
 use crate::backend::Backend;
-use crate::holders::{AccountFollower, HolderRepository, RecordCache, keys};
+use crate::users::{AccountFollower, RecordCache, UserRepository, keys};
 
 const KEY_NAME: &str = "oidc-grants";
 
@@ -27,7 +27,7 @@ const MAX_UNREDEEMED: usize = 20;
 
 pub(super) struct Grants {
     backend: Arc<Backend>,
-    repository: HolderRepository,
+    repository: UserRepository,
     registry: Arc<Registry>,
     logouts: LogoutQueue,
     cache: RecordCache<Arc<[Grant]>>,
@@ -36,7 +36,7 @@ pub(super) struct Grants {
 impl Grants {
     pub fn new(
         backend: Arc<Backend>,
-        repository: HolderRepository,
+        repository: UserRepository,
         registry: Arc<Registry>,
         logouts: LogoutQueue,
     ) -> Self {
@@ -44,24 +44,24 @@ impl Grants {
     }
 
     /// Loads an account and its grants in one round trip. Returns `None` if either is missing.
-    pub async fn load(&self, id: HolderId) -> Result<Option<(Holder, Arc<[Grant]>)>, InternalError> {
-        let keys = [keys::holder(id), key(id)];
+    pub async fn load(&self, id: UserId) -> Result<Option<(User, Arc<[Grant]>)>, InternalError> {
+        let keys = [keys::user(id), key(id)];
         let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
-        let (Some(Some(holder)), Some(Some(record))) = (records.next(), records.next()) else { return Ok(None) };
-        let holder = self.repository.decrypt(&keys[0], holder.value)?;
+        let (Some(Some(user)), Some(Some(record))) = (records.next(), records.next()) else { return Ok(None) };
+        let user = self.repository.decrypt(&keys[0], user.value)?;
         if let Some(grants) = self.cache.get(&keys[1], &record.value) {
-            return Ok(Some((holder, grants)));
+            return Ok(Some((user, grants)));
         }
         let grants = self.backend.records.open::<Vec<Grant>>(&keys[1], &record.value)?.into();
         self.cache.insert(&keys[1], record.value, &grants);
-        Ok(Some((holder, grants)))
+        Ok(Some((user, grants)))
     }
 
     /// Applies `change` to the grants of an account by compare-and-set. Writes nothing if it leaves them unchanged.
     pub async fn update<T>(
         &self,
-        id: HolderId,
-        mut change: impl FnMut(&mut Vec<Grant>, &Holder) -> T,
+        id: UserId,
+        mut change: impl FnMut(&mut Vec<Grant>, &User) -> T,
     ) -> Result<T, InternalError> {
         let (key, now) = (key(id), self.backend.now());
         let mut update = self.backend.records.update(&key, now);
@@ -90,7 +90,7 @@ impl Grants {
 
     /// Removes the grants that are no longer valid. Their back-channel logouts are queued first, so that a crash can
     /// repeat a logout but not lose it.
-    async fn end_invalid(&self, id: HolderId) -> Result<(), InternalError> {
+    async fn end_invalid(&self, id: UserId) -> Result<(), InternalError> {
         let (key, now) = (key(id), self.backend.now());
         let mut update = self.backend.records.update(&key, now);
         loop {
@@ -99,15 +99,15 @@ impl Grants {
                 return Ok(());
             }
             // The account is read second, so that it has the session of every grant that was read.
-            let (holder, mut applications) = (self.repository.load_or_default(id, now).await?, BTreeMap::new());
+            let (user, mut applications) = (self.repository.load_or_default(id, now).await?, BTreeMap::new());
             for client_id in grants.iter().map(|grant| grant.client_id.clone()).collect::<BTreeSet<_>>() {
                 let application = InternalError::skip_unreadable(self.registry.find(&client_id).await)?;
                 applications.extend(application.map(|application| (client_id, application)));
             }
             // An application that this process does not know may be in the configuration file of another.
             let (valid, ended): (Vec<_>, Vec<_>) = grants.into_iter().partition(|grant| {
-                applications.get(&grant.client_id).map_or(grant.has_session(&holder), |application| {
-                    grant.is_valid(&holder, application, &self.backend.settings, now)
+                applications.get(&grant.client_id).map_or(grant.has_session(&user), |application| {
+                    grant.is_valid(&user, application, &self.backend.settings, now)
                 })
             });
             if ended.is_empty() {
@@ -130,7 +130,7 @@ impl Grants {
         Ok(())
     }
 
-    async fn queue_logouts(&self, id: HolderId, ended: &[Grant]) -> Result<(), InternalError> {
+    async fn queue_logouts(&self, id: UserId, ended: &[Grant]) -> Result<(), InternalError> {
         let sessions = ended.iter().filter(|grant| grant.is_redeemed()).map(|grant| (&grant.client_id, grant.sid()));
         for (client_id, sid) in sessions.collect::<BTreeSet<_>>() {
             let application = InternalError::skip_unreadable(self.registry.find(client_id).await)?;
@@ -144,7 +144,7 @@ impl Grants {
 
 #[async_trait]
 impl AccountFollower for Grants {
-    async fn on_account_changed(&self, id: HolderId) -> Result<(), InternalError> {
+    async fn on_account_changed(&self, id: UserId) -> Result<(), InternalError> {
         InternalError::skip_unreadable(self.end_invalid(id).await.map(Some)).map(drop)
     }
 }
@@ -179,6 +179,6 @@ async fn save(update: &Update<'_>, grants: Vec<Grant>) -> Result<bool, InternalE
     }
 }
 
-fn key(id: HolderId) -> Key {
+fn key(id: UserId) -> Key {
     Key::new(id, KEY_NAME)
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::InternalError;
-use postern_core::model::{HolderId, Network};
+use postern_core::model::{Network, UserId};
 use postern_core::port::{JobId, Key, Lane, NewJob};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -29,7 +29,7 @@ const MAX_BACKOFF: Duration = Duration::from_mins(10);
 #[derive(Serialize, Deserialize)]
 struct Job {
     client_id: String,
-    account: HolderId,
+    account: UserId,
     sid: String,
 }
 
@@ -67,7 +67,7 @@ impl LogoutQueue {
         Self { backend, registry, keys, queued: Arc::default() }
     }
 
-    pub(super) async fn enqueue(&self, client_id: &str, account: HolderId, sid: String) -> Result<(), InternalError> {
+    pub(super) async fn enqueue(&self, client_id: &str, account: UserId, sid: String) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&key(), &Job { client_id: client_id.to_owned(), account, sid })?;
         let now = self.backend.now();
         self.backend

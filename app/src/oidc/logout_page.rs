@@ -41,7 +41,7 @@ async fn load_page() -> UiResult {
     let request = provider.read_logout(&parameters, context.visit.network).await?;
     let state = context.state().await?;
     let is_current = |hint: &IdTokenHint| {
-        hint.sub == state.session.holder && Grant::session_of(&hint.sid, state.holder()) == Some(state.session.handle)
+        hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle)
     };
     if !context.visit.is_signed_in()
         || request.as_ref().and_then(|request| request.hint.as_ref()).is_some_and(is_current)
@@ -128,9 +128,9 @@ impl Provider {
         hint: &IdTokenHint,
         visit: &Visit,
     ) -> Result<(), InternalError> {
-        let (id, holder) = (hint.sub, self.holders.repository.load_or_default(hint.sub, self.backend.now()).await?);
-        let Some(handle) = Grant::session_of(&hint.sid, &holder) else { return Ok(()) };
-        let Some(origin) = holder.session_origin(handle) else { return Ok(()) };
+        let (id, user) = (hint.sub, self.users.repository.load_or_default(hint.sub, self.backend.now()).await?);
+        let Some(handle) = Grant::session_of(&hint.sid, &user) else { return Ok(()) };
+        let Some(origin) = user.session_origin(handle) else { return Ok(()) };
         if !origin.device.is_some_and(|device| visit.browser.devices.contains(&device)) {
             let is_named = |grant: &&mut Grant| grant.session == handle && grant.client_id == application.client_id;
             return self
@@ -138,10 +138,10 @@ impl Provider {
                 .update(id, |grants, _| grants.iter_mut().filter(is_named).for_each(Grant::revoke_tokens))
                 .await;
         }
-        let ended = self.holders.update_account(id, |holder, tx| {
-            holder.sessions.retain(|session| session.handle != handle);
+        let ended = self.users.update_account(id, |user, tx| {
+            user.sessions.retain(|session| session.handle != handle);
             let event =
-                self.holders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(visit.network)).about(id, holder);
+                self.users.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(visit.network)).about(id, user);
             tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             Ok(())
         });

@@ -112,7 +112,7 @@ struct Flow<'a> {
 impl Flow<'_> {
     async fn decide(&self, parameters: &Parameters, request: &AuthorizationRequest) -> UiResult {
         let visit = &self.context.visit;
-        if visit.is_signed_in() && request.subject.is_some_and(|subject| subject != visit.session.holder) {
+        if visit.is_signed_in() && request.subject.is_some_and(|subject| subject != visit.session.user) {
             return Ok(
                 self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
             );
@@ -150,8 +150,8 @@ impl Flow<'_> {
             return Ok(Reply::redirect(Page::SignIn));
         }
         let state = self.context.state().await?;
-        let user = RefusedUser::new(&state, Some(&settings.requirement));
-        let page = RefusalPage { site, host: &settings.name, user: user.as_ref(), address: &address };
+        let refused = RefusedUser::new(&state, Some(&settings.requirement));
+        let page = RefusalPage { site, host: &settings.name, user: refused.as_ref(), address: &address };
         page.resolve(self.context, &state, refusal).await
     }
 

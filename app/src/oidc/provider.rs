@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{Holder, HolderId, Network, Timestamp};
+use postern_core::model::{Network, Timestamp, User, UserId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -18,13 +18,13 @@ use super::registry::Registry;
 use crate::audit::AuditEvent;
 use crate::backend::Backend;
 use crate::gate::{AccessVerdict, ApplicationVerdict, explain_requirement};
-use crate::holders::Holders;
+use crate::users::Users;
 
 /// The OpenID provider.
 #[derive(Clone)]
 pub struct Provider {
     pub(super) backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
     pub(crate) registry: Arc<Registry>,
     pub(super) keys: Arc<SigningKeys>,
     pub(super) grants: Arc<Grants>,
@@ -34,20 +34,20 @@ pub struct Provider {
 /// What an `id_token_hint` says.
 #[derive(Deserialize)]
 pub(super) struct IdTokenHint {
-    pub sub: HolderId,
+    pub sub: UserId,
     pub aud: String,
     pub sid: String,
 }
 
 impl Provider {
-    pub(crate) fn new(holders: Holders) -> Self {
-        let backend = Arc::clone(&holders.backend);
+    pub(crate) fn new(users: Users) -> Self {
+        let backend = Arc::clone(&users.backend);
         let (registry, keys) = (Arc::new(Registry::new(backend.clone())), Arc::new(SigningKeys::new(backend.clone())));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
         let grants =
-            Arc::new(Grants::new(backend.clone(), holders.repository.clone(), registry.clone(), logouts.clone()));
-        holders.indexer.set_follower(grants.clone());
-        Self { backend, holders, registry, keys, grants, logouts }
+            Arc::new(Grants::new(backend.clone(), users.repository.clone(), registry.clone(), logouts.clone()));
+        users.indexer.set_follower(grants.clone());
+        Self { backend, users, registry, keys, grants, logouts }
     }
 
     /// Replaces the applications of the configuration file, in this provider and its clones.
@@ -128,26 +128,26 @@ impl Provider {
     }
 
     /// Returns the applications that have a start page, and whether the account can open them.
-    pub(crate) async fn applications(&self, holder: &Holder) -> Result<Vec<ApplicationVerdict>, InternalError> {
+    pub(crate) async fn applications(&self, user: &User) -> Result<Vec<ApplicationVerdict>, InternalError> {
         let verdict = |application: &Arc<Application>| {
             let (name, url) = (application.settings.name.clone(), application.start_url()?);
-            Some(ApplicationVerdict { name, url, access: self.explain(application, holder) })
+            Some(ApplicationVerdict { name, url, access: self.explain(application, user) })
         };
         Ok(self.registry.list().await?.iter().filter_map(verdict).collect())
     }
 
     /// Returns whether the account can open the application, if it signs in with its strongest factor.
-    pub(crate) fn explain(&self, application: &Application, holder: &Holder) -> AccessVerdict {
-        explain_requirement(&self.holders, holder, &application.settings.requirement)
+    pub(crate) fn explain(&self, application: &Application, user: &User) -> AccessVerdict {
+        explain_requirement(&self.users, user, &application.settings.requirement)
     }
 
     /// Returns the claims about an account that an application gets with all scopes.
-    pub(crate) fn preview_claims(id: HolderId, holder: &Holder) -> Result<Claims, InternalError> {
-        claims::about(id, holder, &Scope::ALL.into())
+    pub(crate) fn preview_claims(id: UserId, user: &User) -> Result<Claims, InternalError> {
+        claims::about(id, user, &Scope::ALL.into())
     }
 
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
     pub(crate) async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
-        self.keys.rotate(drop_old, &self.holders.audit, event).await
+        self.keys.rotate(drop_old, &self.users.audit, event).await
     }
 }

@@ -13,7 +13,7 @@ use super::application::Application;
 use super::error::OAuthError;
 use super::sample;
 use crate::backend::Backend;
-use crate::holders::RecordCache;
+use crate::users::RecordCache;
 
 /// The store slot of the applications and the signing keys.
 pub(super) const SLOT: &str = "oidc";

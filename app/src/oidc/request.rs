@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use postern_core::model::{HolderId, Secret};
+use postern_core::model::{Secret, UserId};
 use url::form_urlencoded;
 
 use super::application::Application;
@@ -140,7 +140,7 @@ pub struct AuthorizationRequest {
     /// Whether no page may be shown: `prompt=none`.
     pub(super) is_silent: bool,
     /// The account that `id_token_hint` names.
-    pub(super) subject: Option<HolderId>,
+    pub(super) subject: Option<UserId>,
     /// Set if the request has waited for a sign-in, step-up or enrolment.
     pub(super) pending_id: Option<PendingId>,
 }

@@ -2,7 +2,7 @@
 //! stored.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::model::{GrantId, HolderId, Secret};
+use postern_core::model::{GrantId, Secret, UserId};
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -58,7 +58,7 @@ impl PartialEq for Hash {
 #[derive(Clone, Debug)]
 pub(super) struct Token {
     pub kind: TokenKind,
-    pub holder: HolderId,
+    pub user: UserId,
     pub grant: GrantId,
     pub secret: Secret<[u8; PART]>,
 }
@@ -66,14 +66,14 @@ pub(super) struct Token {
 impl Token {
     pub fn parse(kind: TokenKind, text: &str, key: &LookupKey) -> Option<Self> {
         let bytes = Secret::new(BASE64URL_NOPAD.decode(text.strip_prefix(kind.prefix())?.as_bytes()).ok()?);
-        let ([holder, grant, secret, tag], []) = bytes.expose().as_chunks::<PART>() else { return None };
-        let token = Self { kind, holder: (*holder).into(), grant: (*grant).into(), secret: (*secret).into() };
+        let ([user, grant, secret, tag], []) = bytes.expose().as_chunks::<PART>() else { return None };
+        let token = Self { kind, user: (*user).into(), grant: (*grant).into(), secret: (*secret).into() };
         bool::from(token.keyed_hash(key, "oidc tag", &[]).ct_eq(tag)).then_some(token)
     }
 
     pub fn to_text(&self, key: &LookupKey) -> Secret<String> {
         let tag = self.keyed_hash(key, "oidc tag", &[]);
-        let bytes = Secret::new([*self.holder.as_bytes(), *self.grant.as_bytes(), *self.secret.expose(), tag].concat());
+        let bytes = Secret::new([*self.user.as_bytes(), *self.grant.as_bytes(), *self.secret.expose(), tag].concat());
         Secret::new([self.kind.prefix(), &BASE64URL_NOPAD.encode(bytes.expose())].concat())
     }
 
@@ -89,9 +89,9 @@ impl Token {
     }
 
     fn keyed_hash(&self, key: &LookupKey, purpose: &str, salt: &[u8]) -> [u8; PART] {
-        let Self { kind, holder, grant, secret } = self;
+        let Self { kind, user, grant, secret } = self;
         let hash =
-            key.hash(purpose, &[kind.prefix().as_bytes(), holder.as_bytes(), grant.as_bytes(), secret.expose(), salt]);
+            key.hash(purpose, &[kind.prefix().as_bytes(), user.as_bytes(), grant.as_bytes(), secret.expose(), salt]);
         std::array::from_fn(|index| hash[index])
     }
 }

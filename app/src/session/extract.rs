@@ -13,8 +13,8 @@ use postern_core::rules::features::Availability;
 
 use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
 use crate::api::{Problem, ToProblem};
-use crate::holders::VisitState;
 use crate::i18n;
+use crate::users::VisitState;
 
 /// The request extension from which the session is extracted. The server inserts it, and calls
 /// [`commit`](Self::commit) after the handler.

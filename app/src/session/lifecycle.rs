@@ -18,7 +18,7 @@ use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies};
 use crate::backend::Backend;
-use crate::holders::{Holders, SignedIn, VisitState};
+use crate::users::{SignedIn, Users, VisitState};
 
 /// The key in the tower-sessions data map. Its value is the session as JSON text, because the map holds JSON values,
 /// and a string is the only one that can be stored without encoding the session a second time.
@@ -37,15 +37,15 @@ const MAX_IDS: usize = 4;
 pub struct Sessions {
     pub submissions: Submissions,
     store: Arc<EncryptedSessionStore>,
-    holders: Holders,
+    users: Users,
     backend: Arc<Backend>,
     https: bool,
 }
 
 impl Sessions {
-    pub fn new(store: EncryptedSessionStore, holders: Holders, https: bool) -> Self {
-        let backend = holders.backend.clone();
-        Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, holders, https }
+    pub fn new(store: EncryptedSessionStore, users: Users, https: bool) -> Self {
+        let backend = users.backend.clone();
+        Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, users, https }
     }
 
     /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
@@ -212,9 +212,9 @@ impl CurrentSession {
         let sessions = &self.0.sessions;
         let Some(visit) = self.visit() else { return Ok(SessionStatus::Missing) };
         if visit.session.check_live(sessions.backend.now()).is_ok() {
-            match sessions.holders.touch_session(&visit).await {
+            match sessions.users.touch_session(&visit).await {
                 Err(UseCaseError::Refused(_)) => {
-                    let is_being_rotated = sessions.holders.was_just_superseded(&visit, ROTATION_GRACE).await?;
+                    let is_being_rotated = sessions.users.was_just_superseded(&visit, ROTATION_GRACE).await?;
                     self.state().is_being_rotated = is_being_rotated;
                 }
                 state => return Ok(SessionStatus::Active(visit, state?.map(Arc::new))),
@@ -229,7 +229,7 @@ impl CurrentSession {
     ///
     /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
     pub async fn begin(&self) -> Result<Visit> {
-        let session = self.0.sessions.holders.begin_visit(self.0.network).await?;
+        let session = self.0.sessions.users.begin_visit(self.0.network).await?;
         self.update(&session).await?;
         metrics::count_session_start(session.kind);
         Ok(self.build_visit(session))
@@ -285,7 +285,7 @@ impl CurrentSession {
     /// Fails if the session was already revoked, or the store is unavailable.
     pub async fn end(&self, visit: &Visit) -> Result<()> {
         let Inner { sessions, stored, .. } = &*self.0;
-        sessions.holders.end_visit(visit).await?;
+        sessions.users.end_visit(visit).await?;
         self.state().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::backend::Backend;
-use crate::holders::keys;
+use crate::users::keys;
 use postern_core::engine::InternalError;
 use postern_core::model::Visit;
 use postern_core::port::{Count, Expect, Key, Window, Write};

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use crate::backend::Backend;
-use crate::holders::keys;
+use crate::users::keys;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
 use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Write};

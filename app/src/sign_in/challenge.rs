@@ -2,10 +2,10 @@
 
 use super::enter_code::remember_return_address;
 use super::service::SignIn;
-use crate::holders::{Choice, FactorAnswer};
 use crate::i18n::{Message, support_contact};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use crate::ui::prelude::*;
+use crate::users::{Choice, FactorAnswer};
 use postern_core::engine::UseCaseError;
 use postern_core::factor::Factor;
 use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};

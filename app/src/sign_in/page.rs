@@ -7,13 +7,13 @@ use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
 use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
-use crate::holders::SignedIn;
 use crate::i18n::{Message, support_contact};
 use crate::session::address_cookie;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
 use crate::ui::{ReturnAddress, return_application};
+use crate::users::SignedIn;
 use data_encoding::BASE64URL_NOPAD;
 use http::header;
 use http::request::Parts;
@@ -77,7 +77,7 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
 
 /// Returns the address with which this browser last signed in, as long as that account knows the browser.
 async fn remembered_address(context: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let (records, https) = (&sign_in.holders.backend.records, context.app.is_https());
+    let (records, https) = (&sign_in.users.backend.records, context.app.is_https());
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
     // A damaged account must not keep this browser from signing in to another one.
@@ -98,7 +98,7 @@ async fn send_code(address: Input) -> UiResult {
         visit.session = sign_in.cancel(&visit).await?;
         context.session.update(&visit.session).await?;
     }
-    let visit = sign_in.holders.with_time_to_sign_in(&visit);
+    let visit = sign_in.users.with_time_to_sign_in(&visit);
     let receipt = sign_in.email_codes.send(&visit, CodeForm::SignIn, address).await?;
     context.session.update(&visit.session).await?;
     remember_return_address(&context, &sign_in, PAGE).await;
@@ -112,7 +112,7 @@ async fn send_code(address: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
-    let visit = sign_in.holders.with_time_to_sign_in(&context.visit);
+    let visit = sign_in.users.with_time_to_sign_in(&context.visit);
     let receipt = sign_in.email_codes.resend(&visit, CodeForm::SignIn).await?;
     context.session.update(&visit.session).await?;
     remember_return_address(&context, &sign_in, PAGE).await;

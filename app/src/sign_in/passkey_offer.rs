@@ -36,7 +36,7 @@ async fn create_passkey(answer: Input) -> UiResult {
         return Err(Refusal::NoSession.into());
     }
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    expect_context::<SignIn>().holders.check_may_add(&context.visit, &*context.state().await?)?;
+    expect_context::<SignIn>().users.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&context.visit, &answer, None).await?;
     Ok(Reply::done(Outcome::FactorAdded, next_page()).with("name", key.name))

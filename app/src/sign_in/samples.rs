@@ -11,10 +11,10 @@ use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::email::CodeForm;
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
-use crate::holders::{Choice, Delivery, SentCode};
 use crate::ui::RefusedForm;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::users::{Choice, Delivery, SentCode};
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
 

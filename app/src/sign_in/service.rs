@@ -6,19 +6,19 @@ use std::sync::Arc;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
-use crate::holders::{
-    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
-    Recipient, RecoveryTicket, SignedIn, VerificationRequest, VisitState, address_factor, address_of, has_address,
-    log_result, recovery_ticket_key, restored_address, session_origin,
-};
 use crate::session::Notes;
+use crate::users::{
+    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
+    Recipient, RecoveryTicket, SignedIn, Users, VerificationRequest, VisitState, address_factor, address_of,
+    has_address, log_result, recovery_ticket_key, restored_address, session_origin,
+};
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, PendingSignIn, Proof, Refusal,
-    Session, SessionEntry, SessionOrigin, Timestamp, Visit,
+    Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, PendingSignIn, Proof, Refusal, Session,
+    SessionEntry, SessionOrigin, Timestamp, User, UserId, Visit,
 };
 use postern_core::port::Expect;
 use postern_core::rules::limits;
@@ -48,7 +48,7 @@ pub struct PendingSignInState {
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    pub(super) users: Users,
     pub(super) email_codes: EmailCodes,
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
@@ -56,12 +56,12 @@ pub struct SignIn {
 
 impl SignIn {
     pub(crate) fn new(
-        holders: Holders,
+        users: Users,
         email_codes: EmailCodes,
         notes: Notes,
         methods: Arc<[Arc<dyn FactorMethod>]>,
     ) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, email_codes, notes, methods }
+        Self { backend: Arc::clone(&users.backend), users, email_codes, notes, methods }
     }
 
     fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
@@ -72,32 +72,32 @@ impl SignIn {
     pub(super) async fn send_challenge(&self, visit: &Visit, kind: &FactorKind) -> Result<bool> {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
         let now = self.backend.now();
-        let (account, holder) = if visit.is_signed_in() {
-            (visit.session.holder, self.holders.load_visit_state(visit).await?.holder().clone())
+        let (account, user) = if visit.is_signed_in() {
+            (visit.session.user, self.users.load_visit_state(visit).await?.user().clone())
         } else {
-            let (pending, holder) = self.pending_account(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-            (pending.holder, holder)
+            let (pending, user) = self.pending_account(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+            (pending.user, user)
         };
-        let factor = confirmed_factors(&holder, kind).next().ok_or(Refusal::NotEnrolled)?;
+        let factor = confirmed_factors(&user, kind).next().ok_or(Refusal::NotEnrolled)?;
         let to = Recipient { visit, factor, account };
-        let previous = sender.status(&self.holders, to).await?;
-        sender.send(&self.holders, to).await?;
+        let previous = sender.status(&self.users, to).await?;
+        sender.send(&self.users, to).await?;
         Ok(matches!(previous, Delivery::Sent(_)))
     }
 
     /// Returns the pending sign-in and its account, with only the factors that can complete it.
-    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Result<Option<(PendingSignIn, Holder)>> {
-        let Some((pending, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
-        let former = restored_address(pending, &holder, now);
-        holder.factors.retain(|factor| {
+    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Result<Option<(PendingSignIn, User)>> {
+        let Some((pending, mut user)) = self.users.pending_sign_in(visit, now).await? else { return Ok(None) };
+        let former = restored_address(pending, &user, now);
+        user.factors.retain(|factor| {
             factor.kind != EMAIL && former.as_ref().is_none_or(|former| assurance::can_restore(factor, former))
         });
-        Ok(Some((pending.clone(), holder)))
+        Ok(Some((pending.clone(), user)))
     }
 
     /// Dispatches a challenge response to the verifier for its factor kind.
     async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Result<Passed> {
-        self.method(&answer.kind)?.verify_answer(&self.holders, request, answer.text.expose()).await
+        self.method(&answer.kind)?.verify_answer(&self.users, request, answer.text.expose()).await
     }
 
     /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
@@ -111,57 +111,56 @@ impl SignIn {
             Ok(address) => self.sign_in(visit, address).await,
             Err(error) => Err(error),
         };
-        self.holders.audit_failure(visit, &EMAIL, &outcome);
+        self.users.audit_failure(visit, &EMAIL, &outcome);
         log_result(visit, &EMAIL, AuthEvent::Verified, outcome)
     }
 
     async fn sign_in(&self, visit: &Visit, address: EmailAddress) -> Result<SignInOutcome> {
         let now = self.backend.now();
-        let Some(found) = self.holders.index.find_by_address(&address, now).await? else {
+        let Some(found) = self.users.index.find_by_address(&address, now).await? else {
             return self.sign_up(visit, address, now).await.map(SignInOutcome::SignedIn);
         };
-        if found.holder.is_disabled() {
+        if found.user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
-        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let epoch = found.holder.sign_in_epoch().unwrap_or_default();
+        self.users.index.renew_entries(found.id, &found.user, now).await?;
+        let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let link = self.presented_recovery_link(visit, &found).await?;
-        if assurance::requires_second_factor(&found.holder)
+        if assurance::requires_second_factor(&found.user)
             && link.is_none()
-            && !self.trusts_browser(&found.holder, visit, now)
+            && !self.trusts_browser(&found.user, visit, now)
         {
             let expires_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
-                Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, expires_at, restores: None });
+                Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..visit.session.clone() }));
         }
-        let signed_in_visit = self.holders.account_visit(visit, found.id, now);
-        let device = self.holders.new_device(found.id);
-        let update = self.holders.update_account(found.id, |holder, tx| {
-            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
-            let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
+        let signed_in_visit = self.users.account_visit(visit, found.id, now);
+        let device = self.users.new_device(found.id);
+        let update = self.users.update_account(found.id, |user, tx| {
+            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(user, tx.now));
+            let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
             let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
-            let entry =
-                SessionEntry { origin, ..session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), tx.now)? };
+            let entry = SessionEntry { origin, ..session_entry(&signed_in_visit, user.find_by_kind(&EMAIL), tx.now)? };
             let new_session = NewAccountSession::new(entry, epoch, device);
             // Recheck, because a second factor may have been added or the email address changed concurrently.
-            let may_sign_in = !is_remembered || self.trusts_browser(holder, visit, tx.now);
-            if !may_sign_in || !has_address(holder, &address)? || !new_session.is_valid(holder) {
+            let may_sign_in = !is_remembered || self.trusts_browser(user, visit, tx.now);
+            if !may_sign_in || !has_address(user, &address)? || !new_session.is_valid(user) {
                 return Err(Refusal::NoSignIn.into());
             }
             if is_recovery {
-                assurance::redeem_recovery_link(holder, tx.now);
+                assurance::redeem_recovery_link(user, tx.now);
             }
-            self.holders.open_session(holder, &signed_in_visit, &new_session, tx)?;
+            self.users.open_session(user, &signed_in_visit, &new_session, tx)?;
             if is_recovery {
                 // Send the recovery notification instead of the new-browser notification.
                 tx.notifications.clear();
-                return tx.record(holder, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
+                return tx.record(user, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
-            tx.log(holder, &signed_in_visit, &EMAIL, EventKind::SignedIn)
+            tx.log(user, &signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
         update.await?;
-        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), ..signed_in }))
     }
 
@@ -170,25 +169,25 @@ impl SignIn {
         // Derive the account ID from the session, so that a retry can reuse a failed attempt's address reservation.
         let visitor = visit.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
-        let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
-        let signed_in_visit = self.holders.account_visit(visit, id, now);
-        let device = self.holders.new_device(id);
-        let account = self.holders.prepare_account(id, &address, visit.browser.language, now).await?;
-        let mut holder = Holder { account: Some(account), ..Holder::default() };
-        holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+        let id = UserId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
+        let signed_in_visit = self.users.account_visit(visit, id, now);
+        let device = self.users.new_device(id);
+        let account = self.users.prepare_account(id, &address, visit.browser.language, now).await?;
+        let mut user = User { account: Some(account), ..User::default() };
+        user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
         let new_session =
-            NewAccountSession::new(session_entry(&signed_in_visit, holder.find_by_kind(&EMAIL), now)?, 0, device);
-        let mut tx = self.holders.transaction(now);
-        self.holders.open_session(&mut holder, &signed_in_visit, &new_session, &mut tx)?;
+            NewAccountSession::new(session_entry(&signed_in_visit, user.find_by_kind(&EMAIL), now)?, 0, device);
+        let mut tx = self.users.transaction(now);
+        self.users.open_session(&mut user, &signed_in_visit, &new_session, &mut tx)?;
         // Skip the new-browser notification on sign-up.
         tx.notifications.clear();
-        tx.record(&holder, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
+        tx.record(&user, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
         let (effects, after_commit) = tx.finish(id)?;
-        let written = self.holders.write(&signed_in_visit, &holder, Expect::Absent, effects, now).await?;
+        let written = self.users.write(&signed_in_visit, &user, Expect::Absent, effects, now).await?;
         written.ok_or(InternalError::Contended)?;
-        self.holders.after_commit(after_commit, now).await;
-        self.holders.invitations.accept(&address).await;
-        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        self.users.after_commit(after_commit, now).await;
+        self.users.invitations.accept(&address).await;
+        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 
@@ -199,9 +198,9 @@ impl SignIn {
     /// Fails if the store is unavailable or a factor cannot be decoded.
     pub async fn pending(&self, visit: &Visit) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
-        let Some((pending, holder)) = self.pending_account(visit, now).await? else { return Ok(None) };
-        let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
-        let choices = self.choices(visit, pending.holder, &holder, now).await?;
+        let Some((pending, user)) = self.pending_account(visit, now).await? else { return Ok(None) };
+        let needs_recovery = assurance::kinds_with_grade(&user, Grade::Code).is_empty();
+        let choices = self.choices(visit, pending.user, &user, now).await?;
         let PendingSignIn { address, proved_at, expires_at, .. } = pending;
         Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at, choices, needs_recovery }))
     }
@@ -219,14 +218,14 @@ impl SignIn {
         trusts_browser: bool,
     ) -> Result<SignedIn> {
         let now = self.backend.now();
-        let (pending, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        let signed_in_visit = self.holders.account_visit(visit, pending.holder, now);
-        let device = self.holders.new_device(pending.holder);
-        let restores = restored_address(pending, &holder, now);
-        let email = restores.as_ref().map(|former| &former.record).or(holder.find_by_kind(&EMAIL));
+        let (pending, user) = self.users.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        let signed_in_visit = self.users.account_visit(visit, pending.user, now);
+        let device = self.users.new_device(pending.user);
+        let restores = restored_address(pending, &user, now);
+        let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_visit, email, pending.proved_at)?;
         // After a recovery code, the account page has more urgent things to say.
-        let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&holder);
+        let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
         let new_session = NewAccountSession {
             trusts_browser,
             offers_passkey,
@@ -235,7 +234,7 @@ impl SignIn {
         };
         self.verify_factor(VerificationRequest { visit: &signed_in_visit, new_session: Some(&new_session) }, answer)
             .await?;
-        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
@@ -256,11 +255,11 @@ impl SignIn {
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
     pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState, needs_email: bool) -> Result<Vec<Choice>> {
-        let (id, holder) = (state.session.holder, state.holder());
+        let (id, user) = (state.session.user, state.user());
         if state.has_second_factor() && !needs_email {
-            return self.choices(visit, id, holder, state.now).await;
+            return self.choices(visit, id, user, state.now).await;
         }
-        Ok(Vec::from_iter(self.choice(visit, id, holder, EMAIL, state.now).await?))
+        Ok(Vec::from_iter(self.choice(visit, id, user, EMAIL, state.now).await?))
     }
 
     /// Verifies a factor for step-up authentication.
@@ -273,10 +272,10 @@ impl SignIn {
     }
 
     /// Returns the kinds of second factor that an account has, the strongest first.
-    async fn choices(&self, visit: &Visit, account: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Choice>> {
+    async fn choices(&self, visit: &Visit, account: UserId, user: &User, now: Timestamp) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
-        for method in self.holders.factors.by_strength() {
-            choices.extend(self.choice(visit, account, holder, method.kind(), now).await?);
+        for method in self.users.factors.by_strength() {
+            choices.extend(self.choice(visit, account, user, method.kind(), now).await?);
         }
         Ok(choices)
     }
@@ -284,35 +283,35 @@ impl SignIn {
     async fn choice(
         &self,
         visit: &Visit,
-        account: HolderId,
-        holder: &Holder,
+        account: UserId,
+        user: &User,
         kind: FactorKind,
         now: Timestamp,
     ) -> Result<Option<Choice>> {
-        let (method, factors) = (self.method(&kind)?, confirmed_factors(holder, &kind).collect::<Vec<_>>());
+        let (method, factors) = (self.method(&kind)?, confirmed_factors(user, &kind).collect::<Vec<_>>());
         let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
         let name = (others.is_empty() && method.is_renamable()).then(|| factor.name.clone());
         let digits = method.code_digits(&factor.state)?;
         let digits =
             digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
         let delivery = match method.sender() {
-            Some(sender) => Some(sender.status(&self.holders, Recipient { visit, factor, account }).await?),
+            Some(sender) => Some(sender.status(&self.users, Recipient { visit, factor, account }).await?),
             None => None,
         };
-        let next = self.holders.next_attempt_for_user(account, &kind, now).await?;
+        let next = self.users.next_attempt_for_user(account, &kind, now).await?;
         Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
     }
 
     /// Returns whether the request comes from one of the account's trusted browsers.
-    fn trusts_browser(&self, holder: &Holder, visit: &Visit, now: Timestamp) -> bool {
-        self.holders.trusted_browsers(holder, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
+    fn trusts_browser(&self, user: &User, visit: &Visit, now: Timestamp) -> bool {
+        self.users.trusted_browsers(user, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
     }
 
     /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by
     /// "End other sessions" and by an operator.
     pub(super) async fn knows_browser(&self, visit: &Visit, address: &EmailAddress) -> Result<bool, InternalError> {
-        let found = self.holders.index.find_by_address(address, self.backend.now()).await?;
-        let account = found.and_then(|found| found.holder.account);
+        let found = self.users.index.find_by_address(address, self.backend.now()).await?;
+        let account = found.and_then(|found| found.user.account);
         Ok(account.is_some_and(|account| visit.browser.devices.iter().any(|device| account.is_known_device(*device))))
     }
 
@@ -333,11 +332,11 @@ impl SignIn {
     /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
     pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
         let ticket: RecoveryTicket =
-            self.holders.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::LinkExpired)?;
-        let found = self.holders.repository.load(ticket.holder, self.backend.now()).await?;
-        let (holder, _) =
-            found.filter(|(holder, _)| ticket.is_valid(holder, self.backend.now())).ok_or(Refusal::LinkExpired)?;
-        Ok(address_of(&holder)?.ok_or(Refusal::LinkExpired)?)
+            self.users.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::LinkExpired)?;
+        let found = self.users.repository.load(ticket.user, self.backend.now()).await?;
+        let (user, _) =
+            found.filter(|(user, _)| ticket.is_valid(user, self.backend.now())).ok_or(Refusal::LinkExpired)?;
+        Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
     }
 
     /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
@@ -357,13 +356,13 @@ impl SignIn {
         visit: &Visit,
         found: &FoundAccount,
     ) -> Result<Option<RecoveryTicket>, InternalError> {
-        if found.holder.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
+        if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
             return Ok(None);
         }
         let text: Option<String> = self.notes.get(visit, RECOVER).await?;
         let ticket =
-            text.and_then(|text| self.holders.links.open_ticket::<RecoveryTicket>(&recovery_ticket_key(), &text));
-        Ok(ticket.filter(|ticket| ticket.holder == found.id && ticket.is_valid(&found.holder, self.backend.now())))
+            text.and_then(|text| self.users.links.open_ticket::<RecoveryTicket>(&recovery_ticket_key(), &text));
+        Ok(ticket.filter(|ticket| ticket.user == found.id && ticket.is_valid(&found.user, self.backend.now())))
     }
 }
 
@@ -384,12 +383,12 @@ fn session_entry(
 
 /// Returns whether to offer a passkey after a sign-in by code. Accounts that need an approved key are left out, because
 /// a code would add only an unapproved one, and so are accounts with suspended factors to review.
-fn should_offer_passkey(holder: &Holder) -> bool {
-    holder.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
-        && assurance::required_grade(holder) == Grade::Code
-        && confirmed_factors(holder, &security_key::KIND).next().is_none()
+fn should_offer_passkey(user: &User) -> bool {
+    user.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
+        && assurance::required_grade(user) == Grade::Code
+        && confirmed_factors(user, &security_key::KIND).next().is_none()
 }
 
-fn confirmed_factors<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
-    holder.factors.iter().filter(move |factor| factor.kind == *kind && factor.confirmed_at.is_some())
+fn confirmed_factors<'h>(user: &'h User, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
+    user.factors.iter().filter(move |factor| factor.kind == *kind && factor.confirmed_at.is_some())
 }

@@ -2,11 +2,11 @@
 
 use super::challenge::{Challenge, FACTOR_PARAM, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::service::SignIn;
-use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
 use crate::ui::{PendingStepUp, RefusedForm, return_application};
+use crate::users::VisitState;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
@@ -39,7 +39,7 @@ async fn load_page() -> UiResult {
     }
     let back = form.as_ref().map(|form| form.page).filter(|page| !page.opens_application()).unwrap_or(Page::Account);
     let step = match form {
-        Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
+        Some(form) if is_confirmed && sign_in.users.check_may_manage(&context.visit, &state).is_ok() => {
             confirmed_step(form)
         }
         form => {

@@ -12,8 +12,8 @@ use super::flash::FlashMessage;
 use super::form::PageToken;
 use super::path::Page;
 use super::return_address::ReturnAddress;
-use crate::holders::{Holders, VisitState};
 use crate::session::{ActiveSession, CurrentSession, Notes, Submissions};
+use crate::users::{Users, VisitState};
 use postern_core::engine::{InternalError, Records, Result};
 use postern_core::model::{Timestamp, Visit};
 use postern_core::rules::features::Features;
@@ -29,7 +29,7 @@ pub type Site = Arc<SiteData>;
 
 /// State shared by all pages. Each feature provides its own services separately.
 pub struct SiteData {
-    holders: Holders,
+    users: Users,
     pub(super) notes: Notes,
     submissions: Submissions,
     pub assets: Assets,
@@ -44,10 +44,10 @@ pub struct SiteData {
 }
 
 impl SiteData {
-    pub fn new(holders: &Holders, assets: Assets, walkthrough_is_home: bool) -> Site {
-        let backend = &holders.backend;
+    pub fn new(users: &Users, assets: Assets, walkthrough_is_home: bool) -> Site {
+        let backend = &users.backend;
         Arc::new(Self {
-            holders: holders.clone(),
+            users: users.clone(),
             notes: Notes::new(Arc::clone(backend)),
             submissions: Submissions::new(Arc::clone(backend)),
             assets,
@@ -59,23 +59,23 @@ impl SiteData {
     }
 
     pub fn name(&self) -> &str {
-        self.holders.backend.name()
+        self.users.backend.name()
     }
 
     pub fn now(&self) -> Timestamp {
-        self.holders.backend.now()
+        self.users.backend.now()
     }
 
     pub(super) fn records(&self) -> &Records {
-        &self.holders.backend.records
+        &self.users.backend.records
     }
 
     pub fn features(&self) -> Features {
-        self.holders.backend.settings.features
+        self.users.backend.settings.features
     }
 
     pub fn session_timeouts(&self) -> SessionTimeouts {
-        self.holders.backend.settings.session_timeouts
+        self.users.backend.settings.session_timeouts
     }
 
     /// Returns the page with the walkthrough.
@@ -162,13 +162,13 @@ impl RequestContext {
     pub(crate) async fn state(&self) -> Result<Arc<VisitState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.app.holders.load_visit_state(&self.visit).await?)),
+            None => Ok(Arc::new(self.app.users.load_visit_state(&self.visit).await?)),
         }
     }
 
     /// Returns whether the account has an administrative role.
     pub(super) fn has_role(&self) -> bool {
-        self.loaded.as_ref().is_some_and(|state| state.holder().role().is_some())
+        self.loaded.as_ref().is_some_and(|state| state.user().role().is_some())
     }
 
     /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a
@@ -189,7 +189,7 @@ impl RequestContext {
 
     /// Returns a random value that only this browser gets.
     pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
-        cookie.issue(&self.session, self.app.holders.backend.entropy.id(), self.app.is_https())
+        cookie.issue(&self.session, self.app.users.backend.entropy.id(), self.app.is_https())
     }
 
     /// Clears the session's flash message.
@@ -199,7 +199,7 @@ impl RequestContext {
 
     /// Ends this session and returns the context for a new anonymous session.
     pub(crate) async fn start_over(&self) -> Result<Self> {
-        self.app.holders.end_visit(&self.visit).await?;
+        self.app.users.end_visit(&self.visit).await?;
         self.replace_with_visitor_session().await
     }
 

@@ -11,7 +11,7 @@ use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
-use crate::holders::{Choice, FactorMethod, Holders};
+use crate::users::{Choice, FactorMethod, Users};
 use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
 
 /// A factor kind with its texts, challenge form and routes.
@@ -42,7 +42,7 @@ pub trait FactorModule: FactorMethod {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
     /// Returns the pages, forms and API routes of this factor kind.
-    fn routes(&self, holders: &Holders) -> Routes;
+    fn routes(&self, users: &Users) -> Routes;
 }
 
 /// The input for rendering a factor's challenge form.
@@ -110,9 +110,9 @@ impl FactorCatalog {
     }
 
     /// Returns the routes of all factor kinds.
-    pub fn routes(&self, holders: &Holders) -> Routes {
-        let routes: Routes = self.iter().map(|module| module.routes(holders)).collect();
-        routes.restrict(holders.backend.settings.features.walkthrough, Page::Account)
+    pub fn routes(&self, users: &Users) -> Routes {
+        let routes: Routes = self.iter().map(|module| module.routes(users)).collect();
+        routes.restrict(users.backend.settings.features.walkthrough, Page::Account)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {

@@ -9,7 +9,7 @@ use super::context::RequestContext;
 use super::factor::{FactorCatalog, FactorModule, catalog};
 use super::flash::Outcome;
 use super::path::Page;
-use crate::holders::VisitState;
+use crate::users::VisitState;
 use postern_core::engine::Result;
 use postern_core::model::{FactorKind, Timestamp};
 

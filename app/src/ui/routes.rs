@@ -374,7 +374,7 @@ fn render_without_hydration<V: IntoView + 'static>(
 
 async fn has_role(request: &Parts) -> bool {
     let session = ActiveSession::of(request, StartSession::Never).boxed().await;
-    session.is_ok_and(|session| session.state.is_some_and(|state| state.holder().role().is_some()))
+    session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
 }
 
 impl Endpoint<FormHandler> {

@@ -6,8 +6,8 @@ use super::{authenticator, outbox};
 use crate::email::DemoOutbox;
 use crate::factors::email::demo::DemoEmails;
 use crate::factors::oath::demo::{DemoAuthenticator, DemoCodes, browser_id};
-use crate::holders::Holders;
 use crate::ui::prelude::*;
+use crate::users::Users;
 
 /// The simulated mailbox and authenticator app.
 #[derive(Clone)]
@@ -17,8 +17,8 @@ pub struct Demo {
 }
 
 impl Demo {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { outbox: DemoOutbox::new(Arc::clone(&holders.backend)), authenticator: DemoAuthenticator::new(holders) }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { outbox: DemoOutbox::new(Arc::clone(&users.backend)), authenticator: DemoAuthenticator::new(users) }
     }
 
     /// Adds the demo pages to `features`, and makes their code forms show the matching email or code.

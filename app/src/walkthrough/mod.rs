@@ -7,14 +7,14 @@ mod demo;
 mod outbox;
 mod overview;
 
-use crate::holders::Holders;
 use crate::ui::Routes;
+use crate::users::Users;
 
 pub use demo::Demo;
 
 /// Returns the routes of the front page and the walkthrough.
-pub fn routes(holders: Holders) -> Routes {
-    overview::routes(holders.backend.settings.features.walkthrough).provide(holders)
+pub fn routes(users: Users) -> Routes {
+    overview::routes(users.backend.settings.features.walkthrough).provide(users)
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or a short introduction.
 
 use super::comparison::Comparison;
-use crate::holders::Holders;
 use crate::ui::prelude::*;
 use crate::ui::{cards, session_view};
+use crate::users::Users;
 use postern_core::rules::features::Availability;
 
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
@@ -40,9 +40,9 @@ async fn load_walkthrough(title: String) -> UiResult {
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
 async fn start_over() -> UiResult {
-    let (context, holders) = context::<Holders>()?;
+    let (context, users) = context::<Users>()?;
     context.session.begin().await?;
-    holders.end_visit(&context.visit).await?;
+    users.end_visit(&context.visit).await?;
     Ok(Reply::redirect(context.app.walkthrough()))
 }
 

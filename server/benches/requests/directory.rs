@@ -7,7 +7,7 @@ use postern::platform::SystemEntropy;
 use postern_app::Services;
 use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_app::audit::{Action, AuditEvent, Subject};
-use postern_core::model::HolderId;
+use postern_core::model::UserId;
 use postern_core::port::Entropy;
 use testkit::operator::{ADA, Postern};
 
@@ -32,10 +32,10 @@ pub async fn measure() {
         let postern = postern.with_account().await;
         let (services, store) = postern.services().await;
         let (admin, template, mut present) = (&services.admin, account_values(&*store).await, (1, 0));
-        let person: HolderId = admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
+        let person: UserId = admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
         for (accounts, events) in SIZES {
             copy_account(&*store, &template, accounts - present.0).await;
-            services.holders.directory.rebuild().await.expect("a store");
+            services.users.directory.rebuild().await.expect("a store");
             add_events(&services, person, events - present.1).await;
             present = (accounts, events);
 
@@ -72,7 +72,7 @@ pub async fn measure() {
     }
 }
 
-async fn add_events(services: &Services, person: HolderId, count: usize) {
+async fn add_events(services: &Services, person: UserId, count: usize) {
     let entropy = &SystemEntropy as &dyn Entropy;
     let event = |number: usize| {
         let id = if number.is_multiple_of(count / EVENTS_OF_PERSON) { person } else { entropy.id() };
@@ -80,10 +80,9 @@ async fn add_events(services: &Services, person: HolderId, count: usize) {
         AuditEvent { subject, ..services.admin.event(Action::SignedIn) }
     };
     for offset in (0..count).step_by(BATCH_SIZE) {
-        let writes =
-            (offset..count.min(offset + BATCH_SIZE)).map(|number| services.holders.audit.record(event(number)));
+        let writes = (offset..count.min(offset + BATCH_SIZE)).map(|number| services.users.audit.record(event(number)));
         try_join_all(writes).await.expect("a store");
-        services.holders.indexer.catch_up().await.expect("a store");
+        services.users.indexer.catch_up().await.expect("a store");
     }
 }
 

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use data_encoding::BASE64;
 use postern::platform::{SystemClock, SystemEntropy};
-use postern_core::model::{HolderId, Secret};
+use postern_core::model::{Secret, UserId};
 use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revision, Scope, Store, StoredValue};
 use postern_core::seal::Sealer;
 use testkit::operator::{ADA, MASTER, Postern};
@@ -35,7 +35,7 @@ pub async fn measure(sizes: &[String]) {
         let (template, mut accounts) = (account_values(&*postern.process.store().await).await, 1);
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
             copy_account(&*postern.process.store().await, &template, size - accounts).await;
-            postern.services().await.0.holders.directory.rebuild().await.expect("a store");
+            postern.services().await.0.users.directory.rebuild().await.expect("a store");
             accounts = size;
             measure_row(&postern, accounts).await;
         }
@@ -66,7 +66,7 @@ async fn measure_expiry(sessions: usize) {
         for offset in (0..sessions).step_by(BATCH_SIZE) {
             let expired = (offset..sessions.min(offset + BATCH_SIZE)).map(|_| {
                 let record = LoadedRecord { value: vec![7; 400], revision: Revision(0) };
-                let key = Key::new(entropy.id::<HolderId>(), "session");
+                let key = Key::new(entropy.id::<UserId>(), "session");
                 StoredValue { key, content: Content::Record(record, Some(expired_at)) }
             });
             store.import(expired.collect(), expired_at - Duration::from_mins(1)).await.expect("the import succeeds");
@@ -180,7 +180,7 @@ pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: us
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
     for offset in (0..count).step_by(BATCH_SIZE) {
         let copies = (offset..count.min(offset + BATCH_SIZE)).flat_map(|_| {
-            let slot = entropy.id::<HolderId>();
+            let slot = entropy.id::<UserId>();
             // Must have the same length as the email address it overwrites.
             let address = format!("{}@a.test", &slot.to_string()[..8]);
             template.iter().map(move |value| (slot, address.clone(), value))

@@ -267,9 +267,9 @@ impl Restore<'_> {
             (false, false) => "backup",
         };
         let event = portal.admin.for_command(&process::current_user_name()).event(Action::StoreRestored);
-        portal.holders.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
+        portal.users.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
         portal.maintenance.complete_restore(&report, as_of).await?;
-        indexing::flush(&portal.holders).await;
+        indexing::flush(&portal.users).await;
         Ok((report, portal.maintenance.store_identity().to_owned()))
     }
 }

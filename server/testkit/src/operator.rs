@@ -79,7 +79,7 @@ impl Postern {
     pub async fn with_account(self) -> Self {
         let (services, store) = self.services().await;
         let now = SystemClock.now();
-        let session = services.holders.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = services.users.begin_visit(Network::LOCAL).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
@@ -113,7 +113,7 @@ impl Postern {
         for _ in 0..5 {
             services.totp.verify(&visit, &code(&wrong_code)).await.expect_err("wrong");
         }
-        services.holders.indexer.flush().await.expect("a store");
+        services.users.indexer.flush().await.expect("a store");
         drop((services, store));
         self
     }

@@ -103,8 +103,8 @@ pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
 ) -> Result<KeyAttempt<C>, UseCaseError<D::Refusal>> {
     let counted = count_attempt(context, &KIND, now).await?;
     let loaded = async {
-        let holder = counted.holder(context)?.unwrap_or_default();
-        let keys: Vec<State> = usable_credentials(&holder)?.into_iter().filter(is_eligible).collect();
+        let user = counted.user(context)?.unwrap_or_default();
+        let keys: Vec<State> = usable_credentials(&user)?.into_iter().filter(is_eligible).collect();
         if keys.is_empty() {
             return Ok((keys, None));
         }

@@ -5,7 +5,7 @@ use async_trait::async_trait;
 use super::outcome::UseCaseError;
 use super::{InternalError, Records, Result};
 use crate::factor::{Factors, Notice};
-use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestamp};
+use crate::model::{FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
 use crate::port::{Key, SideEffects};
 use crate::rules::throttle::Policy;
 
@@ -26,13 +26,13 @@ pub trait VerificationContext: Sync {
     fn factors(&self) -> &Factors;
 
     /// Returns the user record's store key. Attempt counters share its slot.
-    fn holder_key(&self) -> &Key;
+    fn user_key(&self) -> &Key;
 
     /// Returns the backoff and lockout policy for failed attempts.
     fn policy(&self, now: Timestamp) -> Policy;
 
     /// Returns when the user record expires, or `None` if it never does.
-    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp>;
+    fn expires_at(&self, user: &User, now: Timestamp) -> Option<Timestamp>;
 
     /// Lifts a lockout if the unlock condition is met. Returns whether to retry the attempt.
     async fn try_unlock(&self, _kind: &FactorKind, _now: Timestamp) -> Result<bool, UseCaseError<Self::Refusal>> {
@@ -43,7 +43,7 @@ pub trait VerificationContext: Sync {
     ///
     /// # Errors
     /// Fails if the caller is not authorised.
-    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Self::Refusal>;
+    fn admit(&self, user: &User, now: Timestamp) -> Result<Self::PriorState, Self::Refusal>;
 
     /// Returns whether this factor may be used in this context.
     fn is_eligible(&self, _record: &FactorRecord) -> bool {
@@ -58,7 +58,7 @@ pub trait VerificationContext: Sync {
     /// Called to warn the user when a valid assertion's signature counter did not increase.
     async fn on_cloned_key(
         &self,
-        _holder: &Holder,
+        _user: &User,
         _kind: &FactorKind,
         _name: &str,
         _now: Timestamp,
@@ -69,7 +69,7 @@ pub trait VerificationContext: Sync {
     /// Called after a successful verification that produced a [`Notice`] for the user.
     async fn on_notice(
         &self,
-        _holder: &Holder,
+        _user: &User,
         verified: &Verified,
         notice: Notice,
         _now: Timestamp,
@@ -84,7 +84,7 @@ pub trait VerificationContext: Sync {
     /// An error cancels the write.
     fn accept(
         &self,
-        holder: &mut Holder,
+        user: &mut User,
         before: Self::PriorState,
         verified: &Verified,
         now: Timestamp,

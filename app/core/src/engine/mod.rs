@@ -12,7 +12,7 @@ pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
 pub use records::{MAX_WRITE_ATTEMPTS, Records, Update};
 pub use verify::{
     CountedAttempt, attempts_key, count_and_verify, count_attempt, load_uncounted, refund_if_unverified,
-    refund_on_error, reject_not_enrolled, verify, write_holder,
+    refund_on_error, reject_not_enrolled, verify, write_user,
 };
 
 #[cfg(test)]

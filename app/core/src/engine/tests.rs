@@ -28,9 +28,9 @@ async fn correct_code_resets_failures_logs_event_and_updates_user() {
     assert_eq!((verified.id, verified.kind, verified.confirmed_now), (id(2), CODE, false));
     assert_eq!(context.failures(&CODE).await, 0);
     assert_eq!(context.store.recent(&context.log, 10, later).await.expect("a log"), [b"factor 2"]);
-    let holder = context.holder(NOW + HOLDER_TTL).await.expect("a renewed holder");
-    assert_eq!((holder.factors[1].confirmed_at, holder.factors[1].last_used_at), (Some(NOW), Some(later)));
-    assert!(context.holder(later + HOLDER_TTL).await.is_none());
+    let user = context.user(NOW + USER_TTL).await.expect("a renewed holder");
+    assert_eq!((user.factors[1].confirmed_at, user.factors[1].last_used_at), (Some(NOW), Some(later)));
+    assert!(context.user(later + USER_TTL).await.is_none());
 }
 
 #[tokio::test]
@@ -77,8 +77,7 @@ async fn wrong_code_returns_hint_only_while_enrolment_is_pending() {
 
 #[tokio::test]
 async fn code_without_a_usable_factor_is_rejected_and_not_counted() {
-    for (record, now) in [(key(1), NOW), (unconfirmed(code(1)), NOW + ENROLMENT_LIFETIME), (code(1), NOW + HOLDER_TTL)]
-    {
+    for (record, now) in [(key(1), NOW), (unconfirmed(code(1)), NOW + ENROLMENT_LIFETIME), (code(1), NOW + USER_TTL)] {
         let context = Context::new(&[record]).await;
         assert_eq!(refusal(submit(&context, 1, now).await), Refusal::NotEnrolled);
         assert_eq!(context.failures(&CODE).await, 0);

@@ -5,7 +5,7 @@ use super::outcome::{InternalError, Result, UseCaseError};
 use super::records::MAX_WRITE_ATTEMPTS;
 use crate::factor::{Factor, Submission, Unreadable, Verdict};
 use crate::metrics;
-use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, NextAttempt, Refusal, Timestamp};
+use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, NextAttempt, Refusal, Timestamp, User};
 use crate::port::{Expect, Key, LoadedRecord, Revision, SideEffects, Store};
 use crate::rules::throttle::{Attempt, Policy};
 
@@ -14,8 +14,8 @@ const REFUND_RETRIES: u32 = 2;
 
 /// Returns the store key of a user's attempt counter. Counters are per factor kind, so re-enrolling does not reset
 /// them.
-pub fn attempts_key(holder: &Key, kind: &FactorKind) -> Key {
-    Key::new(holder.slot(), format_args!("tries/{kind}"))
+pub fn attempts_key(user: &Key, kind: &FactorKind) -> Key {
+    Key::new(user.slot(), format_args!("tries/{kind}"))
 }
 
 /// An attempt counted against the rate limit, and the user record loaded atomically with it. `next` is when a retry is
@@ -36,9 +36,9 @@ impl CountedAttempt {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn holder(&self, context: &impl VerificationContext) -> Result<Option<Holder>, InternalError> {
+    pub fn user(&self, context: &impl VerificationContext) -> Result<Option<User>, InternalError> {
         let Some(stored) = &self.stored else { return Ok(None) };
-        Ok(Some(context.records().decrypt_stored(context.holder_key(), stored)?.0))
+        Ok(Some(context.records().decrypt_stored(context.user_key(), stored)?.0))
     }
 }
 
@@ -65,9 +65,9 @@ pub async fn count_attempt<D: VerificationContext>(
     kind: &FactorKind,
     now: Timestamp,
 ) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
-    let (counter_key, policy) = (attempts_key(context.holder_key(), kind), context.policy(now));
+    let (counter_key, policy) = (attempts_key(context.user_key(), kind), context.policy(now));
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match context.records().store.attempt(&counter_key, &policy, context.holder_key(), now).await? {
+        match context.records().store.attempt(&counter_key, &policy, context.user_key(), now).await? {
             (Attempt::Allowed(attempt), stored) => {
                 return Ok(CountedAttempt { attempt, next: next_attempt(&policy, attempt, now), stored });
             }
@@ -88,7 +88,7 @@ pub async fn load_uncounted(
     context: &impl VerificationContext,
     now: Timestamp,
 ) -> Result<CountedAttempt, InternalError> {
-    let stored = context.records().store.load(context.holder_key(), now).await?;
+    let stored = context.records().store.load(context.user_key(), now).await?;
     Ok(CountedAttempt { attempt: 0, next: next_attempt(&context.policy(now), 0, now), stored })
 }
 
@@ -107,7 +107,7 @@ pub async fn verify<D: VerificationContext>(
 ) -> Result<D::Output, UseCaseError<D::Refusal>> {
     let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
-    let counter_key = attempts_key(context.holder_key(), kind);
+    let counter_key = attempts_key(context.user_key(), kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
     while let Some(loaded) = stored {
@@ -115,14 +115,14 @@ pub async fn verify<D: VerificationContext>(
         match refund_on_error(store, &counter_key, attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
-            Outcome::Cloned(name, id, holder) => {
-                context.on_cloned_key(&holder, kind, &name, now).await?;
+            Outcome::Cloned(name, id, user) => {
+                context.on_cloned_key(&user, kind, &name, now).await?;
                 return Err(Refusal::Cloned { factor: id }.into());
             }
             Outcome::Conflict => {
                 conflicts += 1;
                 let loaded: Result<_, UseCaseError<D::Refusal>> = if conflicts < MAX_WRITE_ATTEMPTS {
-                    store.load(context.holder_key(), now).await.map_err(UseCaseError::from)
+                    store.load(context.user_key(), now).await.map_err(UseCaseError::from)
                 } else {
                     Err(InternalError::Contended.into())
                 };
@@ -144,7 +144,7 @@ pub async fn refund_if_unverified<T, D: VerificationContext>(
     outcome: Result<T, UseCaseError<D::Refusal>>,
     now: Timestamp,
 ) -> Result<T, UseCaseError<D::Refusal>> {
-    refund_on_error(&*context.records().store, &attempts_key(context.holder_key(), kind), counted.attempt, outcome, now)
+    refund_on_error(&*context.records().store, &attempts_key(context.user_key(), kind), counted.attempt, outcome, now)
         .await
 }
 
@@ -184,7 +184,7 @@ pub async fn reject_not_enrolled<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
 ) -> Result<T, UseCaseError<D::Refusal>> {
-    context.records().store.reset_attempts(&attempts_key(context.holder_key(), kind)).await?;
+    context.records().store.reset_attempts(&attempts_key(context.user_key(), kind)).await?;
     Err(Refusal::NotEnrolled.into())
 }
 
@@ -192,7 +192,7 @@ enum Outcome<P> {
     Passed(P),
     NotEnrolled,
     /// A valid assertion whose signature counter did not increase. Holds the factor name, factor id and user record.
-    Cloned(String, FactorId, Box<Holder>),
+    Cloned(String, FactorId, Box<User>),
     Conflict,
 }
 
@@ -204,14 +204,14 @@ async fn verify_and_consume<D: VerificationContext>(
     next: NextAttempt,
     now: Timestamp,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
-    let (mut holder, revision) = context.records().decrypt_stored::<Holder>(context.holder_key(), stored)?;
-    let prior_state = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
-    let Some((record, verdict)) = verify_candidates(&mut holder, factor, context, submission, now)? else {
+    let (mut user, revision) = context.records().decrypt_stored::<User>(context.user_key(), stored)?;
+    let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
+    let Some((record, verdict)) = verify_candidates(&mut user, factor, context, submission, now)? else {
         // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
         let is_ineligible = |record: &FactorRecord| {
             record.kind == factor.kind() && record.confirmed_at.is_some() && !context.is_eligible(record)
         };
-        return if holder.factors.iter().any(is_ineligible) {
+        return if user.factors.iter().any(is_ineligible) {
             Err(Refusal::NotEnrolled.into())
         } else {
             Ok(Outcome::NotEnrolled)
@@ -222,7 +222,7 @@ async fn verify_and_consume<D: VerificationContext>(
     let state = match verdict {
         Verdict::Correct { state } => state,
         Verdict::Replayed { fresh_at } => return Err(Refusal::Replayed { fresh_at, next }.into()),
-        Verdict::Cloned => return Ok(Outcome::Cloned(name, id, Box::new(holder))),
+        Verdict::Cloned => return Ok(Outcome::Cloned(name, id, Box::new(user))),
         Verdict::Wrong => {
             let hint = record.confirmed_at.is_none().then(|| factor.diagnose(&record.state, submission, now)).flatten();
             return Err(Refusal::Wrong { next, hint }.into());
@@ -231,14 +231,14 @@ async fn verify_and_consume<D: VerificationContext>(
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let Committed { output: passed, effects } = context.accept(&mut holder, prior_state, &verified, now)?;
-    let effects = SideEffects { reset: Some(attempts_key(context.holder_key(), &factor.kind())), ..effects };
-    if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
+    let Committed { output: passed, effects } = context.accept(&mut user, prior_state, &verified, now)?;
+    let effects = SideEffects { reset: Some(attempts_key(context.user_key(), &factor.kind())), ..effects };
+    if write_user(context, &user, Expect::Revision(revision), effects, now).await?.is_none() {
         return Ok(Outcome::Conflict);
     }
     // The verification is already committed, so a failed notification does not fail the request.
     if let Some(notice) = notice {
-        metrics::best_effort("notice", context.on_notice(&holder, &verified, notice, now).await);
+        metrics::best_effort("notice", context.on_notice(&user, &verified, notice, now).await);
     }
     Ok(Outcome::Passed(passed))
 }
@@ -247,27 +247,27 @@ async fn verify_and_consume<D: VerificationContext>(
 ///
 /// # Errors
 /// Fails if the store is unavailable or the record is too large.
-pub async fn write_holder(
+pub async fn write_user(
     context: &impl VerificationContext,
-    holder: &Holder,
+    user: &User,
     expect: Expect,
     effects: SideEffects,
     now: Timestamp,
 ) -> Result<Option<Revision>, InternalError> {
-    context.records().write(context.holder_key(), expect, holder, context.expires_at(holder, now), effects, now).await
+    context.records().write(context.user_key(), expect, user, context.expires_at(user, now), effects, now).await
 }
 
 /// Verifies the submission against each eligible factor. Returns the factor that matches, or else one that detects a
 /// replay, or else the newest, which may be a pending enrolment that can provide a hint.
 fn verify_candidates<'h>(
-    holder: &'h mut Holder,
+    user: &'h mut User,
     factor: &dyn Factor,
     context: &impl VerificationContext,
     submission: &Submission<'_>,
     now: Timestamp,
 ) -> Result<Option<(&'h mut FactorRecord, Verdict)>, Unreadable> {
     let mut rejection = None;
-    let candidates = holder.factors.iter_mut().filter(|record| record.kind == factor.kind());
+    let candidates = user.factors.iter_mut().filter(|record| record.kind == factor.kind());
     for record in candidates.filter(|record| !context.has_expired(record, now) && context.is_eligible(record)) {
         if !factor.is_for(&record.state, submission)? {
             continue;

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{EmailAddress, FactorKind, FactorState, Grade, Holder, Secret, Timestamp};
+use crate::model::{EmailAddress, FactorKind, FactorState, Grade, Secret, Timestamp, User};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("email");
@@ -101,8 +101,8 @@ pub fn generate(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
 ///
 /// # Errors
 /// Fails if the email factor is unreadable.
-pub fn address_of(holder: &Holder) -> Result<Option<EmailAddress>, Unreadable> {
-    let state = holder.find_by_kind(&KIND).map(|record| State::read(&record.state));
+pub fn address_of(user: &User) -> Result<Option<EmailAddress>, Unreadable> {
+    let state = user.find_by_kind(&KIND).map(|record| State::read(&record.state));
     Ok(state.transpose()?.map(|state| state.address))
 }
 

@@ -11,12 +11,12 @@ pub mod setup_key;
 pub mod totp;
 mod verifier;
 
-use crate::model::{FactorRecord, Holder, Timestamp};
+use crate::model::{FactorRecord, Timestamp, User};
 pub use verifier::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 
 /// Returns whether the user has a second factor. Recovery codes are only a fallback and do not count.
-pub fn has_second_factor(holder: &Holder) -> bool {
-    holder.factors.iter().any(is_second_factor)
+pub fn has_second_factor(user: &User) -> bool {
+    user.factors.iter().any(is_second_factor)
 }
 
 /// Returns whether a factor counts as a second factor: it is confirmed, and neither an email address nor recovery

@@ -26,7 +26,7 @@ const MAX_REMOVED_CREDENTIALS: usize = 20;
 /// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 
-/// The account-specific data of a [`Holder`](super::Holder). The account's address is its email factor.
+/// The account-specific data of a [`User`](super::User). The account's address is its email factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Account {
     /// The unique name, which never changes.
@@ -76,7 +76,7 @@ pub struct Account {
     pub app_passwords: Vec<AppPassword>,
 }
 
-/// A hardware token from the portal's inventory. It becomes a factor when its holder confirms it.
+/// A hardware token from the portal's inventory. It becomes a factor when its user confirms it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AssignedToken {
     /// The serial number.

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
 use super::{
-    AppPasswordId, EmailAddress, GroupName, HolderId, IdError, OpenedApplications, Secret, Session, Timestamp, secret,
+    AppPasswordId, EmailAddress, GroupName, IdError, OpenedApplications, Secret, Session, Timestamp, UserId, secret,
 };
 
 /// What the rules of the gate know about an account.
@@ -89,7 +89,7 @@ impl AppPassword {
 #[derive(Clone, Debug)]
 pub struct AppPasswordValue {
     /// The account id.
-    pub holder: HolderId,
+    pub user: UserId,
     /// The app password id.
     pub id: AppPasswordId,
     secret: Secret<[u8; 16]>,
@@ -100,13 +100,13 @@ impl AppPasswordValue {
     pub const PREFIX: &str = "postern_";
 
     /// Creates an app password token from its parts.
-    pub const fn new(holder: HolderId, id: AppPasswordId, secret: [u8; 16]) -> Self {
-        Self { holder, id, secret: Secret::new(secret) }
+    pub const fn new(user: UserId, id: AppPasswordId, secret: [u8; 16]) -> Self {
+        Self { user, id, secret: Secret::new(secret) }
     }
 
     /// Returns the prefix and 64 characters of base64url.
     pub fn to_text(&self) -> Secret<String> {
-        let bytes = Secret::new([*self.holder.as_bytes(), *self.id.as_bytes(), *self.secret.expose()].concat());
+        let bytes = Secret::new([*self.user.as_bytes(), *self.id.as_bytes(), *self.secret.expose()].concat());
         Secret::new(format!("{}{}", Self::PREFIX, BASE64URL_NOPAD.encode(bytes.expose())))
     }
 
@@ -121,8 +121,8 @@ impl FromStr for AppPasswordValue {
     fn from_str(text: &str) -> Result<Self, IdError> {
         let encoded = text.strip_prefix(Self::PREFIX).ok_or(IdError)?;
         let bytes = Secret::new(BASE64URL_NOPAD.decode(encoded.as_bytes()).map_err(|_| IdError)?);
-        let ([holder, id, secret], []) = bytes.expose().as_chunks::<16>() else { return Err(IdError) };
-        Ok(Self::new(HolderId::from(*holder), AppPasswordId::from(*id), *secret))
+        let ([user, id, secret], []) = bytes.expose().as_chunks::<16>() else { return Err(IdError) };
+        Ok(Self::new(UserId::from(*user), AppPasswordId::from(*id), *secret))
     }
 }
 
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     fn value(secret: u8) -> AppPasswordValue {
-        AppPasswordValue::new(HolderId::from([1; 16]), AppPasswordId::from([2; 16]), [secret; 16])
+        AppPasswordValue::new(UserId::from([1; 16]), AppPasswordId::from([2; 16]), [secret; 16])
     }
 
     #[test]
@@ -141,7 +141,7 @@ mod tests {
         let text = value(3).to_text().expose().clone();
         assert_eq!(text.len(), 72);
         let decoded: AppPasswordValue = text.parse().expect("a value");
-        assert_eq!((decoded.holder, decoded.id, decoded.secret), (value(3).holder, value(3).id, value(3).secret));
+        assert_eq!((decoded.user, decoded.id, decoded.secret), (value(3).user, value(3).id, value(3).secret));
         for bad in ["", "postern_", &text[8..], &text[..71], &format!("{text}AAAA"), &text.to_uppercase()] {
             assert!(bad.parse::<AppPasswordValue>().is_err(), "{bad}");
         }

@@ -69,7 +69,7 @@ macro_rules! id {
 id! {
     /// A user id. Visitors, accounts and API client users share one format, so that a visitor can become an account
     /// without copying the record.
-    HolderId
+    UserId
 }
 id! {
     /// A stable session identifier that survives session id rotation. Not a credential.
@@ -123,10 +123,10 @@ mod tests {
 
     #[test]
     fn id_parses_only_in_canonical_form() {
-        let id = HolderId::from([7; 16]);
+        let id = UserId::from([7; 16]);
         assert_eq!(id.to_string().parse(), Ok(id));
         for bad in ["", "AA", "!!!!!!!!!!!!!!!!!!!!!!", "BwcHBwcHBwcHBwcHBwcHBw=="] {
-            assert_eq!(bad.parse::<HolderId>(), Err(IdError), "{bad}");
+            assert_eq!(bad.parse::<UserId>(), Err(IdError), "{bad}");
         }
     }
 }

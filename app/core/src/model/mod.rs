@@ -14,7 +14,6 @@ mod email;
 mod event;
 mod factor;
 mod group;
-mod holder;
 mod id;
 mod key_error;
 mod language;
@@ -24,6 +23,7 @@ pub mod secret;
 mod time;
 mod trusted_browser;
 pub mod typed_text;
+mod user;
 mod user_name;
 mod visit;
 
@@ -43,10 +43,7 @@ pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
 pub use group::{GroupName, InvalidGroup};
-pub use holder::{Holder, Proof, SessionEntry, SessionOrigin, Subject, TransferState};
-pub use id::{
-    AppPasswordId, ClientId, DeviceId, DrillId, FactorId, GrantId, HolderId, IdError, QuorumId, SessionHandle,
-};
+pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, GrantId, IdError, QuorumId, SessionHandle, UserId};
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
@@ -54,5 +51,6 @@ pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, Unknown
 pub use secret::Secret;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
+pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};
 pub use user_name::{InvalidUserName, UserName};
 pub use visit::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

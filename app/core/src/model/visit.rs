@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, EmailAddress, FactorId, HolderId, Language, Refusal, SessionHandle, Timestamp};
+use super::{DeviceId, EmailAddress, FactorId, Language, Refusal, SessionHandle, Timestamp, UserId};
 
 /// A browser session. Stored encrypted and keyed by a hash of the session id, which is never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,7 +17,8 @@ pub struct Session {
     /// A stable identifier that survives session id rotation.
     pub handle: SessionHandle,
     /// The id of the visitor or account that owns the session.
-    pub holder: HolderId,
+    #[serde(rename = "holder")]
+    pub user: UserId,
     /// Whether the user is a visitor or an account.
     pub kind: SessionKind,
     /// When the session began.
@@ -36,7 +37,8 @@ pub struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PendingSignIn {
     /// The account.
-    pub holder: HolderId,
+    #[serde(rename = "holder")]
+    pub user: UserId,
     /// The account's address, to which the email code was sent.
     pub address: EmailAddress,
     /// When the email code was verified.

@@ -77,7 +77,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("vault", 128 * KIB, "64 KiB of entries, or one page of them"),
 ];
 
-/// Returns the maximum size in bytes of the record with this name, for instance `holder`, `note/totp` or `keys/`
+/// Returns the maximum size in bytes of the record with this name, for instance `user`, `note/totp` or `keys/`
 /// followed by a client's id. Returns `None` if its kind is not in the table.
 pub fn max_bytes(name: &str) -> Option<usize> {
     let kind = name.split('/').next().unwrap_or(name);

@@ -14,7 +14,7 @@ async fn load_page() -> UiResult {
     let state = request()?.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let others = state.sessions().len().saturating_sub(1);
-    let has_admin_tokens = assurance::valid_admin_tokens(state.holder(), state.now).next().is_some();
+    let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
     Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }
 
@@ -27,7 +27,7 @@ async fn end_others() -> UiResult {
 
 async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
-    let tokens: Vec<_> = assurance::valid_admin_tokens(state.holder(), state.now).map(|it| it.name.as_str()).collect();
+    let tokens: Vec<_> = assurance::valid_admin_tokens(state.user(), state.now).map(|it| it.name.as_str()).collect();
     let summary = ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"));
     Ok(summary.detail(t!("step-up-revoked-tokens"), tokens.join(", ")))
 }

@@ -2,9 +2,9 @@
 
 use super::flash::AccountOutcome;
 use crate::account::service::Accounts;
-use crate::holders::VisitState;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
+use crate::users::VisitState;
 use postern_core::assurance;
 use postern_core::factor::is_second_factor;
 use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
@@ -29,7 +29,7 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(Page::Account));
     };
     let Some(record) = find_removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
-    let required = assurance::required_grade_without(state.holder(), id);
+    let required = assurance::required_grade_without(state.user(), id);
     let warning = match (required, assurance::grade(record)) {
         (Grade::Mail, _) => Some(message!("remove-factor-is-last")),
         (Grade::Code, Grade::Key) => Some(message!("recovery-last-approved-key")),
@@ -47,7 +47,7 @@ async fn remove_factor(factor: Input) -> UiResult {
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    accounts.holders.remove_factor(&context.visit, record.id).await?;
+    accounts.users.remove_factor(&context.visit, record.id).await?;
     Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
 }
 

@@ -64,7 +64,7 @@ async fn report(ticket: Input) -> UiResult {
     let (mut context, reports) = context::<Reports>()?;
     let result = (ticket.text(), reports.report(&context.visit, ticket.text()).await?);
     // Reporting the change may have revoked the current session too.
-    if reports.holders.load_visit_state(&context.visit).await.is_err() {
+    if reports.users.load_visit_state(&context.visit).await.is_err() {
         context = context.replace_with_visitor_session().await?;
     }
     metrics::best_effort("report", expect_context::<Notes>().put(&context.visit, RESULT_SESSION_KEY, &result).await);

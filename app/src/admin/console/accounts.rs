@@ -9,11 +9,11 @@ use super::components::{
 use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{AccountQuery, AccountSummary, AdminService, Result};
-use crate::holders::AccountStatus;
 use crate::i18n;
 use crate::partitions::Paged;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
+use crate::users::AccountStatus;
 
 const PAGE: Page = Page::AdminAccounts;
 

@@ -21,7 +21,7 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let state = request()?.state().await?;
-    let tokens = state.holder().role().filter(|_| admin.actor().id.is_some()).map(|grant| grant.tokens.as_slice());
+    let tokens = state.user().role().filter(|_| admin.actor().id.is_some()).map(|grant| grant.tokens.as_slice());
     Ok(Reply::page(t!("admin-api-tokens"), SCRIPTS, view(&frame, tokens)))
 }
 
@@ -58,7 +58,7 @@ async fn revoke(token: Input) -> UiResult {
 
 async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
-    let mut tokens = state.holder().admin_tokens().iter();
+    let mut tokens = state.user().admin_tokens().iter();
     let token = tokens.find(|token| token.id.to_string() == form.token.text()).ok_or(UiError::BadRequest)?;
     Ok(action_summary(t!("admin-revoke")).detail(t!("admin-api-token"), &token.name))
 }

@@ -83,19 +83,19 @@ async fn summarize_unassign(form: Unassign) -> UiResult<ActionSummary> {
 pub fn view(frame: &Frame, tokens: Paged<HardwareTokenView>) -> AnyView {
     let may_assign = frame.has(SupportAccounts);
     let rows = tokens.items.into_iter().map(|token| {
-        let unassign = (may_assign && token.holder.is_some()).then(|| {
+        let unassign = (may_assign && token.user.is_some()).then(|| {
             let (label, hidden) = (t!("admin-unassign"), vec![(field!(Unassign.serial), token.serial.clone())]);
             let described = format!("{label}: {}", token.serial);
             view! { <ButtonForm once=true action=Unassign::PATH label kind=Kind::Quiet hidden described /> }
         });
-        let holder = token.holder.map_or_else(
+        let user = token.user.map_or_else(
             || names(None::<&str>),
             |name| two_lines(link(account_url(&name), name), (!token.confirmed).then(|| t!("admin-token-unconfirmed"))),
         );
         [
             view! { <code>{token.serial}</code> }.into_any(),
             token.kind.to_uppercase().into_any(),
-            holder,
+            user,
             unassign.into_any(),
         ]
     });

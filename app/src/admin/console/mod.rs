@@ -20,10 +20,10 @@ use super::access::{Authorizer, has_confirmed_key};
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::service::AdminService;
 use super::views::AccountView;
-use crate::holders::VisitState;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use crate::ui::{ErrorPage, RefusedForm, handle_refusal, sign_in_first};
+use crate::users::VisitState;
 
 /// The session note that makes a session the demo's administrator.
 const DEMO_NOTE: &str = "/admin/demo";
@@ -115,7 +115,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
         }
         Err(UseCaseError::Refused(_)) => {
             let state = context.state().await?;
-            let needs_key = state.holder().role().is_some() && !has_confirmed_key(state.holder());
+            let needs_key = state.user().role().is_some() && !has_confirmed_key(state.user());
             let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
             let keys = needs_key.then(|| keys.collect());
             let status =

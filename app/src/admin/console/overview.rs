@@ -8,9 +8,9 @@ use crate::admin::audit::Statistics;
 use crate::admin::status_api::Process;
 use crate::admin::{AdminService, Result};
 use crate::audit::DailyCounts;
-use crate::holders::{AccountStatus, Coverage};
 use crate::i18n::time;
 use crate::ui::prelude::*;
+use crate::users::{AccountStatus, Coverage};
 use postern_core::model::Timestamp;
 
 const PAGE: Page = Page::Admin;

@@ -15,12 +15,12 @@ use crate::admin::{
 };
 use crate::audit::{AuditRecord, DailyCounts};
 use crate::gate::{AccessVerdict, ApplicationVerdict};
-use crate::holders::Coverage;
 use crate::import::{FileProblem, invalid};
 use crate::oidc::{ApplicationFields, RefusedRequest, Source};
 use crate::partitions::Paged;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::users::Coverage;
 
 pub fn samples(samples: &mut Samples) {
     let frame = |page, role: Role| Frame {
@@ -52,7 +52,7 @@ pub fn samples(samples: &mut Samples) {
         let token = HardwareTokenView {
             serial: "TK0001".into(),
             kind: "totp".into(),
-            holder: Some("ada".into()),
+            user: Some("ada".into()),
             confirmed: false,
         };
         hardware_tokens::view(&frame, first_page(token))

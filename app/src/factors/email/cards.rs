@@ -3,10 +3,10 @@
 use std::fmt::Display;
 
 use super::demo::{inbox_panel, is_demo};
-use crate::holders::{Delivery, SentCode};
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
+use crate::users::{Delivery, SentCode};
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
 
 /// View state for the email address form.

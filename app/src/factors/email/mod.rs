@@ -10,11 +10,9 @@ mod service;
 use async_trait::async_trait;
 
 use crate::email::CodeForm;
-use crate::holders::{
-    ChallengeSender, Delivery, FactorMethod, Holders, Passed, Recipient, SentCode, VerificationRequest,
-};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::{FactorLabel, Page, Routes};
+use crate::users::{ChallengeSender, Delivery, FactorMethod, Passed, Recipient, SentCode, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{EmailFactor, Purpose, State};
 use postern_core::model::Refusal;
@@ -30,25 +28,25 @@ impl FactorMethod for EmailFactor {
         Some(self)
     }
 
-    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         // Email cannot be used as the second factor at sign-in.
         if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
         let code = answer.parse().map_err(|_| Refusal::NotACode)?;
-        EmailCodes::new(holders.clone()).verify(request.visit, &code).await
+        EmailCodes::new(users.clone()).verify(request.visit, &code).await
     }
 }
 
 #[async_trait]
 impl ChallengeSender for EmailFactor {
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()> {
+    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
         let address = State::read(&to.factor.state)?.address.to_string();
-        EmailCodes::new(holders.clone()).send(to.visit, CodeForm::StepUp, &address).await.map(drop)
+        EmailCodes::new(users.clone()).send(to.visit, CodeForm::StepUp, &address).await.map(drop)
     }
 
-    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery> {
-        Ok(match EmailCodes::new(holders.clone()).pending(to.visit, Purpose::Prove).await? {
+    async fn status(&self, users: &Users, to: Recipient<'_>) -> Result<Delivery> {
+        Ok(match EmailCodes::new(users.clone()).pending(to.visit, Purpose::Prove).await? {
             Some(SentCode { to, digits, expires_at, resend_at, next_attempt: next }) => {
                 Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at, resend_at, next_attempt: next })
             }
@@ -83,8 +81,8 @@ impl FactorModule for EmailFactor {
         cards::challenge_form(request)
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
-        let codes = EmailCodes::new(holders.clone());
+    fn routes(&self, users: &Users) -> Routes {
+        let codes = EmailCodes::new(users.clone());
         page::routes().provide(codes.clone()).api(api::routes().with_state(codes))
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::backend::Backend;
 use crate::email::{self, CodeForm, EmailQueue, Envelope, Limit};
-use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_address, keys, log_result, set_address};
+use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, keys, log_result, set_address};
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
@@ -42,13 +42,13 @@ pub type EmailCode = SentCode<EmailAddress>;
 #[derive(Clone)]
 pub struct EmailCodes {
     pub(super) backend: Arc<Backend>,
-    holders: Holders,
+    users: Users,
     emails: EmailQueue,
 }
 
 impl EmailCodes {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), emails: holders.notifier.emails.clone(), holders }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(&users.backend), emails: users.notifier.emails.clone(), users }
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
@@ -106,7 +106,7 @@ impl EmailCodes {
     /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
     /// knows. With open sign-up it knows no newcomers, unless they were invited.
     async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.settings.sign_up != SignUp::Open || self.holders.invitations.is_period_open().await?)
+        Ok(self.backend.settings.sign_up != SignUp::Open || self.users.invitations.is_period_open().await?)
     }
 
     /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
@@ -127,8 +127,8 @@ impl EmailCodes {
 
     /// Makes both lookups in every case, so that the time taken reveals little.
     async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
-        let is_invited = self.holders.invitations.find_valid(address).await?.is_some();
-        let has_account = self.holders.index.find_by_address(address, self.backend.now()).await?.is_some();
+        let is_invited = self.users.invitations.find_valid(address).await?.is_some();
+        let has_account = self.users.index.find_by_address(address, self.backend.now()).await?.is_some();
         let sign_up = &self.backend.settings.sign_up;
         let is_listed = matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address);
         Ok(has_account || is_invited || is_listed)
@@ -143,7 +143,7 @@ impl EmailCodes {
         let address = match self.pending(visit, form.purpose()).await? {
             Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
-                self.holders.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoPendingCode)?
+                self.users.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoPendingCode)?
             }
             None => return Err(Refusal::NoPendingCode.into()),
         };
@@ -249,18 +249,18 @@ impl EmailCodes {
 
     async fn record_verified_address(&self, visit: &Visit, address: EmailAddress) -> Result<Passed> {
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
-        self.holders
-            .update(visit, |holder, tx| {
-                let before = Privileges::for_session(holder, handle, tx.now);
-                if holder.account.is_some() && !has_address(holder, &address)? {
+        self.users
+            .update(visit, |user, tx| {
+                let before = Privileges::for_session(user, handle, tx.now);
+                if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
-                holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
-                let after = Privileges::for_session(holder, handle, tx.now);
+                let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
+                user.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                let after = Privileges::for_session(user, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                tx.log(holder, visit, &KIND, event)?;
+                tx.log(user, visit, &KIND, event)?;
                 Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
             })
             .await
@@ -281,8 +281,8 @@ impl EmailCodes {
             CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
             CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.clients.check(false)?),
         }
-        let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NoSession)?;
-        if has_address(&holder, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
+        let (user, _) = self.users.load(visit, now).await?.ok_or(Refusal::NoSession)?;
+        if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
     /// Applies the rate limits for sending a code email.
@@ -300,7 +300,7 @@ impl EmailCodes {
         let device = match visit.browser.devices.as_slice() {
             [] => None,
             devices if purpose == Purpose::SignIn || visit.is_signed_in() => {
-                self.holders.index.known_device(to, devices, now).await?
+                self.users.index.known_device(to, devices, now).await?
             }
             _ => None,
         };

@@ -6,7 +6,7 @@ use postern_core::model::Visit;
 use super::service::HotpService;
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct, reject_secret};
-use crate::holders::Passed;
+use crate::users::Passed;
 use postern_core::engine::Result;
 
 pub fn routes() -> ApiRouter<HotpService> {

@@ -6,9 +6,9 @@ mod page;
 mod service;
 
 use super::oath;
-use crate::holders::{FactorMethod, Holders};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
+use crate::users::{FactorMethod, Users};
 use postern_core::factor::hotp::{Hotp, Setting};
 
 #[cfg(test)]
@@ -42,8 +42,8 @@ impl FactorModule for Hotp {
         oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
-        let api = api::routes().with_state(HotpService::new(holders.clone()));
-        oath::page::routes::<Setting>(page::forms(), holders).api(api)
+    fn routes(&self, users: &Users) -> Routes {
+        let api = api::routes().with_state(HotpService::new(users.clone()));
+        oath::page::routes::<Setting>(page::forms(), users).api(api)
     }
 }

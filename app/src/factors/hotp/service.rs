@@ -1,7 +1,7 @@
 //! HOTP as an instance of the shared OATH service.
 
 use crate::factors::oath::{CodeFormat, Enrolment, OathService, OathSetting, Status};
-use crate::holders::Passed;
+use crate::users::Passed;
 use postern_core::engine::Result;
 use postern_core::factor::Submission;
 use postern_core::factor::hotp::{KIND, Setting, State};
@@ -41,7 +41,7 @@ impl HotpService {
     ///
     /// Same as [`verify`](Self::verify).
     pub async fn resync(&self, visit: &Visit, code: &Code, next: &Code) -> Result<Passed> {
-        self.holders.verify(visit.into(), &KIND, &Submission::Pair(code, next)).await
+        self.users.verify(visit.into(), &KIND, &Submission::Pair(code, next)).await
     }
 
     /// Returns the next expected counter.
@@ -50,7 +50,7 @@ impl HotpService {
     ///
     /// [`Refusal::NotEnrolled`] if there is no token.
     pub async fn counter(&self, visit: &Visit) -> Result<u64> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         let record = state.factor_by_kind(&KIND).ok_or(Refusal::NotEnrolled)?;
         Ok(State::read(&record.state)?.counter)
     }

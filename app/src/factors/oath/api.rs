@@ -5,7 +5,7 @@ use postern_core::model::{Code, Refusal};
 use serde::de::IgnoredAny;
 
 use crate::api::prelude::*;
-use crate::holders::Passed;
+use crate::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 
 /// Rejects a `secret` member. Ignoring it like other unknown members would answer with a different secret.

@@ -68,11 +68,7 @@ impl Wording for CodeWording {
     }
 
     fn bad_setting(&self, member: &str) -> Message {
-        if member == crate::holders::FACTOR_NAME_FIELD {
-            message!("refusal-bad-name")
-        } else {
-            self.bad_setting.clone()
-        }
+        if member == crate::users::FACTOR_NAME_FIELD { message!("refusal-bad-name") } else { self.bad_setting.clone() }
     }
 }
 

@@ -4,10 +4,10 @@ use super::demo::{DemoAuthenticator, browser_id, with_browser_id};
 use super::explanation::Explanation;
 use super::service::{OathService, OathSetting, Status};
 use crate::factors::recovery::after_setup;
-use crate::holders::{Holders, Passed};
 use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
+use crate::users::{Passed, Users};
 use postern_core::engine::Result;
 use postern_core::factor::Submission;
 use postern_core::metrics;
@@ -33,11 +33,11 @@ pub trait OathPage: OathSetting {
 struct FormScope {
     kind: FactorKind,
     page: Page,
-    holders: Holders,
+    users: Users,
 }
 
 /// Adds the page route and the shared form routes to the factor-specific `forms`.
-pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
+pub fn routes<S: OathPage>(forms: Routes, users: &Users) -> Routes {
     forms
         .page(S::PAGE, load_page::<S>)
         .form_at::<Check>(S::KIND, S::PAGE, &[])
@@ -45,8 +45,8 @@ pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
         .with_summary(summarize_rename)
         .form_at::<Remove>(S::KIND, S::PAGE, &[])
-        .provide(FormScope { kind: S::KIND, page: S::PAGE, holders: holders.clone() })
-        .provide(OathService::<S>::new(holders.clone()))
+        .provide(FormScope { kind: S::KIND, page: S::PAGE, users: users.clone() })
+        .provide(OathService::<S>::new(users.clone()))
 }
 
 /// View state shared by the TOTP and HOTP pages.
@@ -99,7 +99,7 @@ async fn load_page<S: OathPage>() -> UiResult {
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {
         explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
-        next_attempt: service.holders.next_attempt(&context.visit, &S::KIND).await?,
+        next_attempt: service.users.next_attempt(&context.visit, &S::KIND).await?,
         kind: S::KIND,
         flash,
         now: state.now,
@@ -113,9 +113,9 @@ async fn load_page<S: OathPage>() -> UiResult {
 /// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
 #[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
 pub(super) async fn check(code: Input, answer: Input) -> UiResult {
-    let (context, FormScope { kind, holders, .. }) = context()?;
+    let (context, FormScope { kind, users, .. }) = context()?;
     let code = answer.or(&code).code()?;
-    let passed = holders.verify((&context.visit).into(), &kind, &Submission::Code(&code)).await?;
+    let passed = users.verify((&context.visit).into(), &kind, &Submission::Code(&code)).await?;
     let other_is_pending = !passed.confirmed_now
         && context
             .state()
@@ -132,7 +132,7 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
         return Ok(Reply::done(outcome, scope.page));
     }
     let reply = if context.visit.is_signed_in() {
-        after_setup(&context, &scope.holders, passed.factor).await?
+        after_setup(&context, &scope.users, passed.factor).await?
     } else {
         Reply::done(Outcome::FactorConfirmed, scope.page)
     };
@@ -148,7 +148,7 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
 #[server(prefix = "/forms", endpoint = "{kind}/start-over", protocol = HtmlForm)]
 pub(super) async fn start_over() -> UiResult {
     let (context, scope) = context::<FormScope>()?;
-    scope.holders.abandon_enrolment(&context.visit, &scope.kind).await?;
+    scope.users.abandon_enrolment(&context.visit, &scope.kind).await?;
     Ok(Reply::redirect(scope.page))
 }
 
@@ -156,7 +156,7 @@ pub(super) async fn start_over() -> UiResult {
 pub(super) async fn rename(name: Input) -> UiResult {
     let (context, scope) = context::<FormScope>()?;
     let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
-    scope.holders.rename_factor(&context.visit, factor, name.text()).await?;
+    scope.users.rename_factor(&context.visit, factor, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, scope.page))
 }
 
@@ -175,6 +175,6 @@ pub(super) async fn remove() -> UiResult {
     if context.visit.is_signed_in() {
         return Ok(Reply::redirect(Page::RemoveFactor).with("factor", factor.to_string()));
     }
-    scope.holders.remove_factor(&context.visit, factor).await?;
+    scope.users.remove_factor(&context.visit, factor).await?;
     Ok(Reply::done(Outcome::Removed, scope.page))
 }

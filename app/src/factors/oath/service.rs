@@ -4,14 +4,14 @@ use std::marker::PhantomData;
 
 use data_encoding::HEXUPPER;
 
-use crate::holders::{Holders, Passed, VisitState, checked_name};
+use crate::users::{Passed, Users, VisitState, checked_name};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
 use postern_core::factor::{Submission, email_code, hotp, totp};
 use postern_core::model::{
-    Code, FactorId, FactorKind, FactorRecord, FactorState, Holder, Refusal, Secret, Timestamp, Visit,
+    Code, FactorId, FactorKind, FactorRecord, FactorState, Refusal, Secret, Timestamp, User, Visit,
 };
 use postern_core::rules::limits;
 
@@ -75,13 +75,13 @@ impl<S: OathSetting> Status<S> {
 
 #[derive(Clone)]
 pub struct OathService<S> {
-    pub(in crate::factors) holders: Holders,
+    pub(in crate::factors) users: Users,
     setting: PhantomData<S>,
 }
 
 impl<S: OathSetting> OathService<S> {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { holders, setting: PhantomData }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { users, setting: PhantomData }
     }
 
     /// Begins an enrolment with a random secret, replacing an unconfirmed one. `account` is the label in the
@@ -109,12 +109,12 @@ impl<S: OathSetting> OathService<S> {
         let limit = if visit.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
-        let secret = setting.format().algorithm.new_secret(|bytes| self.holders.backend.entropy.fill(bytes));
-        let state = |holder: &Holder| {
-            let account = account.clone().map_or_else(|| self.default_label(holder, &name), Ok)?;
+        let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend.entropy.fill(bytes));
+        let state = |user: &User| {
+            let account = account.clone().map_or_else(|| self.default_label(user, &name), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
-        self.read(&self.holders.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
+        self.read(&self.users.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
     }
 
     /// Verifies a code. The first correct one confirms the enrolment.
@@ -123,7 +123,7 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
     pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
-        self.holders.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
+        self.users.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
     }
 
     /// Removes the factor that was added last, confirmed or not.
@@ -132,9 +132,9 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if no factor is enrolled or the session needs a step-up.
     pub async fn remove(&self, visit: &Visit) -> Result<()> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
-        self.holders.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
+        self.users.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
 
     /// Returns the session's pending enrolment, or else the confirmed factors. An enrolment is hidden while it needs a
@@ -146,7 +146,7 @@ impl<S: OathSetting> OathService<S> {
     pub fn status(&self, state: &VisitState) -> Result<Status<S>> {
         let mut confirmed = Vec::new();
         let may_add = state.account().is_none()
-            || assurance::authorize(AccountAction::AddFactor, state.holder(), state.session.handle, state.now).is_ok();
+            || assurance::authorize(AccountAction::AddFactor, state.user(), state.session.handle, state.now).is_ok();
         for record in state.factors().filter(|factor| factor.kind == S::KIND) {
             let enrolment = self.read(record)?;
             if record.confirmed_at.is_some() {
@@ -159,18 +159,18 @@ impl<S: OathSetting> OathService<S> {
     }
 
     /// Returns a label that no other key has, because some apps replace an entry that has the same label.
-    fn default_label(&self, holder: &Holder, name: &str) -> Result<String> {
-        let owner = match holder.find_by_kind(&email_code::KIND) {
+    fn default_label(&self, user: &User, name: &str) -> Result<String> {
+        let owner = match user.find_by_kind(&email_code::KIND) {
             Some(email) => email_code::State::read(&email.state)?.address.to_string(),
             None => "visitor".to_owned(),
         };
-        if holder.account.is_none() {
+        if user.account.is_none() {
             // The same person may have keys in an account, which this session cannot see.
             let mut tag = [0; 2];
-            self.holders.backend.entropy.fill(&mut tag);
+            self.users.backend.entropy.fill(&mut tag);
             return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
         }
-        let taken = lowercase_labels(holder)?;
+        let taken = lowercase_labels(user)?;
         // A label cannot contain a colon.
         let name = name.replace(':', "");
         let mut label = owner.clone();
@@ -183,15 +183,15 @@ impl<S: OathSetting> OathService<S> {
     }
 
     fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
-        let (setting, provisioning) = S::read(&record.state, self.holders.backend.name())?;
+        let (setting, provisioning) = S::read(&record.state, self.users.backend.name())?;
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
     }
 }
 
 /// Returns the labels of all TOTP and HOTP keys, including suspended ones.
-fn lowercase_labels(holder: &Holder) -> Result<Vec<String>> {
+fn lowercase_labels(user: &User) -> Result<Vec<String>> {
     let mut labels = Vec::new();
-    for factor in holder.all_factors() {
+    for factor in user.all_factors() {
         if factor.kind == totp::KIND {
             labels.push(totp::State::read(&factor.state)?.account.to_lowercase());
         } else if factor.kind == hotp::KIND {

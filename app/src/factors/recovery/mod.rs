@@ -7,10 +7,10 @@ mod service;
 use async_trait::async_trait;
 
 use super::code_hint::code_hint;
-use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
+use crate::users::{FactorMethod, Passed, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::model::{Hint, Refusal};
@@ -43,9 +43,9 @@ impl Wording for RecoveryWording {
 
 #[async_trait]
 impl FactorMethod for RecoveryCodes {
-    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
-        RecoveryCodeService::new(holders.clone()).verify(request, &code).await
+        RecoveryCodeService::new(users.clone()).verify(request, &code).await
     }
 }
 
@@ -93,7 +93,7 @@ impl FactorModule for RecoveryCodes {
         ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
-        page::routes(holders)
+    fn routes(&self, users: &Users) -> Routes {
+        page::routes(users)
     }
 }

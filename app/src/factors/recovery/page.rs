@@ -2,18 +2,18 @@
 //! ones from the account page.
 
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
-use crate::holders::Holders;
 use crate::ui::prelude::*;
+use crate::users::Users;
 use postern_core::metrics;
 use postern_core::model::{FactorId, Refusal};
 
-pub fn routes(holders: &Holders) -> Routes {
+pub fn routes(users: &Users) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::Account, &[])
         .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
         .form::<ActivateCodes>(Page::Account, &[field!(ActivateCodes.set)])
         .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
-        .provide(RecoveryCodeService::new(holders.clone()))
+        .provide(RecoveryCodeService::new(users.clone()))
 }
 
 #[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
@@ -35,15 +35,15 @@ fn summary(label: String) -> ActionSummary {
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or redirects to the account page.
-pub(crate) async fn after_setup(context: &RequestContext, holders: &Holders, factor: FactorId) -> UiResult {
+pub(crate) async fn after_setup(context: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
-    let state = holders.load_visit_state(&context.visit).await?;
+    let state = users.load_visit_state(&context.visit).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", context.set_flash(Page::Account, &flash).await);
     if state.recovery_codes_left()?.is_none() {
         // Best effort: the factor stays enrolled, and recovery codes can be generated later from the account page.
-        match show_new_codes(context, &RecoveryCodeService::new(holders.clone()), Some(name.to_owned())).await {
+        match show_new_codes(context, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}

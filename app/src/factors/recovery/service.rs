@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log};
+use crate::users::{AuthEvent, Passed, Users, VerificationRequest, keys, log};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
@@ -30,12 +30,12 @@ pub struct NewRecoveryCodes {
 /// Generates and verifies recovery codes.
 #[derive(Clone)]
 pub struct RecoveryCodeService {
-    holders: Holders,
+    users: Users,
 }
 
 impl RecoveryCodeService {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { holders }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { users }
     }
 
     /// Generates new recovery codes. Existing codes stay valid until the user confirms having saved the new ones.
@@ -44,40 +44,40 @@ impl RecoveryCodeService {
     ///
     /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
     pub async fn generate(&self, visit: &Visit) -> Result<NewRecoveryCodes> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Check early to avoid needless hashing. The transaction checks again.
-        self.holders.authorize(AccountAction::Manage, visit, state.holder(), state.now)?;
+        self.users.authorize(AccountAction::Manage, visit, state.user(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(visit, state.now).await?;
-        let (entropy, now) = (Arc::clone(&self.holders.backend.entropy), state.now);
+        let (entropy, now) = (Arc::clone(&self.users.backend.entropy), state.now);
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
             let codes = generated.codes().map(RecoveryCode::grouped).collect();
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.holders.backend.blocking_pool.execute(work_order(visit, WorkPriority::Creation), work).await??;
-        let set_id: FactorId = self.holders.backend.entropy.id();
-        let pending_set = self.holders.update(visit, |holder, tx| {
-            let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-            if holder.suspended().any(|factor| factor.kind == KIND) {
+            self.users.backend.blocking_pool.execute(work_order(visit, WorkPriority::Creation), work).await??;
+        let set_id: FactorId = self.users.backend.entropy.id();
+        let pending_set = self.users.update(visit, |user, tx| {
+            let grade = self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+            if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
-            if !factor::has_second_factor(holder) {
+            if !factor::has_second_factor(user) {
                 return Err(Refusal::SecondFactorNeeded.into());
             }
-            if let Some(record) = holder.find_by_kind_mut(&KIND) {
+            if let Some(record) = user.find_by_kind_mut(&KIND) {
                 let mut current = State::read(&record.state)?;
                 let next = NextSet { id: set_id, shown_to: visit.session.handle, set: state.clone() };
                 current.next = Some(Box::new(next));
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
-            assurance::add_factor(holder, record(set_id, &state, tx.now), grade, visit.session.handle, tx.now);
-            tx.record(holder, visit, &KIND, &AccountChange::CodesRenewed)?;
+            assurance::add_factor(user, record(set_id, &state, tx.now), grade, visit.session.handle, tx.now);
+            tx.record(user, visit, &KIND, &AccountChange::CodesRenewed)?;
             Ok(None)
         });
         let pending_set = pending_set.await?;
@@ -91,9 +91,9 @@ impl RecoveryCodeService {
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, visit: &Visit, set: FactorId) -> Result<()> {
-        self.holders
-            .update(visit, |holder, tx| {
-                let current = holder.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
+        self.users
+            .update(visit, |user, tx| {
+                let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
                     let matches = next.id == set && next.shown_to == visit.session.handle;
                     matches && tx.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
@@ -101,9 +101,9 @@ impl RecoveryCodeService {
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, tx.now);
-                let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-                assurance::add_factor(holder, renewed, grade, visit.session.handle, tx.now);
-                tx.record(holder, visit, &KIND, &AccountChange::CodesRenewed)
+                let grade = self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+                assurance::add_factor(user, renewed, grade, visit.session.handle, tx.now);
+                tx.record(user, visit, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
         log(visit, &KIND, AuthEvent::CodesRenewed);
@@ -111,8 +111,8 @@ impl RecoveryCodeService {
     }
 
     async fn check_regeneration_rate_limit(&self, visit: &Visit, now: Timestamp) -> Result<()> {
-        let key = keys::recovery_renewals(visit.session.holder);
-        match self.holders.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
+        let key = keys::recovery_renewals(visit.session.user);
+        match self.users.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
         }
@@ -121,19 +121,18 @@ impl RecoveryCodeService {
     /// Counts the attempt, then hashes, verifies and consumes a recovery code.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        self.holders.log_verification(request.visit, &KIND, outcome)
+        self.users.log_verification(request.visit, &KIND, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
-        let now = self.holders.backend.now();
+        let now = self.users.backend.now();
         // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
-        let permit =
-            self.holders.backend.blocking_pool.reserve(work_order(request.visit, WorkPriority::Verification))?;
-        let context = self.holders.verification(request);
+        let permit = self.users.backend.blocking_pool.reserve(work_order(request.visit, WorkPriority::Verification))?;
+        let context = self.users.verification(request);
         let attempt = engine::count_attempt(&context, &KIND, now).await?;
         let hashing = async {
-            let holder = attempt.holder(&context)?;
-            let record = holder.as_ref().and_then(|holder| holder.find_by_kind(&KIND));
+            let user = attempt.user(&context)?;
+            let record = user.as_ref().and_then(|user| user.find_by_kind(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
             let unhashed = state.hash_input(code);
             Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
@@ -142,13 +141,13 @@ impl RecoveryCodeService {
         let Some(hashed) = hashed else {
             return engine::reject_not_enrolled(&context, &KIND).await;
         };
-        self.holders.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
+        self.users.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
 }
 
 /// Returns the blocking pool's scheduling parameters for this user's hashing job.
 fn work_order(visit: &Visit, priority: WorkPriority) -> WorkOrder {
-    WorkOrder::new(priority, visit.network).for_subject(format!("holder {}", visit.session.holder))
+    WorkOrder::new(priority, visit.network).for_subject(format!("user {}", visit.session.user))
 }
 
 fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {

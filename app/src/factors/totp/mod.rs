@@ -5,9 +5,9 @@ mod page;
 mod service;
 
 use super::oath;
-use crate::holders::{FactorMethod, Holders};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
+use crate::users::{FactorMethod, Users};
 use postern_core::factor::totp::{Setting, Totp};
 use postern_core::rules::limits;
 
@@ -46,8 +46,8 @@ impl FactorModule for Totp {
         oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
-        let api = api::routes().with_state(TotpService::new(holders.clone()));
-        oath::page::routes::<Setting>(page::forms(), holders).provide(page::Skew(self.skew)).api(api)
+    fn routes(&self, users: &Users) -> Routes {
+        let api = api::routes().with_state(TotpService::new(users.clone()));
+        oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.skew)).api(api)
     }
 }

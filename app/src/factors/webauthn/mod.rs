@@ -8,9 +8,9 @@ mod service;
 
 use async_trait::async_trait;
 
-use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::{FactorLabel, Page, Routes};
+use crate::users::{FactorMethod, Passed, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
@@ -24,9 +24,9 @@ pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
 #[async_trait]
 impl FactorMethod for SecurityKey {
     /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
-    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let answer = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
-        SecurityKeys::new(holders.clone()).verify_key(request, &answer).await
+        SecurityKeys::new(users.clone()).verify_key(request, &answer).await
     }
 }
 
@@ -65,9 +65,9 @@ impl FactorModule for SecurityKey {
         components::challenge_form(request)
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
-        let keys = SecurityKeys::new(holders.clone());
-        let pages = page::routes().provide(holders.clone()).provide(keys.clone());
-        pages.api(api::routes(holders.backend.settings.features.vault).with_state(keys))
+    fn routes(&self, users: &Users) -> Routes {
+        let keys = SecurityKeys::new(users.clone());
+        let pages = page::routes().provide(users.clone()).provide(keys.clone());
+        pages.api(api::routes(users.backend.settings.features.vault).with_state(keys))
     }
 }

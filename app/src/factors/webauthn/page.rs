@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use super::components::{CeremonyForm, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes};
 use super::service::{Key, SecurityKeys, parse_id};
 use crate::factors::recovery::after_setup;
-use crate::holders::{Holders, checked_name};
 use crate::i18n::Message;
 use crate::ui::factor::AnswerState;
 use crate::ui::prelude::*;
 use crate::ui::{next_step, with_rail};
+use crate::users::{Users, checked_name};
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_core::model::{FactorId, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
@@ -32,7 +32,7 @@ async fn load_page() -> UiResult {
     let (context, service) = context::<SecurityKeys>()?;
     let flash = context.flash(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
-    let next_attempt = expect_context::<Holders>().next_attempt(&context.visit, &KIND).await?;
+    let next_attempt = expect_context::<Users>().next_attempt(&context.visit, &KIND).await?;
     let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.outcome());
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
@@ -52,14 +52,14 @@ async fn load_page() -> UiResult {
 #[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
 async fn register(name: Input, answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
-    let holders = expect_context::<Holders>();
+    let users = expect_context::<Users>();
     let name = checked_name(name.text())?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    holders.check_may_add(&context.visit, &*context.state().await?)?;
+    users.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
     if context.visit.is_signed_in() {
-        return after_setup(&context, &holders, key.id).await;
+        return after_setup(&context, &users, key.id).await;
     }
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
 use crate::email::AccountChange;
-use crate::holders::{
-    AuthEvent, FoundAccount, Holders, Passed, Privileges, SignedIn, UniqueKey, VerificationRequest, VisitState,
+use crate::users::{
+    AuthEvent, FoundAccount, Passed, Privileges, SignedIn, UniqueKey, Users, VerificationRequest, VisitState,
     checked_name, log_result,
 };
 use postern_core::assurance::{self, AccountAction};
@@ -20,9 +20,7 @@ use postern_core::factor::security_key::{
     RegistrationCeremony, RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity,
     WrappedVaultId, all_credentials,
 };
-use postern_core::model::{
-    FactorId, FactorRecord, Holder, HolderId, KeyResponseError, Proof, Refusal, Timestamp, Visit,
-};
+use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Proof, Refusal, Timestamp, User, UserId, Visit};
 use postern_core::rules::limits;
 
 /// A registered security key with its decoded state.
@@ -63,12 +61,12 @@ pub struct PasskeyDetails {
 #[derive(Clone)]
 pub struct SecurityKeys {
     backend: Arc<Backend>,
-    holders: Holders,
+    users: Users,
 }
 
 impl SecurityKeys {
-    pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders }
+    pub(crate) fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(&users.backend), users }
     }
 
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
@@ -77,20 +75,20 @@ impl SecurityKeys {
     /// Fails if the name is invalid, a step-up is needed, or there are too many security keys or challenges.
     pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
-        let state = self.holders.load_visit_state(visit).await?;
-        self.holders.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
+        let state = self.users.load_visit_state(visit).await?;
+        self.users.authorize(AccountAction::AddFactor, visit, state.user(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
-        let keys = all_credentials(state.holder())?;
+        let keys = all_credentials(state.user())?;
         if keys.len() >= limits::max_keys(visit.is_signed_in()) {
             return Err(Refusal::TooManyKeys.into());
         }
         let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
-        let user = UserEntity {
-            handle: self.user_handle(visit.session.holder),
+        let entity = UserEntity {
+            handle: self.user_handle(visit.session.user),
             name: user_name.clone(),
             display_name: user_name,
         };
-        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), user, &keys)?;
+        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), entity, &keys)?;
         let hash = ceremony.challenge_hash();
         let registration = NamedRegistration { ceremony, name };
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
@@ -129,25 +127,25 @@ impl SecurityKeys {
         let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
         if visit.is_signed_in() {
-            self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
+            self.users.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.user, now).await?;
         }
         let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(initial_name));
-        let added = self.holders.update(visit, |holder, tx| {
-            let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
-            let name = check_new_key(holder, &state, name.as_deref())?;
+        let added = self.users.update(visit, |user, tx| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+            let name = check_new_key(user, &state, name.as_deref())?;
             let handle = visit.session.handle;
-            let before = Privileges::for_session(holder, handle, tx.now);
+            let before = Privileges::for_session(user, handle, tx.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
-            let grade = assurance::add_factor(holder, key, authorized_by, handle, tx.now);
-            if holder.account.is_some() {
-                holder.record_proof(handle, Proof::new(id, grade, tx.now));
+            let grade = assurance::add_factor(user, key, authorized_by, handle, tx.now);
+            if user.account.is_some() {
+                user.record_proof(handle, Proof::new(id, grade, tx.now));
             }
-            let elevated = Privileges::for_session(holder, handle, tx.now).exceed(before);
-            tx.record(holder, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
+            let elevated = Privileges::for_session(user, handle, tx.now).exceed(before);
+            tx.record(user, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
             Ok(KeyAdded { id, name, elevated })
         });
         let added = added.await?;
-        self.holders.index.protect_addresses(visit).await;
+        self.users.index.protect_addresses(visit).await;
         Ok(added)
     }
 
@@ -156,7 +154,7 @@ impl SecurityKeys {
     /// # Errors
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
     pub async fn begin_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
-        self.create_challenge(visit, self.holders.load_visit_state(visit).await?.holder()).await
+        self.create_challenge(visit, self.users.load_visit_state(visit).await?.user()).await
     }
 
     /// Starts a security key authentication for the pending sign-in.
@@ -164,12 +162,12 @@ impl SecurityKeys {
     /// # Errors
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
-        let (holder, _) = self.holders.account_of_pending_sign_in(visit).await?;
-        self.create_challenge(visit, &holder).await
+        let (user, _) = self.users.account_of_pending_sign_in(visit).await?;
+        self.create_challenge(visit, &user).await
     }
 
-    async fn create_challenge(&self, visit: &Visit, holder: &Holder) -> Result<RequestChallengeResponse> {
-        let keys = security_key::usable_credentials(holder)?;
+    async fn create_challenge(&self, visit: &Visit, user: &User) -> Result<RequestChallengeResponse> {
+        let keys = security_key::usable_credentials(user)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
@@ -197,7 +195,7 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let outcome = self.authenticate(request, response).await;
-        self.holders.log_verification(request.visit, &KIND, outcome)
+        self.users.log_verification(request.visit, &KIND, outcome)
     }
 
     async fn authenticate(
@@ -210,13 +208,13 @@ impl SecurityKeys {
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
-            ceremony::begin_key_attempt(&self.holders.verification(request), scope, &hash, |_| true, now).await?;
+            ceremony::begin_key_attempt(&self.users.verification(request), scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
         let key = keys.iter().find(|key| key.credential_id == response.credential_id());
         let key = key.ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, response)
             .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
-        self.holders.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
+        self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
     /// Starts a usernameless passkey sign-in (WebAuthn §7.2, step 1).
@@ -240,7 +238,7 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<(FactorId, SignedIn)> {
         let outcome = self.verify_passkey(visit, response).await;
-        self.holders.audit_failure(visit, &KIND, &outcome);
+        self.users.audit_failure(visit, &KIND, &outcome);
         match outcome {
             Ok((account_visit, factor, signed_in)) => {
                 log_result(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
@@ -267,33 +265,32 @@ impl SecurityKeys {
             response,
         )
         .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
-        if found.holder.factor(key.record.id).is_none() {
+        if found.user.factor(key.record.id).is_none() {
             return Err(Refusal::Suspended.into());
         }
         if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
-        let (account_visit, new_session) = self.holders.prepare_passkey_session(visit, &found, now).await?;
+        let (account_visit, new_session) = self.users.prepare_passkey_session(visit, &found, now).await?;
         let request = VerificationRequest::for_sign_in(&account_visit, &new_session);
-        let loaded = engine::load_uncounted(&self.holders.verification(request), now).await?;
-        let passed =
-            self.holders.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.holders.complete_sign_in(visit, &account_visit, new_session.device, now).await;
+        let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
+        let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.users.complete_sign_in(visit, &account_visit, new_session.device, now).await;
         Ok((account_visit, passed.factor, signed_in))
     }
 
     /// Looks up an assertion's credential and account, and checks the user handle (WebAuthn §7.2, step 6).
     async fn find_passkey(&self, response: &AuthenticationResponse, now: Timestamp) -> Result<(FoundAccount, Key)> {
         let bad_assertion = Refusal::BadAssertion;
-        let (id, user) =
+        let (id, user_handle) =
             (response.credential_id(), response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?);
-        let Some(found) = self.holders.index.find(UniqueKey::Credential(id), now).await? else {
-            let is_removed = self.holders.index.is_removed(id, now).await?;
+        let Some(found) = self.users.index.find(UniqueKey::Credential(id), now).await? else {
+            let is_removed = self.users.index.is_removed(id, now).await?;
             let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
             return Err(bad_assertion(error).into());
         };
-        let mut keys = decode_keys(found.holder.all_factors())?.into_iter();
-        let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
+        let mut keys = decode_keys(found.user.all_factors())?.into_iter();
+        let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user_handle);
         Ok((found, key.ok_or(bad_assertion(KeyResponseError::UserHandleMismatch))?))
     }
 
@@ -302,7 +299,7 @@ impl SecurityKeys {
         if !visit.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(security_key::usable_credentials(self.holders.load_visit_state(visit).await?.holder())?)
+        Ok(security_key::usable_credentials(self.users.load_visit_state(visit).await?.user())?)
     }
 
     /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
@@ -313,10 +310,10 @@ impl SecurityKeys {
         credential_id: &[u8],
         wrapped: WrappedVaultId,
     ) -> Result<()> {
-        self.holders
-            .update(visit, |holder, _| {
-                let is_account = holder.account.is_some();
-                for factor in holder.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
+        self.users
+            .update(visit, |user, _| {
+                let is_account = user.account.is_some();
+                for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
                     let state = State::read(&factor.state)?;
                     if state.credential_id == credential_id {
                         factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
@@ -333,13 +330,13 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
     pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
-        let state = self.holders.load_visit_state(visit).await?;
+        let state = self.users.load_visit_state(visit).await?;
         // Check this first, so that non-renamable factors report `FixedName` rather than `NotEnrolled`.
-        if state.factors().any(|factor| factor.id == id && !self.holders.is_renamable(&factor.kind)) {
+        if state.factors().any(|factor| factor.id == id && !self.users.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         ensure_key_exists(&state, id)?;
-        self.holders.rename_factor(visit, id, name).await
+        self.users.rename_factor(visit, id, name).await
     }
 
     /// Removes a security key.
@@ -347,8 +344,8 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown or a step-up is needed.
     pub async fn remove(&self, visit: &Visit, id: FactorId) -> Result<()> {
-        ensure_key_exists(&self.holders.load_visit_state(visit).await?, id)?;
-        self.holders.remove_factor(visit, id).await
+        ensure_key_exists(&self.users.load_visit_state(visit).await?, id)?;
+        self.users.remove_factor(visit, id).await
     }
 
     /// Returns the user's security keys, oldest first.
@@ -372,15 +369,15 @@ impl SecurityKeys {
         let Some(account) = state.account() else { return Ok(None) };
         let Some(address) = state.address()? else { return Ok(None) };
         Ok(Some(PasskeyDetails {
-            user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
+            user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.user)),
             name: address.to_string(),
             removed: account.removed_credentials().map(|id| BASE64URL_NOPAD.encode(id)).collect(),
         }))
     }
 
     /// Returns the WebAuthn user handle: a stable, opaque keyed hash of the user ID.
-    fn user_handle(&self, holder: HolderId) -> Vec<u8> {
-        self.backend.lookup.hash("user handle", &[holder.as_bytes()]).to_vec()
+    fn user_handle(&self, user: UserId) -> Vec<u8> {
+        self.backend.lookup.hash("user handle", &[user.as_bytes()]).to_vec()
     }
 }
 
@@ -398,12 +395,12 @@ fn decode_keys<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Resul
 
 /// Rejects duplicate credentials, enforces the security key limit and returns the new key's name. Uniqueness across
 /// accounts is enforced by the credential index. Anonymous users' keys are not indexed, as they expire within an hour.
-fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Result<String> {
-    let keys = decode_keys(holder.all_factors())?;
+fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String> {
+    let keys = decode_keys(user.all_factors())?;
     if keys.iter().any(|key| key.state.credential_id == new.credential_id) {
         return Err(Refusal::AlreadyEnrolled.into());
     }
-    if keys.len() >= limits::max_keys(holder.account.is_some()) {
+    if keys.len() >= limits::max_keys(user.account.is_some()) {
         return Err(Refusal::TooManyKeys.into());
     }
     Ok(name.map_or_else(|| default_name(&keys, new.form()), str::to_owned))

@@ -23,7 +23,7 @@ async fn activity_lists_all_events_newest_first() {
     let codes = plain_codes(&app.portal.recovery_codes.generate(&first.visit).await.done());
     app.advance(MILLISECOND);
     let id = first.factor(&app::KIND).await.expect("an app");
-    app.portal.holders.rename_factor(&first.visit, id, "Phone").await.done();
+    app.portal.users.rename_factor(&first.visit, id, "Phone").await.done();
     app.advance(MILLISECOND);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
@@ -87,7 +87,7 @@ async fn activity_of_other_account_is_not_visible() {
     app.portal.accounts.export(&ada.visit).await.done();
     assert_eq!(activity(&bob).await.len(), 1);
     let mut mixed = bob.clone();
-    mixed.visit.session.holder = ada.visit.session.holder;
+    mixed.visit.session.user = ada.visit.session.user;
     assert_eq!(app.portal.accounts.activity(&mixed.visit).await.refusal(), Refusal::NoSession);
 }
 
@@ -109,7 +109,7 @@ async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let (ada, _) = with_totp(&app).await;
     let id = ada.factor(&app::KIND).await.expect("an app");
     for number in 0..200 {
-        app.portal.holders.rename_factor(&ada.visit, id, &number.to_string()).await.done();
+        app.portal.users.rename_factor(&ada.visit, id, &number.to_string()).await.done();
         app.portal.accounts.export(&ada.visit).await.done();
     }
     let events = activity(&ada).await;
@@ -126,7 +126,7 @@ async fn unreadable_event_is_skipped() {
     let ada = email_account(&app).await;
     let before = activity(&ada).await;
     // Simulates an entry written by a newer version.
-    let log = Key::new(ada.visit.session.holder, ActivityCategory::Account.name());
+    let log = Key::new(ada.visit.session.user, ActivityCategory::Account.name());
     let entry = LogEntry { log, value: b"something else".to_vec(), capacity: 10, expires_at: None };
     app.store.append(entry, app.now()).await.expect("a store");
     assert_eq!(activity(&ada).await, before);

@@ -26,7 +26,7 @@ async fn address_conflict_is_revealed_only_after_correct_code() {
     );
     for (owner, address) in [(ada, ADA), (bob, BOB)] {
         assert!(owner.has_valid_session().await);
-        assert_eq!(app.visitor().await.sign_in(address).await.visit.session.holder, owner.visit.session.holder);
+        assert_eq!(app.visitor().await.sign_in(address).await.visit.session.user, owner.visit.session.user);
     }
 }
 
@@ -47,7 +47,7 @@ async fn concurrent_changes_to_same_address_have_one_winner() {
     assert_eq!(results.iter().filter(|succeeded| **succeeded).count(), 1, "{results:?}");
     let returning = app.visitor().await.sign_in(NEW).await;
     let owner = &accounts[usize::from(results[1])];
-    assert_eq!(returning.visit.session.holder, owner.visit.session.holder);
+    assert_eq!(returning.visit.session.user, owner.visit.session.user);
 }
 
 #[tokio::test]

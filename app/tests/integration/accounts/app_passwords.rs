@@ -45,7 +45,7 @@ fn gate(app: &TestApp) -> Gate {
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
     let cookie_domains = vec!["example.org".to_owned()];
-    Gate::new(app.portal.holders.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+    Gate::new(app.portal.users.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
 pub const CALENDAR: AppPasswordRequest<'_> =
@@ -53,7 +53,7 @@ pub const CALENDAR: AppPasswordRequest<'_> =
 
 impl Visitor {
     pub async fn try_create_password(&self, access: AppPasswordRequest<'_>, hosts: &[&str]) -> Result<String> {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await?;
+        let state = self.app.portal.users.load_visit_state(&self.visit).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = AppPasswordRequest { hosts: &hosts, ..access };
         Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
@@ -64,7 +64,7 @@ impl Visitor {
     }
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
         state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
     }
 }
@@ -87,14 +87,14 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     let calls = async |address: &str| {
         let before = app.store.calls();
         let identity = send(&app, address, &password).await.expect("allowed");
-        assert_eq!((identity.user, identity.level), (ada.visit.session.holder.to_string(), 1));
+        assert_eq!((identity.user, identity.level), (ada.visit.session.user.to_string(), 1));
         app.store.calls() - before
     };
     // The first access to each application is audited.
     assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [4, 3]);
     app.advance(MINUTE);
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
-    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
     // The password is not valid for other hosts.
@@ -130,7 +130,7 @@ async fn app_password_is_limited_to_hosts_the_session_can_access() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let offered = async || {
-        let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
         gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
     };
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
@@ -241,7 +241,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
         match change {
             "sign-out everywhere" => {
                 app.portal.accounts.end_other_sessions(&ada.visit).await.done();
-                app.portal.holders.sign_out(&ada.visit).await.done();
+                app.portal.users.sign_out(&ada.visit).await.done();
             }
             "address" => ada.change_address("ada@example.net").await,
             "factor removed" => ada.remove(&app::KIND).await.done(),
@@ -300,7 +300,7 @@ async fn app_password_use_prevents_account_expiry() {
         assert!(send(&app, WIKI, &password).await.is_ok());
     }
     let returning = app.visitor().await.sign_in(ADA).await;
-    assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
+    assert_eq!(returning.visit.session.user, ada.visit.session.user);
 }
 
 #[tokio::test]

@@ -104,7 +104,7 @@ pub fn reported_level(tokens: &TokenResponse) -> u8 {
 
 /// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles.
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
-    app.portal.holders.indexer.catch_up().await.expect("a store");
+    app.portal.users.indexer.catch_up().await.expect("a store");
     let (queue, mut delivered) = (&app.portal.oidc.logouts, BTreeSet::new());
     while let Some(logout) = queue.lease().await.expect("a store") {
         let session = claim(&logout.token, "sid").split('.').next().expect("a session handle").to_owned();

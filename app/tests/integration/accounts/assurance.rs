@@ -2,8 +2,8 @@
 
 use postern_app::backend::Settings;
 use postern_app::factors::totp::TotpStatus;
-use postern_app::holders::SignedIn;
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
 use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
@@ -38,7 +38,7 @@ impl Visitor {
     }
 
     pub async fn fingerprint(&self, id: FactorId) -> String {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
         state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
     }
 }
@@ -53,7 +53,7 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
-        assert_eq!(portal.holders.remove_factor(&eve.visit, owner_key_id).await.refusal(), needs_key);
+        assert_eq!(portal.users.remove_factor(&eve.visit, owner_key_id).await.refusal(), needs_key);
         assert_eq!(portal.accounts.approve_key(&eve.visit, &fingerprint).await.refusal(), needs_key);
         assert_eq!(portal.accounts.begin_address_change(&eve.visit, BOB).await.refusal(), needs_key);
         assert_eq!(portal.accounts.delete(&eve.visit, ADA, true).await.refusal(), needs_key);
@@ -67,10 +67,10 @@ async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let app = TestApp::open().await;
     let (ada, other) = (email_account(&app).await, email_account(&app).await);
     let phone = ada.start_totp().await;
-    let state = app.portal.holders.load_visit_state(&other.visit).await.done();
+    let state = app.portal.users.load_visit_state(&other.visit).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
     assert_eq!(other.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    app.portal.holders.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
+    app.portal.users.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
     ada.submit_current_totp(&phone).await.done();
     ada.remove(&app_kind::KIND).await.done();
     assert!(!other.has_valid_session().await, "the first factor ended it for good");
@@ -135,7 +135,7 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
     report_latest(&app).await;
     let ada = app.visitor().await;
     let ada = ada.with_session(ada.redeem(&link).await.done());
-    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
     assert_eq!(app.portal.accounts.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
     let emails = app.notifications_sent_by(ada.register(&mut Authenticator::new(2))).await;

@@ -47,7 +47,7 @@ async fn rename(app: &TestApp, count: usize) {
     for number in 0..count {
         app.portal.admin.set_display_name(&ADA, &format!("Ada {number}")).await.done();
     }
-    app.portal.holders.indexer.catch_up().await.expect("a store");
+    app.portal.users.indexer.catch_up().await.expect("a store");
 }
 
 #[tokio::test]
@@ -92,11 +92,11 @@ async fn change_has_exactly_one_event_wherever_the_process_dies() {
         email_account(&app).await;
         app.store.fail_after(calls);
         let changed = app.portal.admin.set_group(&ADA, &staff, true).await;
-        let has_survived = app.portal.holders.indexer.catch_up().await.is_ok() && changed.is_ok();
+        let has_survived = app.portal.users.indexer.catch_up().await.is_ok() && changed.is_ok();
         app.store.set_down(false);
 
         let successor = app.second_instance().await;
-        successor.portal.holders.indexer.recover().await.expect("a store");
+        successor.portal.users.indexer.recover().await.expect("a store");
         let groups = successor.portal.admin.account(&ADA).await.done().groups;
         assert_eq!(events(&successor, &action("group")).await.len(), groups.len(), "after {calls} calls");
         assert_eq!(problems(&successor).await, [""; 0]);
@@ -161,7 +161,7 @@ async fn events_are_deleted_after_the_retention_period_and_the_rest_stays_verifi
     rename(&app, 5).await;
     app.advance(HOUR * 25);
     let records = app.store.records().len();
-    app.portal.holders.audit.prune().await.expect("a store");
+    app.portal.users.audit.prune().await.expect("a store");
     assert_eq!(records - app.store.records().len(), 31 * 3, "an entry and two index records each");
     assert_eq!(actions(&app, &about(ADA)).await, ["account.renamed"; 5]);
     assert_eq!(problems(&app).await, [""; 0]);
@@ -203,7 +203,7 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let app = TestApp::open().await;
     let (ada, _) = crate::accounts::setup::with_totp(&app).await;
     let key = ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
-    app.portal.holders.rename_factor(&ada.visit, key, "a;=1+1;").await.done();
+    app.portal.users.rename_factor(&ada.visit, key, "a;=1+1;").await.done();
     let batches = app.portal.admin.export_audit_log(&about(ADA), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");

@@ -52,7 +52,7 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
     assert_eq!(remaining, BTreeSet::from(limits));
     assert!(!notifications.is_empty(), "notification rate limits remain");
     assert!(!ada.has_valid_session().await && !other.has_valid_session().await);
-    assert_eq!(app.portal.holders.load_visit_state(&other.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.users.load_visit_state(&other.visit).await.refusal(), Refusal::NoSession);
     assert!(bob.has_valid_session().await);
 }
 
@@ -84,7 +84,7 @@ async fn sign_up_after_deletion_creates_empty_account() {
     let (ada, phone) = with_totp(&app).await;
     app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
     let recreated = app.visitor().await.sign_in(ADA).await;
-    assert_ne!(recreated.visit.session.holder, ada.visit.session.holder);
+    assert_ne!(recreated.visit.session.user, ada.visit.session.user);
     assert_eq!((recreated.enrolled().await.len(), recreated.level().await), (1, 1));
     assert_eq!(app.portal.accounts.activity(&recreated.visit).await.done().len(), 1);
     assert_eq!(recreated.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
@@ -105,7 +105,7 @@ async fn email_factor_cannot_be_removed() {
     let removal = ada.remove(&postern_core::factor::email_code::KIND).await;
     assert_eq!(removal.refusal(), Refusal::AddressOfAccount);
     let returning = app.visitor().await.sign_in_with(ADA, &totp(&phone.code(app.now()))).await;
-    assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
+    assert_eq!(returning.visit.session.user, ada.visit.session.user);
 }
 
 #[tokio::test]

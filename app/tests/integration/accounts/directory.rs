@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_app::admin::AccountQuery;
 use postern_core::engine::records;
-use postern_core::model::{Holder, HolderId};
+use postern_core::model::{User, UserId};
 use postern_core::port::{Expect, Key, Store as _, Write};
 use postern_core::seal::Sealer;
 use postern_core::testing::{MemoryStore, SeededEntropy};
@@ -16,13 +16,13 @@ use crate::harness::{ResultExt, TestApp, masters};
 /// Returns a portal with Ada's account and copies of it under these ids. The copies are not in the directory yet.
 async fn with_copies(ids: impl Iterator<Item = [u8; 16]>) -> TestApp {
     let app = TestApp::open().await;
-    let key = Key::new(email_account(&app).await.visit.session.holder, "holder");
-    app.portal.holders.indexer.catch_up().await.expect("a store");
+    let key = Key::new(email_account(&app).await.visit.session.user, "holder");
+    app.portal.users.indexer.catch_up().await.expect("a store");
     let (sealer, entropy) = (Sealer::new(&masters(&[1])).expect("a master key"), SeededEntropy::new(7));
     let stored = app.store.load(&key, app.now()).await.expect("a store").expect("an account");
-    let holder: Holder = records::open(&sealer, &key, &stored.value).expect("a readable account");
-    for key in ids.map(|id| Key::new(HolderId::from(id), "holder")) {
-        let value = records::seal(&sealer, &key, &holder, &entropy).expect("a record");
+    let user: User = records::open(&sealer, &key, &stored.value).expect("a readable account");
+    for key in ids.map(|id| Key::new(UserId::from(id), "holder")) {
+        let value = records::seal(&sealer, &key, &user, &entropy).expect("a record");
         app.store.write(Write::new(key, Expect::Absent, value, None), app.now()).await.expect("a store");
     }
     app
@@ -42,7 +42,7 @@ async fn first_page_len(app: &TestApp) -> usize {
 async fn page_of_accounts_with_adjacent_ids_needs_no_more_reads() {
     let read_page = async |id: fn(u8) -> [u8; 16]| {
         let app = with_copies((0..64).map(id)).await;
-        app.portal.holders.directory.rebuild().await.expect("a store");
+        app.portal.users.directory.rebuild().await.expect("a store");
         count_calls(&app, first_page_len(&app)).await
     };
     let (len, usual_calls) = read_page(|number| [number; 16]).await;
@@ -55,7 +55,7 @@ async fn page_of_accounts_with_adjacent_ids_needs_no_more_reads() {
 async fn rebuilding_one_partition_causes_no_write_conflicts() {
     let rebuild = async |accounts: u128| {
         let app = with_copies((0..accounts).map(|number| (number << 8).to_be_bytes())).await;
-        let (rebuilt, calls) = count_calls(&app, app.portal.holders.directory.rebuild()).await;
+        let (rebuilt, calls) = count_calls(&app, app.portal.users.directory.rebuild()).await;
         rebuilt.expect("a store");
         calls
     };
@@ -67,12 +67,12 @@ async fn rebuilding_one_partition_causes_no_write_conflicts() {
 async fn rebuild_after_an_interrupted_restore_is_completed_once() {
     let (app, store) = (TestApp::open().await, Arc::new(MemoryStore::default()));
     email_account(&app).await;
-    app.portal.holders.indexer.catch_up().await.expect("a store");
+    app.portal.users.indexer.catch_up().await.expect("a store");
     restore_over(&*store, &back_up(&app.portal, app.now()).await, app.now()).await.expect("a restore");
     let restored = TestApp::over(store, app.clock.clone(), &[1], 5, 1).await.expect("startup");
     assert_eq!(first_page_len(&restored).await, 0);
 
-    let complete = async || restored.portal.holders.reindex_after_restore().await.expect("a store");
+    let complete = async || restored.portal.users.reindex_after_restore().await.expect("a store");
     complete().await;
     assert_eq!(first_page_len(&restored).await, 1);
     assert_eq!(count_calls(&restored, complete()).await.1, 1, "only the marker is read");

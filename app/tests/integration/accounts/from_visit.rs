@@ -1,7 +1,7 @@
 //! Converting a visitor session into an account that keeps the selected factors.
 
 use postern_app::backend::Settings;
-use postern_app::holders::SignedIn;
+use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
@@ -71,7 +71,7 @@ async fn account_outlives_visitor_session() {
     create_account(&visitor, &[id]).await.done();
     app.advance(HOUR * 2);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    assert_eq!(ada.visit.session.holder, visitor.visit.session.holder);
+    assert_eq!(ada.visit.session.user, visitor.visit.session.user);
     app.advance(HOUR * 24 * 365);
     app.visitor().await.sign_in_with_totp(&phone).await;
 }
@@ -86,7 +86,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotRecentlyVerified);
-    let state = app.portal.holders.load_visit_state(&visitor.visit).await.done();
+    let state = app.portal.users.load_visit_state(&visitor.visit).await.done();
     let freshness: Vec<_> =
         postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
@@ -178,10 +178,10 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
         if let Ok(claimed) = claimed {
             let ada = visitor.with_session(claimed);
             let address =
-                app.portal.holders.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
+                app.portal.users.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
             // Signing in with the account's address must find the same account.
             let returning = app.visitor().await.sign_in(&address.to_string()).await;
-            assert_eq!(returning.visit.session.holder, ada.visit.session.holder, "after {delay} calls");
+            assert_eq!(returning.visit.session.user, ada.visit.session.user, "after {delay} calls");
         } else {
             verification.done();
             assert_eq!(claimed.refusal(), Refusal::NotRecentlyVerified);

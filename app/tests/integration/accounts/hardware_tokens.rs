@@ -33,8 +33,8 @@ async fn import(app: &TestApp, file: &str, password: &str) -> admin::Result<Toke
     app.portal.admin.import_tokens(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
 }
 
-async fn confirm(holder: &Visitor, serial: &str, first: &str, second: &str) -> Result<String> {
-    holder.app.portal.hardware_tokens.confirm(&holder.visit, serial, &code(first), &code(second)).await
+async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<String> {
+    user.app.portal.hardware_tokens.confirm(&user.visit, serial, &code(first), &code(second)).await
 }
 
 #[tokio::test]
@@ -115,7 +115,7 @@ async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_
 }
 
 #[tokio::test]
-async fn only_the_assigned_holder_confirms_and_needs_consecutive_codes() {
+async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     import(&app, PLAIN, "").await.done();
@@ -151,7 +151,7 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
 }
 
 #[tokio::test]
-async fn used_codes_stay_used_after_the_holder_deletes_their_account() {
+async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     import(&app, PLAIN, "").await.done();

@@ -29,7 +29,7 @@ async fn known_browser_bypasses_per_address_email_limit() {
     let stranger = app.visitor().await.request_sign_in(ADA).await;
     assert!(matches!(stranger.refusal(), Refusal::TooManySends { .. }));
     let returning = ada.new_session().await.sign_in(ADA).await;
-    assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
+    assert_eq!(returning.visit.session.user, ada.visit.session.user);
 }
 
 #[tokio::test]

@@ -66,13 +66,13 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let id = ada.factor(&app::KIND).await.expect("an app");
     assert_notifies(
         &ada,
-        portal.holders.rename_factor(&ada.visit, id, "Old phone"),
+        portal.users.rename_factor(&ada.visit, id, "Old phone"),
         &["A factor of your account was renamed", "Old phone"],
     )
     .await;
     assert_notifies(
         &ada,
-        portal.holders.remove_factor(&ada.visit, id),
+        portal.users.remove_factor(&ada.visit, id),
         &["A factor was removed from your account", "Old phone"],
     )
     .await;
@@ -98,11 +98,11 @@ async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
     let emails = app
         .notifications_sent_by(async {
             ada.start_hotp().await;
-            app.portal.holders.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
+            app.portal.users.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
             ada.start_hotp().await;
             app.portal.hotp.remove(&ada.visit).await.done();
             ada.submit_current_totp(&phone).await.done();
-            app.portal.holders.sign_out(&ada.visit).await.done();
+            app.portal.users.sign_out(&ada.visit).await.done();
         })
         .await;
     assert!(emails.is_empty(), "{emails:?}");

@@ -6,7 +6,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_app::backend::Settings;
 use postern_app::factors::webauthn::PasskeyDetails;
-use postern_app::holders::SignedIn;
+use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND};
 use postern_core::model::{KeyResponseError, Refusal};
@@ -39,7 +39,7 @@ impl Visitor {
     }
 
     pub async fn passkeys(&self) -> PasskeyDetails {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
         self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
     }
 }

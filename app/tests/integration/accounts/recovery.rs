@@ -18,7 +18,7 @@ use crate::accounts::setup::{
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
-    let state = ada.app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = ada.app.portal.users.load_visit_state(&ada.visit).await.done();
     state.recovery_codes_left().expect("a readable set")
 }
 
@@ -169,7 +169,7 @@ async fn account_without_required_second_factor_can_only_enrol() {
     let app = app_requiring_mfa().await;
     let ada = email_account(&app).await;
     let (portal, visit) = (&app.portal, &ada.visit);
-    assert!(portal.holders.load_visit_state(visit).await.done().must_enrol);
+    assert!(portal.users.load_visit_state(visit).await.done().must_enrol);
     let needed = Refusal::SecondFactorNeeded;
     assert_eq!(portal.accounts.export(visit).await.refusal(), needed);
     assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), needed);
@@ -177,7 +177,7 @@ async fn account_without_required_second_factor_can_only_enrol() {
     assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), needed);
     assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), needed);
     ada.enrol_totp().await;
-    assert!(!portal.holders.load_visit_state(visit).await.done().must_enrol);
+    assert!(!portal.users.load_visit_state(visit).await.done().must_enrol);
     portal.accounts.export(visit).await.done();
 }
 

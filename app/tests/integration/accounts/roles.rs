@@ -12,7 +12,7 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
     pub async fn as_operator(&self) -> Result<AdminService, AdminRefusal> {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await;
+        let state = self.app.portal.users.load_visit_state(&self.visit).await;
         let state = state.map_err(|_| AdminRefusal::Shared(Refusal::NoSession))?;
         Authorizer::new(&self.app.portal.admin).for_session(&self.visit, &state)
     }

@@ -16,9 +16,9 @@ async fn assert_no_session(session: &Visitor) {
     let (portal, visit) = (&session.app.portal, &session.visit);
     let no_session = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
-    assert_eq!(portal.holders.load_visit_state(visit).await.refusal(), no_session);
+    assert_eq!(portal.users.load_visit_state(visit).await.refusal(), no_session);
     assert_eq!(portal.accounts.activity(visit).await.refusal(), no_session);
-    assert_eq!(portal.holders.sign_out(visit).await.refusal(), no_session);
+    assert_eq!(portal.users.sign_out(visit).await.refusal(), no_session);
     assert_eq!(portal.accounts.end_session(visit, SessionHandle::from([1; 16])).await.refusal(), no_session);
     assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), no_session);
     assert_eq!(portal.email_codes.send(visit, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
@@ -30,8 +30,8 @@ async fn assert_no_session(session: &Visitor) {
     assert_eq!(portal.hotp.begin_enrolment(visit, hotp::Setting::default(), None).await.refusal(), no_session);
     assert_eq!(portal.security_keys.begin_registration(visit, None).await.refusal(), no_session);
     assert_eq!(portal.security_keys.begin_authentication(visit).await.refusal(), no_session);
-    assert_eq!(portal.holders.rename_factor(visit, id, "Mine").await.refusal(), no_session);
-    assert_eq!(portal.holders.remove_factor(visit, id).await.refusal(), no_session);
+    assert_eq!(portal.users.rename_factor(visit, id, "Mine").await.refusal(), no_session);
+    assert_eq!(portal.users.remove_factor(visit, id).await.refusal(), no_session);
 }
 
 #[tokio::test]
@@ -48,7 +48,7 @@ async fn session_expires_after_60_idle_minutes() {
 async fn last_seen_time_updates_at_most_once_per_minute() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let last_seen = async || app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
+    let last_seen = async || app.portal.users.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
     let start = last_seen().await;
     app.advance_to_just_before(MINUTE);
     assert!(ada.has_valid_session().await);
@@ -66,7 +66,7 @@ async fn session_records_latest_network() {
     let ada = email_account(&app).await.with_ip("192.0.2.77");
     app.advance(MINUTE);
     assert!(ada.has_valid_session().await);
-    assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
+    assert_eq!(app.portal.users.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
 }
 
 #[tokio::test]
@@ -117,7 +117,7 @@ async fn session_of_other_account_cannot_be_ended() {
 async fn sign_out_ends_only_current_session() {
     let app = TestApp::open().await;
     let (first, second) = (email_account(&app).await, email_account(&app).await);
-    app.portal.holders.end_visit(&first.visit).await.done();
+    app.portal.users.end_visit(&first.visit).await.done();
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
 }
@@ -207,11 +207,11 @@ async fn address_change_ends_other_sessions() {
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
     let returning = app.visitor().await.sign_in(BOB).await;
-    assert_eq!(returning.visit.session.holder, second.visit.session.holder);
+    assert_eq!(returning.visit.session.user, second.visit.session.user);
     // The old email address is reserved for seven days, so that the change can be reverted.
     app.advance(HOUR * 24 * 7);
     let other = app.visitor().await.sign_in(ADA).await;
-    assert_ne!(other.visit.session.holder, second.visit.session.holder);
+    assert_ne!(other.visit.session.user, second.visit.session.user);
 }
 
 #[tokio::test]
@@ -220,7 +220,7 @@ async fn visitor_session_ends_when_account_is_created() {
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
     app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
-    assert_eq!(app.portal.holders.load_visit_state(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.users.load_visit_state(&visitor.visit).await.refusal(), Refusal::NoSession);
     assert_eq!(visitor.try_start_totp(Setting::default()).await.map(|_| ()).refusal(), Refusal::NoSession);
     assert_eq!(app.portal.accounts.activity(&visitor.visit).await.refusal(), Refusal::NoSession);
 }
@@ -230,7 +230,7 @@ async fn session_is_invalid_for_other_account() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     let mut mixed = ada.clone();
-    mixed.visit.session.holder = bob.visit.session.holder;
+    mixed.visit.session.user = bob.visit.session.user;
     assert_no_session(&mixed).await;
     assert!(ada.factor(&recovery_codes::KIND).await.is_none());
     app.advance(Duration::from_secs(1));

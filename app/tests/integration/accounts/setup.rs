@@ -5,8 +5,8 @@ use std::time::Duration;
 use postern_app::email::CodeForm;
 use postern_app::factors::email::SendReceipt;
 use postern_app::factors::recovery::NewRecoveryCodes;
-use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::{FactorAnswer, SignedIn};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
@@ -215,12 +215,12 @@ impl Visitor {
 
     pub async fn remove(&self, kind: &FactorKind) -> Result<()> {
         let id = self.factor(kind).await.expect("a factor");
-        self.app.portal.holders.remove_factor(&self.visit, id).await
+        self.app.portal.users.remove_factor(&self.visit, id).await
     }
 
     /// Returns whether the session is still valid.
     pub async fn has_valid_session(&self) -> bool {
-        match self.app.portal.holders.touch_session(&self.visit).await {
+        match self.app.portal.users.touch_session(&self.visit).await {
             Ok(_) => true,
             rejected => {
                 assert_eq!(rejected.refusal(), Refusal::NoSession);
@@ -231,7 +231,7 @@ impl Visitor {
 
     /// Returns the account's session count.
     pub async fn sessions(&self) -> usize {
-        self.app.portal.holders.load_visit_state(&self.visit).await.done().sessions().len()
+        self.app.portal.users.load_visit_state(&self.visit).await.done().sessions().len()
     }
 }
 

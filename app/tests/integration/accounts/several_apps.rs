@@ -22,7 +22,7 @@ impl Visitor {
     }
 
     async fn apps(&self) -> Vec<String> {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
         state.enrolled().filter(|factor| factor.kind == KIND).map(|factor| factor.name.clone()).collect()
     }
 }
@@ -43,9 +43,9 @@ async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
         app.advance(MINUTE);
     }
 
-    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
-    app.portal.holders.remove_factor(&ada.visit, spare).await.done();
+    app.portal.users.remove_factor(&ada.visit, spare).await.done();
     let refusal = ada.submit_current_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
     ada.submit_current_totp(&first).await.done();

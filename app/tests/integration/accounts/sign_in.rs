@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::holders::FactorAnswer;
+use postern_app::users::FactorAnswer;
 use postern_core::factor;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::Setting;
@@ -20,7 +20,7 @@ async fn totp_sign_in_grants_level_2() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let returning = app.visitor().await.sign_in_with_totp(&phone).await;
-    assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
+    assert_eq!(returning.visit.session.user, ada.visit.session.user);
     assert_eq!(returning.level().await, 2);
     assert!(returning.has_valid_session().await);
 }
@@ -71,7 +71,7 @@ async fn pending_sign_in_grants_no_access() {
     let (ada, _) = with_totp(&app).await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let state = app.portal.holders.load_visit_state(&visitor.visit).await.done();
+    let state = app.portal.users.load_visit_state(&visitor.visit).await.done();
     assert_eq!((state.level.number(), state.factors().count(), state.account().is_none()), (0, 0, true));
     assert_eq!(state.address().expect("readable"), None);
     assert!(app.portal.accounts.activity(&visitor.visit).await.done().is_empty());

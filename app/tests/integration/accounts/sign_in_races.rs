@@ -1,7 +1,7 @@
 //! Sign-ins that race with each other or with account changes.
 
-use postern_app::holders::SignedIn;
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::SignedIn;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
@@ -61,7 +61,7 @@ async fn concurrent_uses_of_recovery_code_open_one_session() {
     let results = race(&app, &codes[0], true).await;
     assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
-    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
     assert_eq!(state.recovery_codes_left().expect("a readable set"), Some((9, 10)));
 }
 

@@ -34,7 +34,7 @@ where
 
 async fn is_signed_out(visitor: &Visitor) -> bool {
     matches!(
-        visitor.app.portal.holders.load_visit_state(&visitor.visit).await,
+        visitor.app.portal.users.load_visit_state(&visitor.visit).await,
         Err(postern_core::engine::UseCaseError::Refused(Refusal::NoSession))
     )
 }
@@ -47,7 +47,7 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
         (ada, factor)
     };
     let remove = async |app: &TestApp, (ada, factor): &(Visitor, FactorId)| {
-        app.portal.holders.remove_factor(&ada.visit, *factor).await.is_ok()
+        app.portal.users.remove_factor(&ada.visit, *factor).await.is_ok()
     };
     let is_removed = async |_: &TestApp, (ada, _): &(Visitor, FactorId)| ada.factor(&totp::KIND).await.is_none();
     assert_result_matches_state(set_up, remove, is_removed).await;
@@ -55,7 +55,7 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
 
 #[tokio::test]
 async fn committed_sign_out_succeeds_despite_store_failure() {
-    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.holders.end_visit(&ada.visit).await.is_ok();
+    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.users.end_visit(&ada.visit).await.is_ok();
     assert_result_matches_state(email_account, sign_out, async |_, ada| is_signed_out(ada).await).await;
 }
 
@@ -83,7 +83,7 @@ async fn committed_address_change_succeeds_despite_store_failure() {
         app.portal.accounts.finish_address_change(&ada.visit, &code(digits)).await.is_ok()
     };
     let is_changed = async |app: &TestApp, (ada, _): &(Visitor, String)| {
-        let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
         state.address().expect("an address").is_some_and(|address| address.to_string() == BOB)
     };
     assert_result_matches_state(set_up, change, is_changed).await;

@@ -15,7 +15,7 @@ fn monthly_expiry() -> Settings {
 }
 
 fn is_same_account(first: &Visitor, other: &Visitor) -> bool {
-    first.visit.session.holder == other.visit.session.holder
+    first.visit.session.user == other.visit.session.user
 }
 
 #[tokio::test]

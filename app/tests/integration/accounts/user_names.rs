@@ -2,7 +2,7 @@
 
 use postern_app::admin::{AdminRefusal, AdminService};
 use postern_app::backend::Settings;
-use postern_app::holders::Invitee;
+use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 

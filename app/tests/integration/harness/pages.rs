@@ -74,11 +74,11 @@ impl Pages {
         let routes = sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
             .merge(admin::routes(&portal.admin, Arc::new(HealthyProcess)))
             .provide(catalog);
-        let site = SiteData::new(&portal.holders, Assets::default(), false);
+        let site = SiteData::new(&portal.users, Assets::default(), false);
         let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
             router: Description::new(ORIGIN, u8::MAX).register(routes.into_router()).with_state(site),
-            sessions: Arc::new(Sessions::new(store, portal.holders.clone(), true)),
+            sessions: Arc::new(Sessions::new(store, portal.users.clone(), true)),
         }
     }
 

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use postern_app::email::CodeForm;
 use postern_app::factors::email::SendReceipt;
 use postern_app::factors::totp::TotpEnrolment;
-use postern_app::holders::Passed;
+use postern_app::users::Passed;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
@@ -162,14 +162,14 @@ impl Visitor {
     }
 
     pub async fn level(&self) -> u8 {
-        self.app.portal.holders.load_visit_state(&self.visit).await.done().level.number()
+        self.app.portal.users.load_visit_state(&self.visit).await.done().level.number()
     }
 
     /// Returns the kinds of the confirmed factors.
     pub async fn enrolled(&self) -> Vec<FactorKind> {
         self.app
             .portal
-            .holders
+            .users
             .load_visit_state(&self.visit)
             .await
             .done()
@@ -180,7 +180,7 @@ impl Visitor {
 
     /// Returns the ID of the first factor of this kind, including pending enrolments.
     pub async fn factor(&self, kind: &FactorKind) -> Option<FactorId> {
-        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
         state.factors().find(|factor| factor.kind == *kind).map(|factor| factor.id)
     }
 }

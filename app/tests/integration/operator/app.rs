@@ -10,9 +10,9 @@ use postern_app::admin::Reason;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::email::CodeForm;
 use postern_app::factors;
-use postern_app::holders::SignedIn;
 use postern_app::maintenance::OpenError;
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::SignedIn;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
@@ -120,7 +120,7 @@ impl TestApp {
 
     pub async fn person(&self) -> BrowserSession<'_> {
         let network = Network::from(CLIENT_IP.parse::<IpAddr>().expect("an address"));
-        let session = self.portal.holders.begin_visit(network).await.expect("a session");
+        let session = self.portal.users.begin_visit(network).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
@@ -191,6 +191,6 @@ impl BrowserSession<'_> {
     }
 
     pub async fn is_signed_in(&self) -> bool {
-        self.app.portal.holders.touch_session(&self.visit).await.is_ok()
+        self.app.portal.users.touch_session(&self.visit).await.is_ok()
     }
 }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::holders::Invitee;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
+use postern_app::users::Invitee;
 use postern_core::model::Language;
 
 use crate::operator::app::{ADA, TestApp, address};

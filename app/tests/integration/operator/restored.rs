@@ -6,13 +6,13 @@ use std::time::Duration;
 use postern_app::admin::AccountSummary;
 use postern_app::backend::Settings;
 use postern_app::gate::{AppPasswordRequest, Gate, GateSettings};
-use postern_app::holders::Invitee;
 use postern_app::maintenance::{RestoreReport, Snapshot};
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::Invitee;
 use postern_app::vault::Vaults;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
-use postern_core::model::{Holder, Language, Secret, Visit};
+use postern_core::model::{Language, Secret, User, Visit};
 use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
@@ -44,14 +44,14 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
     summaries.into_iter().map(|summary| AccountSummary { sessions: 0, ..summary }).collect()
 }
 
-fn holder_key(person: &BrowserSession<'_>) -> Key {
-    Key::new(person.visit.session.holder, "holder")
+fn user_key(person: &BrowserSession<'_>) -> Key {
+    Key::new(person.visit.session.user, "holder")
 }
 
 async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
     let record = app.store.load(key, app.now()).await.expect("a store").expect("a record");
-    let holder: Holder = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a holder");
-    holder.factors.iter().map(|factor| factor.state.expose().clone()).collect()
+    let user: User = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a holder");
+    user.factors.iter().map(|factor| factor.state.expose().clone()).collect()
 }
 
 /// Takes a backup, then removes a factor, a group membership and an account, enrols a factor and creates an account.
@@ -77,8 +77,8 @@ async fn create_app_password(app: &TestApp, visit: &Visit) {
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
     let gate =
-        Gate::new(portal.holders.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
-    let state = app.portal.holders.load_visit_state(visit).await.expect("a session");
+        Gate::new(portal.users.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
+    let state = app.portal.users.load_visit_state(visit).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
     gate.create_app_password(visit, &state, access).await.expect("an app password");
@@ -97,7 +97,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
-    assert!(restored.portal.holders.touch_session(&ada.visit).await.is_err(), "the old session does not open it");
+    assert!(restored.portal.users.touch_session(&ada.visit).await.is_err(), "the old session does not open it");
     drop(visitor);
 }
 
@@ -185,9 +185,9 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
     let (ada, bob) = (app.account(ADA).await, app.account(BOB).await);
     app.account(EVE).await;
     let (backup, expected) = (backup(&app).await, accounts(&app).await);
-    let damage = Write::new(holder_key(&ada), Expect::Anything, vec![0; 99], None);
+    let damage = Write::new(user_key(&ada), Expect::Anything, vec![0; 99], None);
     app.store.write(damage, app.now()).await.expect("a store");
-    app.store.delete(&holder_key(&bob), Expect::Anything, app.now()).await.expect("a store");
+    app.store.delete(&user_key(&bob), Expect::Anything, app.now()).await.expect("a store");
     let (restored, mut report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
     report.accounts_from_backup.sort_by_key(ToString::to_string);
@@ -257,7 +257,7 @@ async fn restore_is_rejected_if_store_diverged_before_backup_position() {
 #[tokio::test]
 async fn restore_drops_account_that_backup_marks_as_deleted() {
     let app = TestApp::open().await;
-    let key = holder_key(&app.account(ADA).await);
+    let key = user_key(&app.account(ADA).await);
     let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     let backup = backup(&app).await;
@@ -284,7 +284,7 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
     create_app_password(&app, &ada.visit).await;
     app.portal.hotp.begin_enrolment(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
-    let (key, backup) = (holder_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
+    let (key, backup) = (user_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
     assert_eq!(accounts(&moved).await[0].app_passwords, 1);

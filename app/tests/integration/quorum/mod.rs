@@ -56,7 +56,7 @@ impl TestApp {
             Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
                 .await;
         let portal = Arc::new(portal.expect("startup"));
-        Self { quorum: Quorum::new(portal.backend.clone(), portal.holders.audit.clone()), clock, store, portal, work }
+        Self { quorum: Quorum::new(portal.backend.clone(), portal.users.audit.clone()), clock, store, portal, work }
     }
 
     fn now(&self) -> Timestamp {

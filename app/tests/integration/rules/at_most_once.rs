@@ -1,6 +1,6 @@
 //! A code is accepted at most once, even under concurrency across instances.
 
-use postern_app::holders::Passed;
+use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Refusal;
 

@@ -24,7 +24,7 @@ async fn backoff_keeps_its_duration_after_clock_moves_back() {
     app.clock.set(now + STEP);
     let until = now + STEP + STEP;
     assert_eq!(
-        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        app.portal.users.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
         NextAttempt::At(until)
     );
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });

@@ -65,7 +65,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("the app was passed");
     let factor = ada.factor(&totp::KIND).await.expect("an app");
     detector.text("a name", "Countess of Lovelace");
-    app.portal.holders.rename_factor(&ada.visit, factor, "Countess of Lovelace").await.done();
+    app.portal.users.rename_factor(&ada.visit, factor, "Countess of Lovelace").await.done();
     app.portal.notes.put(&ada.visit, "/", &ADA).await.expect("a store");
     detector.assert_no_leak("a factor was renamed and a note left");
     ada.request_code("other@example.org").await.done();
@@ -73,7 +73,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("another email was requested");
     app.portal.totp.remove(&ada.visit).await.done();
     detector.assert_no_leak("the app was removed");
-    app.portal.holders.end_visit(&ada.visit).await.done();
+    app.portal.users.end_visit(&ada.visit).await.done();
     detector.assert_no_leak("the visit ended");
 }
 
@@ -94,7 +94,7 @@ async fn store_search_finds_known_plaintext() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.start_totp().await;
-    assert!(app.store.contains_bytes(ada.visit.session.holder.to_string().as_bytes()));
+    assert!(app.store.contains_bytes(ada.visit.session.user.to_string().as_bytes()));
     assert!(app.store.contains_bytes(b"canary"));
     assert!(!app.store.contains_bytes(&app.random_bytes()));
 }

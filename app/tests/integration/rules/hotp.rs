@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_app::factors::hotp::HotpStatus;
-use postern_app::holders::Passed;
+use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
 use postern_core::model::{Hint, NextAttempt, Refusal};
@@ -118,7 +118,7 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     app.advance(Duration::from_secs(30));
     ada.resync(&token.press(), &token.press()).await.done();
     assert_eq!(
-        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(),
+        app.portal.users.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(),
         NextAttempt::Left(5)
     );
 }
@@ -274,7 +274,7 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
     app.portal.hotp.remove(&ada.visit).await.done();
     assert_eq!(ada.submit_hotp(&third.press()).await.refusal(), Refusal::NotEnrolled);
     assert!(matches!(
-        app.portal.hotp.status(&app.portal.holders.load_visit_state(&ada.visit).await.done()).done(),
+        app.portal.hotp.status(&app.portal.users.load_visit_state(&ada.visit).await.done()).done(),
         HotpStatus::None
     ));
 }

@@ -50,7 +50,7 @@ async fn pending_enrolment_expires_after_ten_minutes() {
     ada.fail_totp(&phone).await;
     app.clock.set(enrolment.expires_at);
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
 }
 
@@ -60,8 +60,8 @@ async fn expired_enrolment_cannot_be_renamed_or_removed() {
     let ada = app.visitor().await;
     let id = ada.try_start_totp(Setting::default()).await.done().id;
     app.advance(TEN_MINUTES);
-    assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, "Phone").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.rename_factor(&ada.visit, id, "Phone").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.remove_factor(&ada.visit, id).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
 }
 
@@ -154,12 +154,12 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
     let id = ada.factor(&KIND).await.expect("a factor");
     let longest = "\u{e9}".repeat(40);
     for (input, stored) in [("Phone", "Phone"), ("  My phone ", "My phone"), (&longest, &longest)] {
-        app.portal.holders.rename_factor(&ada.visit, id, input).await.done();
-        let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+        app.portal.users.rename_factor(&ada.visit, id, input).await.done();
+        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
         assert_eq!(state.factors().next().expect("a factor").name, stored);
     }
     for bad in ["", "  ", "a\r\nb", "a\0b", &"x".repeat(41)] {
-        let refusal = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
+        let refusal = app.portal.users.rename_factor(&ada.visit, id, bad).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
@@ -170,8 +170,8 @@ async fn factor_of_other_user_is_not_found() {
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let phone = ada.enrol_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
-    assert_eq!(app.portal.holders.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.holders.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
     ada.submit_current_totp(&phone).await.done();
 }
 

@@ -27,20 +27,20 @@ async fn populated_visitor(app: &TestApp) -> Visitor {
 
 /// Returns the store keys that still exist for this visitor session.
 async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
-    let (handle, holder) = (visitor.visit.session.handle, visitor.visit.session.holder);
+    let (handle, user) = (visitor.visit.session.handle, visitor.visit.session.user);
     let (store, now) = (&visitor.app.store, visitor.app.now());
     let mut found = Vec::new();
-    for key in [Key::new(holder, "holder"), Key::new(handle, "mail-code/prove")] {
+    for key in [Key::new(user, "holder"), Key::new(handle, "mail-code/prove")] {
         if store.load(&key, now).await.expect("a store").is_some() {
             found.push(key.to_string());
         }
     }
-    for log in [Key::new(holder, "activity"), Key::new(handle, "outbox")] {
+    for log in [Key::new(user, "activity"), Key::new(handle, "outbox")] {
         if !store.recent(&log, 100, now).await.expect("a store").is_empty() {
             found.push(log.to_string());
         }
     }
-    for count in [Key::new(holder, "tries/totp"), Key::new(handle, "tries/mail-code/prove")] {
+    for count in [Key::new(user, "tries/totp"), Key::new(handle, "tries/mail-code/prove")] {
         if store.throttle_state(&count, now).await.expect("a store").failures > 0 {
             found.push(count.to_string());
         }
@@ -66,7 +66,7 @@ async fn visitor_session_data_expires_after_60_minutes() {
     app.clock.set(ada.visit.session.expires_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
     app.clock.set(ada.visit.session.expires_at);
-    assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.users.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
 }
@@ -88,7 +88,7 @@ async fn ending_visitor_session_deletes_its_data() {
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
     ada.submit_totp("00000000").await.refusal();
-    app.portal.holders.end_visit(&ada.visit).await.done();
+    app.portal.users.end_visit(&ada.visit).await.done();
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
     assert_eq!(ada.level().await, 0);
 }
@@ -97,7 +97,7 @@ async fn ending_visitor_session_deletes_its_data() {
 async fn ending_visitor_session_does_not_affect_other_sessions() {
     let app = TestApp::open().await;
     let (ada, eve) = (populated_visitor(&app).await, populated_visitor(&app).await);
-    app.portal.holders.end_visit(&eve.visit).await.done();
+    app.portal.users.end_visit(&eve.visit).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
@@ -111,7 +111,7 @@ async fn network_is_limited_to_120_new_sessions_per_minute() {
     }
     let until = app.now() + Duration::from_mins(1);
     for from in [client_ip, neighbour] {
-        assert_eq!(app.portal.holders.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
+        assert_eq!(app.portal.users.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
     }
     app.visitor_from("2001:db8:0:2::1".parse().expect("an address")).await;
     app.clock.set(until);
@@ -124,6 +124,6 @@ async fn user_ids_and_session_handles_are_unique() {
     let mut seen = HashSet::new();
     for _ in 0..100 {
         let session = app.visitor().await.visit.session;
-        assert!(seen.insert(*session.handle.as_bytes()) && seen.insert(*session.holder.as_bytes()));
+        assert!(seen.insert(*session.handle.as_bytes()) && seen.insert(*session.user.as_bytes()));
     }
 }

@@ -35,7 +35,7 @@ async fn registration_stores_credential_without_raising_level() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let session_state = done(visitor.app.portal.holders.load_visit_state(&visitor.visit).await);
+    let session_state = done(visitor.app.portal.users.load_visit_state(&visitor.visit).await);
     assert_eq!(session_state.level.number(), 0);
 }
 
@@ -298,7 +298,7 @@ async fn largest_visitor_record_is_under_32_kib() {
         let name = "\u{1f511}".repeat(40);
         done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &parsed, Some(&name)).await);
     }
-    let record_key = postern_core::port::Key::new(visitor.visit.session.holder, "holder");
+    let record_key = postern_core::port::Key::new(visitor.visit.session.user, "holder");
     let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();

@@ -6,7 +6,7 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::factors::webauthn::{Key, KeyAdded};
-use postern_app::holders::Passed;
+use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
 use postern_core::model::{Browser, FactorId, KeyResponseError, Network, Refusal, Secret, Visit};
@@ -50,7 +50,7 @@ impl TestApp {
     }
 
     pub async fn visitor(&self) -> Visitor {
-        let session = self.portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = self.portal.users.begin_visit(Network::LOCAL).await.expect("a session");
         Visitor { app: self.clone(), visit: Visit::new(session, Network::LOCAL, Browser::default()) }
     }
 }
@@ -113,13 +113,13 @@ impl Visitor {
     }
 
     pub async fn keys(&self) -> Vec<Key> {
-        let state = done(self.portal().holders.load_visit_state(&self.visit).await);
+        let state = done(self.portal().users.load_visit_state(&self.visit).await);
         done(self.portal().security_keys.list(&state))
     }
 
     /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
-        let log = postern_core::port::Key::new(self.visit.session.holder, "activity");
+        let log = postern_core::port::Key::new(self.visit.session.user, "activity");
         self.app.store.recent(&log, 100, self.portal().backend.now()).await.expect("a store").len()
     }
 

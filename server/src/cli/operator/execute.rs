@@ -10,8 +10,8 @@ use postern_app::admin::{self, AccountQuery, AdminRefusal, AdminService, AuditQu
 use postern_app::api::ToProblem as _;
 use postern_app::audit::Action;
 use postern_app::clients::{ApiCredentials, ClientRefusal};
-use postern_app::holders::Invitee;
 use postern_app::partitions::Paged;
+use postern_app::users::Invitee;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::Secret;
@@ -39,7 +39,7 @@ pub(super) async fn execute(services: &Services, request: Request, user: &str, r
         }
     };
     tracing::info!(target: "postern::operator", command, user, result, problem, "command");
-    indexing::flush(&services.holders).await;
+    indexing::flush(&services.users).await;
     // The caller may have disconnected.
     let _ = replies.send(reply).await;
 }
@@ -51,14 +51,14 @@ async fn dispatch(
     request: Request,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
-    let Services { clients, maintenance, holders, .. } = services;
+    let Services { clients, maintenance, users, .. } = services;
     // These requests handle secrets in bulk. The others record their own events.
     if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
-        holders.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
+        users.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
     }
     // Another process may have changed something a moment ago, or have crashed before it indexed the change.
     if request.reads_indexes() {
-        best_effort("indexing", holders.indexer.recover().await);
+        best_effort("indexing", users.indexer.recover().await);
     }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
@@ -104,7 +104,7 @@ async fn dispatch(
         }
         Request::Backup => {
             // A store that has stopped accepting writes needs a backup most.
-            best_effort("audit event", holders.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
+            best_effort("audit event", users.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
             let mut export = Export::begin(services, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()

@@ -233,7 +233,7 @@ pub enum TokensCommand {
         #[command(flatten)]
         account: Account,
     },
-    /// Takes a token away from its holder
+    /// Takes a token away from its user
     #[command(after_help = examples(&["tokens unassign 987654321"]))]
     Unassign {
         /// The token's serial number

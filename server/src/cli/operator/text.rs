@@ -37,7 +37,7 @@ pub fn invitations(invitations: &[Invitation]) -> String {
 pub fn tokens(tokens: &[HardwareTokenView]) -> String {
     let row = |token: &HardwareTokenView| {
         let confirmed = if token.confirmed { "yes" } else { "no" };
-        [&token.serial, &token.kind, token.holder.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
+        [&token.serial, &token.kind, token.user.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
     };
     table(["SERIAL", "KIND", "HOLDER", "CONFIRMED"], tokens.iter().map(row))
 }

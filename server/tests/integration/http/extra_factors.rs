@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_app::holders::{ChallengeSender, Delivery, FactorMethod, Holders, Recipient, SentCode};
 use postern_app::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_app::ui::prelude::*;
+use postern_app::users::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode, Users};
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
 use postern_core::model::{FactorKind, FactorState, Grade, NextAttempt, Refusal, Timestamp};
@@ -95,9 +95,9 @@ impl FactorMethod for Sms {
 
 #[async_trait]
 impl ChallengeSender for Sms {
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()> {
+    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
         let code = self.next_code();
-        let stored = to.update_state(holders, |state, now| {
+        let stored = to.update_state(users, |state, now| {
             let mut phone = Phone::read(state);
             match phone.code.replace((code.clone(), now)).map(|(_, sent_at)| sent_at + RESEND_INTERVAL) {
                 Some(until) if now < until => Err(Refusal::SendTooSoon { until }.into()),
@@ -109,7 +109,7 @@ impl ChallengeSender for Sms {
         Ok(())
     }
 
-    async fn status(&self, _: &Holders, to: Recipient<'_>) -> Result<Delivery> {
+    async fn status(&self, _: &Users, to: Recipient<'_>) -> Result<Delivery> {
         let Phone { number: to, code } = Phone::read(&to.factor.state);
         let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
         let (expires_at, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
@@ -138,26 +138,26 @@ impl FactorModule for Sms {
         ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 
-    fn routes(&self, holders: &Holders) -> Routes {
+    fn routes(&self, users: &Users) -> Routes {
         let forms = Routes::new().form::<Enrol>(Page::Account, &[]).form::<Confirm>(Page::Account, &[]);
-        forms.provide((self.clone(), holders.clone()))
+        forms.provide((self.clone(), users.clone()))
     }
 }
 
 #[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
 async fn enrol(number: Input) -> UiResult {
-    let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
+    let (context, (sms, users)) = context::<(Sms, Users)>()?;
     let code = sms.next_code();
     let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), context.app.now())) };
-    holders.begin_enrolment(&context.visit, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
+    users.begin_enrolment(&context.visit, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
     sms.deliver(&phone.number, code);
     Ok(Reply::redirect(Page::Account))
 }
 
 #[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
 async fn confirm(code: Input) -> UiResult {
-    let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
-    sms.verify_answer(&holders, (&context.visit).into(), code.required()?).await?;
+    let (context, (sms, users)) = context::<(Sms, Users)>()?;
+    sms.verify_answer(&users, (&context.visit).into(), code.required()?).await?;
     Ok(Reply::redirect(Page::Account))
 }
 

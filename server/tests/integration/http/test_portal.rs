@@ -87,7 +87,7 @@ impl TestPortal {
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
         let sessions =
-            Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.holders.clone(), false));
+            Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.users.clone(), false));
         let (shared_store, shared_portal) = (Arc::clone(&store), Arc::clone(&portal));
         let router = router::router(RouterConfig {
             factors,

@@ -253,9 +253,9 @@ async fn session_id_is_rotated_when_the_user_changes() {
     on_both_stores(async |fixture| {
         let id = begin(&fixture).await;
         let session = load_session(&fixture, id).await.expect("a session");
-        for (holder, rotates) in [(session.holder, false), ([1; 16].into(), true)] {
+        for (user, rotates) in [(session.user, false), ([1; 16].into(), true)] {
             let request = request(&fixture, &[id]).await;
-            request.update(&Session { holder, ..session.clone() }).await.expect("an update");
+            request.update(&Session { user, ..session.clone() }).await.expect("an update");
             assert_eq!(commit(request).await.is_some(), rotates);
         }
     })

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use crate::engine::{self, Committed, InternalError, Records, Result, UseCaseError, VerificationContext, Verified};
 use crate::factor::security_key::{self, Assertion, SecurityKey, State};
 use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
-use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Grade, Hint, Holder, Refusal, Secret, Timestamp};
+use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Grade, Hint, Refusal, Secret, Timestamp, User};
 use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreError, Write, WriteOutcome};
 use crate::rules::throttle::Policy;
 use crate::seal::Sealer;
@@ -16,7 +16,7 @@ use crate::testing::{MemoryStore, SeededEntropy};
 
 pub const NOW: Timestamp = Timestamp::from_secs(1_000_000);
 pub const BACKOFF: Duration = Duration::from_secs(30);
-pub const HOLDER_TTL: Duration = Duration::from_hours(1);
+pub const USER_TTL: Duration = Duration::from_hours(1);
 pub const CODE: FactorKind = FactorKind::new("single-code");
 pub const HINT: Hint = Hint::Clock { ahead_secs: 60 };
 
@@ -136,7 +136,7 @@ impl port::StoreDecorator for FaultyStore {
 pub struct Context {
     pub store: Arc<FaultyStore>,
     pub records: Records,
-    pub holder_key: Key,
+    pub user_key: Key,
     pub log: Key,
     pub admission: Result<(), Refusal>,
     factors: Factors,
@@ -150,22 +150,22 @@ impl Context {
         let context = Self {
             records: Records { store: store.clone(), sealer, entropy: Arc::new(SeededEntropy::new(1)) },
             store,
-            holder_key: Key::new("ada", "holder"),
+            user_key: Key::new("ada", "holder"),
             log: Key::new("ada", "activity"),
             admission: Ok(()),
             factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),
         };
-        let holder = Holder { factors: factors.to_vec(), ..Holder::default() };
-        engine::write_holder(&context, &holder, Expect::Absent, SideEffects::default(), NOW).await.expect("a write");
+        let user = User { factors: factors.to_vec(), ..User::default() };
+        engine::write_user(&context, &user, Expect::Absent, SideEffects::default(), NOW).await.expect("a write");
         context
     }
 
-    pub async fn holder(&self, now: Timestamp) -> Option<Holder> {
-        self.records.load(&self.holder_key, now).await.expect("a read").map(|(holder, _)| holder)
+    pub async fn user(&self, now: Timestamp) -> Option<User> {
+        self.records.load(&self.user_key, now).await.expect("a read").map(|(user, _)| user)
     }
 
     pub async fn failures(&self, kind: &FactorKind) -> u32 {
-        self.store.throttle_state(&engine::attempts_key(&self.holder_key, kind), NOW).await.expect("a count").failures
+        self.store.throttle_state(&engine::attempts_key(&self.user_key, kind), NOW).await.expect("a count").failures
     }
 }
 
@@ -182,23 +182,23 @@ impl VerificationContext for Context {
         &self.factors
     }
 
-    fn holder_key(&self) -> &Key {
-        &self.holder_key
+    fn user_key(&self) -> &Key {
+        &self.user_key
     }
 
     fn policy(&self, _: Timestamp) -> Policy {
         Policy { free_attempts: 3, first_wait: BACKOFF, blocked_at: 4, ..crate::rules::limits::FACTOR }
     }
 
-    fn expires_at(&self, _: &Holder, now: Timestamp) -> Option<Timestamp> {
-        Some(now + HOLDER_TTL)
+    fn expires_at(&self, _: &User, now: Timestamp) -> Option<Timestamp> {
+        Some(now + USER_TTL)
     }
 
-    fn admit(&self, _: &Holder, _: Timestamp) -> Result<(), Refusal> {
+    fn admit(&self, _: &User, _: Timestamp) -> Result<(), Refusal> {
         self.admission.clone()
     }
 
-    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
+    fn accept(&self, _: &mut User, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
         let event =
             LogEntry { log: self.log.clone(), value: verified.name.clone().into(), capacity: 10, expires_at: None };
         Ok(Committed { output: verified.clone(), effects: crate::port::SideEffects::event(Some(event)) })
@@ -231,24 +231,24 @@ impl VerificationContext for HookedContext {
         self.inner.factors()
     }
 
-    fn holder_key(&self) -> &Key {
-        self.inner.holder_key()
+    fn user_key(&self) -> &Key {
+        self.inner.user_key()
     }
 
     fn policy(&self, now: Timestamp) -> Policy {
         Policy { blocked_at: 1, ..self.inner.policy(now) }
     }
 
-    fn expires_at(&self, _: &Holder, _: Timestamp) -> Option<Timestamp> {
+    fn expires_at(&self, _: &User, _: Timestamp) -> Option<Timestamp> {
         None
     }
 
     async fn try_unlock(&self, kind: &FactorKind, _: Timestamp) -> Result<bool> {
-        self.inner.store.reset_attempts(&engine::attempts_key(self.holder_key(), kind)).await?;
+        self.inner.store.reset_attempts(&engine::attempts_key(self.user_key(), kind)).await?;
         Ok(true)
     }
 
-    fn admit(&self, _: &Holder, _: Timestamp) -> Result<(), Refusal> {
+    fn admit(&self, _: &User, _: Timestamp) -> Result<(), Refusal> {
         Ok(())
     }
 
@@ -256,24 +256,18 @@ impl VerificationContext for HookedContext {
         record.id != id(9)
     }
 
-    async fn on_cloned_key(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
+    async fn on_cloned_key(&self, _: &User, _: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
         self.notifications.lock().expect("a lock").push(format!("{name} cloned"));
         Ok(self.inner.store.ping().await?)
     }
 
-    async fn on_notice(
-        &self,
-        _: &Holder,
-        factor: &Verified,
-        notice: Notice,
-        _: Timestamp,
-    ) -> Result<(), InternalError> {
+    async fn on_notice(&self, _: &User, factor: &Verified, notice: Notice, _: Timestamp) -> Result<(), InternalError> {
         self.notifications.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
         Ok(self.inner.store.ping().await?)
     }
 
-    fn accept(&self, holder: &mut Holder, (): (), verified: &Verified, now: Timestamp) -> Result<Committed<Verified>> {
-        self.inner.accept(holder, (), verified, now)
+    fn accept(&self, user: &mut User, (): (), verified: &Verified, now: Timestamp) -> Result<Committed<Verified>> {
+        self.inner.accept(user, (), verified, now)
     }
 }
 

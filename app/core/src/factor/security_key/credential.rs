@@ -8,7 +8,7 @@ use super::cose;
 use super::relying_party::{AppId, RelyingParty};
 use super::response::{Bytes, MAX_ID_BYTES, transports};
 use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
-use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Holder, Timestamp};
+use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Timestamp, User};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("security-key");
@@ -101,16 +101,16 @@ pub enum KeyForm {
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
-pub fn usable_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
-    holder.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+pub fn usable_credentials(user: &User) -> Result<Vec<State>, Unreadable> {
+    user.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
 /// Returns the user's security keys, including suspended ones.
 ///
 /// # Errors
 /// Fails if a stored key is corrupt.
-pub fn all_credentials(holder: &Holder) -> Result<Vec<State>, Unreadable> {
-    holder.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+pub fn all_credentials(user: &User) -> Result<Vec<State>, Unreadable> {
+    user.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
 }
 
 /// Returns a security key's fingerprint, such as `1A2B-3C4D-5E6F-7A8B-9C0D`: the first 80 bits of the SHA-256 of its

@@ -32,7 +32,7 @@ async fn end_session(session: Input) -> UiResult {
 
 async fn summarize_end_session(form: EndSession) -> UiResult<ActionSummary> {
     let state = request()?.state().await?;
-    let origin = form.session.text().parse().ok().and_then(|handle| state.holder().session_origin(handle));
+    let origin = form.session.text().parse().ok().and_then(|handle| state.user().session_origin(handle));
     let SessionOrigin { browser, network, .. } = origin.ok_or(UiError::BadRequest)?;
     let session = format!("{}, {}", browser_heading(browser), t!("account-from", network = network));
     let summary = ActionSummary::new(t!("step-up-intro-end-session"), t!("step-up-submit-end-session"));

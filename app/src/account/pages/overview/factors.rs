@@ -29,7 +29,7 @@ pub fn routes() -> Routes {
 async fn rename(factor: Input, name: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    accounts.holders.rename_factor(&context.visit, id, name.text()).await?;
+    accounts.users.rename_factor(&context.visit, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 

@@ -97,18 +97,18 @@ async fn load_page() -> UiResult {
     let state = context.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
     let flash = context.flash(PAGE).await?;
-    let tokens = HardwareTokens::unconfirmed(state.holder()).map(|token| token.serial.clone()).collect();
+    let tokens = HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect();
     if state.must_enrol {
         let cards = enrolment_cards(&catalog(), |kind| last_verified_at(&state, kind));
         let session = session_view(&state)?;
         let page = view! { <EnrolmentRequiredPage cards tokens session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
-    let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
+    let events = accounts.users.activity.list(state.session.user, state.now).await?;
     let (catalog, gate) = (catalog(), expect_context::<Gate>());
     let applications =
-        [gate.applications(state.holder()), expect_context::<Provider>().applications(state.holder()).await?];
-    let may = |action| !accounts.holders.is_reserved_for_operators(action, state.holder());
+        [gate.applications(state.user()), expect_context::<Provider>().applications(state.user()).await?];
+    let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
         kind_name: catalog.label(&record.kind).name,
@@ -135,7 +135,7 @@ async fn load_page() -> UiResult {
         timeouts: state.timeouts,
         trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
         app_passwords: gate.has_applications().then(|| account.app_passwords.clone()),
-        admin_tokens: assurance::valid_admin_tokens(state.holder(), state.now).cloned().collect(),
+        admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
         events: summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect(),
         passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
     };

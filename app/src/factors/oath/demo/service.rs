@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::holders::Holders;
+use crate::users::Users;
 use postern_core::engine::Result;
 use postern_core::factor::oath::OathKey;
 use postern_core::factor::{hotp, totp};
-use postern_core::model::{DeviceId, FactorId, FactorKind, FactorRecord, HolderId, Refusal, Secret, Timestamp, Visit};
+use postern_core::model::{DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, Timestamp, UserId, Visit};
 use postern_core::port::{Expect, Key, Write};
 
 /// How long a browser's entries are kept after their last change.
@@ -23,7 +23,8 @@ const MAX_ENTRIES: usize = 50;
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Entry {
-    holder: HolderId,
+    #[serde(rename = "holder")]
+    user: UserId,
     factor: FactorId,
     /// The HOTP counter of the simulated token, which can run ahead of the server's.
     counter: u64,
@@ -87,12 +88,12 @@ impl DemoCode {
 /// The simulated authenticator app. In all methods, `browser` is the id from the browser's cookie, if it has one.
 #[derive(Clone)]
 pub struct DemoAuthenticator {
-    holders: Holders,
+    users: Users,
 }
 
 impl DemoAuthenticator {
-    pub(crate) const fn new(holders: Holders) -> Self {
-        Self { holders }
+    pub(crate) const fn new(users: Users) -> Self {
+        Self { users }
     }
 
     /// Returns the codes of the session's pending enrolments and of all entries of the browser.
@@ -102,12 +103,12 @@ impl DemoAuthenticator {
     /// Fails if the store is unavailable.
     pub async fn codes(&self, visit: &Visit, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
         let entries = self.load(browser).await?;
-        let mut holders: Vec<_> = entries.iter().map(|entry| entry.holder).chain([visit.session.holder]).collect();
-        holders.sort_unstable();
-        holders.dedup();
+        let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([visit.session.user]).collect();
+        users.sort_unstable();
+        users.dedup();
         let mut codes = Vec::new();
-        for holder in holders {
-            codes.extend(self.codes_of(holder, visit, &entries).await?);
+        for user in users {
+            codes.extend(self.codes_of(user, visit, &entries).await?);
         }
         Ok(codes)
     }
@@ -118,8 +119,8 @@ impl DemoAuthenticator {
     ///
     /// Fails if the store is unavailable.
     pub async fn codes_for_form(&self, visit: &Visit, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
-        let holder = visit.session.pending.as_ref().map_or(visit.session.holder, |pending| pending.holder);
-        self.codes_of(holder, visit, &self.load(browser).await?).await
+        let user = visit.session.pending.as_ref().map_or(visit.session.user, |pending| pending.user);
+        self.codes_of(user, visit, &self.load(browser).await?).await
     }
 
     /// Adds an entry for a factor that this session has just enrolled. Returns the browser's id, which may be new.
@@ -149,11 +150,11 @@ impl DemoAuthenticator {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
 
-    async fn codes_of(&self, holder: HolderId, visit: &Visit, entries: &[Entry]) -> Result<Vec<DemoCode>> {
-        let now = self.holders.backend.now();
-        let Some((holder, _)) = self.holders.repository.load(holder, now).await? else { return Ok(Vec::new()) };
+    async fn codes_of(&self, user: UserId, visit: &Visit, entries: &[Entry]) -> Result<Vec<DemoCode>> {
+        let now = self.users.backend.now();
+        let Some((user, _)) = self.users.repository.load(user, now).await? else { return Ok(Vec::new()) };
         let mut codes = Vec::new();
-        for record in &holder.factors {
+        for record in &user.factors {
             let entry = entries.iter().find(|entry| entry.factor == record.id);
             let is_shown = match record.confirmed_at {
                 Some(_) => entry.is_some(),
@@ -167,14 +168,14 @@ impl DemoAuthenticator {
     }
 
     async fn load(&self, browser: Option<DeviceId>) -> Result<Vec<Entry>> {
-        let (Some(browser), backend) = (browser, &self.holders.backend) else { return Ok(Vec::new()) };
+        let (Some(browser), backend) = (browser, &self.users.backend) else { return Ok(Vec::new()) };
         let record = backend.records.load(&key(browser), backend.now()).await?;
         Ok(record.map(|(entries, _)| entries).unwrap_or_default())
     }
 
     /// Changes the entries. The last write wins, because a browser has one user.
     async fn update(&self, browser: Option<DeviceId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<DeviceId> {
-        let (backend, mut entries) = (&self.holders.backend, self.load(browser).await?);
+        let (backend, mut entries) = (&self.users.backend, self.load(browser).await?);
         // An id without entries is not adopted, because somebody else may have planted it.
         let browser = browser.filter(|_| !entries.is_empty()).unwrap_or_else(|| backend.entropy.id());
         change(&mut entries);
@@ -189,7 +190,7 @@ impl DemoAuthenticator {
 /// Returns the entry for a factor. A new one is inserted first.
 fn find_or_insert<'a>(entries: &'a mut Vec<Entry>, visit: &Visit, factor: FactorId) -> &'a mut Entry {
     let index = entries.iter().position(|entry| entry.factor == factor).unwrap_or_else(|| {
-        entries.insert(0, Entry { holder: visit.session.holder, factor, counter: 0 });
+        entries.insert(0, Entry { user: visit.session.user, factor, counter: 0 });
         0
     });
     &mut entries[index]

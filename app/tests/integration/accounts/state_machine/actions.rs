@@ -2,8 +2,8 @@
 
 use postern_app::admin::NewAdminToken;
 use postern_app::gate::AppPasswordRequest;
-use postern_app::holders::SignedIn;
 use postern_app::sign_in::SignInOutcome;
+use postern_app::users::SignedIn;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::{Permission, Visit};
@@ -115,7 +115,7 @@ impl Model {
             let factors = self.proofs.iter().filter(|(prover, _)| *prover == session).map(|(_, id)| *id).collect();
             self.grants.push(Grant {
                 client,
-                holder: actor,
+                user: actor,
                 session,
                 factors,
                 issued_at: self.app.now(),
@@ -140,9 +140,7 @@ impl Model {
         assert!(has_access(&self.app, &tokens).await, "a new access token works");
         let level = reported_level(&tokens);
         assert!(level >= grant.client.level, "{} admitted level {level}", grant.client.id);
-        if grant.holder == Actor::Attacker
-            && self.threat == Threat::RelayedCodes
-            && self.first_key == Some(Actor::Owner)
+        if grant.user == Actor::Attacker && self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner)
         {
             assert!(level < 3, "G2: relayed codes got an ID token of level 3");
         }
@@ -157,7 +155,7 @@ impl Model {
                 self.sign_in(actor, &address, action == Action::SignInAndTrust, Some(index)).await
             }
             Action::SignInWithPasskey => {
-                let at = self.choose(index, |it| it.holder == actor && matches!(it.device, Device::Key(_)))?;
+                let at = self.choose(index, |it| it.user == actor && matches!(it.device, Device::Key(_)))?;
                 self.sign_in_with_passkey(actor, at).await
             }
             Action::SignUpWithFormerAddress => {
@@ -167,7 +165,7 @@ impl Model {
             Action::SignUpWithSubaddress => self.sign_up_with_subaddress().await,
             Action::SignOut => {
                 let visit = Some(self.browsers[actor as usize].visit.clone()).filter(Visit::is_signed_in)?;
-                accepted(self.app.portal.holders.sign_out(&visit).await)?;
+                accepted(self.app.portal.users.sign_out(&visit).await)?;
                 self.revoke_grants(|it| it.session == visit.session.handle);
                 Some(())
             }
@@ -193,7 +191,7 @@ impl Model {
         let browser = self.browsers[actor as usize].clone();
         let portal = self.app.portal.clone();
         let visit = &browser.visit;
-        let may_approve = |it: &Credential| actor == Actor::Attacker || it.holder == actor;
+        let may_approve = |it: &Credential| actor == Actor::Attacker || it.user == actor;
         let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
         match action {
             Action::StepUp => {
@@ -203,7 +201,7 @@ impl Model {
             }
             Action::Remove => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                accepted(portal.holders.remove_factor(visit, self.credentials[at].id).await)?;
+                accepted(portal.users.remove_factor(visit, self.credentials[at].id).await)?;
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
                 self.record_removal(at);
@@ -313,7 +311,7 @@ impl Model {
         self.credentials.push(Credential {
             id,
             device,
-            holder: actor,
+            user: actor,
             step: recovery.map_or(self.step, |(.., step)| step),
             status: Status::Usable,
             is_approved_key,

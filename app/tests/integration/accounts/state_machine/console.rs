@@ -1,6 +1,6 @@
 //! Changes in the admin console, through its forms and the step-up page.
 
-use postern_app::holders::Invitee;
+use postern_app::users::Invitee;
 use postern_core::model::Language;
 use proptest::sample::Index;
 use serde_json::json;
@@ -40,8 +40,8 @@ impl Model {
 
     /// Verifies a key on the step-up page, and selects the button that follows without reading it.
     async fn finish_step_up(&mut self, actor: Actor, index: Index) -> Option<()> {
-        let is_own_key = |holder, device: &Device| holder == actor && matches!(device, Device::Key(_));
-        let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.holder, &it.device))?;
+        let is_own_key = |user, device: &Device| user == actor && matches!(device, Device::Key(_));
+        let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.user, &it.device))?;
         let visit = self.browsers[actor as usize].visit.clone();
         let options = json!(accepted(self.app.portal.security_keys.begin_authentication(&visit).await)?);
         let Device::Key(key) = &mut self.credentials[at].device else { return None };

@@ -93,7 +93,7 @@ impl Model {
                 self.record_removal(at);
             }
             Event::OperatorApproves => {
-                let at = self.choose(index, |it| it.holder == Actor::Owner && matches!(it.device, Device::Key(_)))?;
+                let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
                 portal.admin.approve_key(&address, &self.fingerprint(at).await?).await.done();
                 self.record_approval(at);
                 self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use postern_app::admin::AccountView;
-use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::maintenance::Snapshot;
 use postern_app::oidc::TokenResponse;
+use postern_app::users::{FactorAnswer, SignedIn};
 use postern_core::factor::security_key;
 use postern_core::model::{EmailAddress, FactorId, SessionHandle, Timestamp};
 use postern_core::testing::Authenticator;
@@ -46,7 +46,7 @@ pub enum Status {
 pub struct Credential {
     pub id: FactorId,
     pub device: Device,
-    pub holder: Actor,
+    pub user: Actor,
     /// The model step at which the credential was added, reinstated or approved.
     pub step: usize,
     pub status: Status,
@@ -63,7 +63,7 @@ pub struct Link {
 /// An authorization code, and the last tokens that were issued for it.
 pub struct Grant {
     pub client: Client,
-    pub holder: Actor,
+    pub user: Actor,
     pub session: SessionHandle,
     /// The second factors that the session had verified.
     pub factors: Vec<FactorId>,
@@ -180,9 +180,9 @@ impl Model {
     /// Picks a credential available to `actor`. The attacker also tries revoked credentials.
     pub fn choose_credential(&self, actor: Actor, index: Index) -> Option<usize> {
         self.choose(index, |it| match actor {
-            Actor::Owner => it.holder == actor && it.status == Status::Usable,
+            Actor::Owner => it.user == actor && it.status == Status::Usable,
             Actor::Attacker => {
-                it.holder == actor || self.threat == Threat::RelayedCodes && !matches!(it.device, Device::Key(_))
+                it.user == actor || self.threat == Threat::RelayedCodes && !matches!(it.device, Device::Key(_))
             }
         })
     }
@@ -280,7 +280,7 @@ impl Model {
         }
         key.is_approved_key = true;
         key.status = Status::Usable;
-        self.first_key.get_or_insert(key.holder);
+        self.first_key.get_or_insert(key.user);
     }
 
     /// Collects links from new emails and advances the clock to the next TOTP time step.

@@ -41,7 +41,7 @@ impl Model {
 
     /// Adds a key in a session that has verified only codes, and then signs in with an approved key.
     async fn add_unapproved_key(&mut self, index: Index) -> Option<()> {
-        let key = self.choose(index, |it| it.holder == Owner && it.status == Status::Usable && it.is_approved_key)?;
+        let key = self.choose(index, |it| it.user == Owner && it.status == Status::Usable && it.is_approved_key)?;
         self.take_step(Action::AddTotp, index).await?;
         let phone = self.credentials.iter().rposition(|it| matches!(it.device, Device::Totp(_)));
         self.sign_in_with(Owner, &self.address.clone(), false, phone).await?;

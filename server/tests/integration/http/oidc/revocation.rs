@@ -121,7 +121,7 @@ async fn refresh_survives_session_timeout_and_later_sign_in_for_30_days() {
     let account = pass_email_step(&app, &mut browser, ADA).await;
     assert!(account.text().contains("This session has timed out."), "{}", account.text());
     app.services().admin.set_display_name(&ADA, "Ada").await.expect("an account");
-    app.services().holders.indexer.catch_up().await.expect("a store");
+    app.services().users.indexer.catch_up().await.expect("a store");
     app.advance(29 * DAY - 1);
     let last = client.renew(&tokens).await;
     assert_eq!(last.claims["auth_time"], first.claims["auth_time"]);
@@ -285,7 +285,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
     let ((mut app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
     let mut client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.services().holders.indexer.catch_up().await.expect("a store");
+    app.services().users.indexer.catch_up().await.expect("a store");
     for stricter in [
         ApplicationFields { level: "2".into(), ..receiver.settings("Notes") },
         ApplicationFields { who: vec![GRACE.into()], ..receiver.settings("Notes") },
@@ -300,7 +300,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
 
 /// Waits until the page of the application "Notes" shows a logout that failed with this status.
 async fn wait_for_refusal(app: &TestApp, status: &str) {
-    app.services().holders.indexer.catch_up().await.expect("a store");
+    app.services().users.indexer.catch_up().await.expect("a store");
     until("the failure is shown to operators", async || {
         let (_, refusals) = app.services().admin.application("Notes").await.expect("an application");
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))

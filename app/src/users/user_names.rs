@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
-use postern_core::model::{EmailAddress, HolderId, Timestamp, UserName};
+use postern_core::model::{EmailAddress, Timestamp, UserId, UserName};
 use postern_core::port::{Key, SideEffects};
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,7 @@ const MAX_COUNTED_SUFFIX: u32 = 9;
 
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 enum Owner {
-    Account(HolderId),
+    Account(UserId),
     /// The normalised address of an invitation.
     Invitee(String),
 }
@@ -39,7 +39,7 @@ impl UserNames {
     }
 
     /// Returns the id of the account that has or had this name.
-    pub async fn find(&self, name: &UserName) -> Result<Option<HolderId>, InternalError> {
+    pub async fn find(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
         Ok(if let Some(Owner::Account(id)) = self.owner(name).await? { Some(id) } else { None })
     }
 
@@ -62,7 +62,7 @@ impl UserNames {
     /// from the address, only if the organisation vouches for the person. Otherwise it is random.
     pub async fn claim(
         &self,
-        id: HolderId,
+        id: UserId,
         address: &EmailAddress,
         invitation: Option<&InvitationRecord>,
     ) -> Result<UserName, InternalError> {

@@ -7,7 +7,7 @@ use crate::backend::Backend;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::{Notice, email_code};
 use postern_core::metrics;
-use postern_core::model::{ActivityCategory, Event, EventKind, EventSource, FactorKind, HolderId, Timestamp, Visit};
+use postern_core::model::{ActivityCategory, Event, EventKind, EventSource, FactorKind, Timestamp, UserId, Visit};
 use postern_core::port::LogEntry;
 
 /// Reads and writes per-user activity logs.
@@ -36,13 +36,13 @@ impl ActivityLog {
         } else {
             (ActivityCategory::Account, visit.session.expires_at)
         };
-        self.entry(visit.session.holder, &event, category, expires_at)
+        self.entry(visit.session.user, &event, category, expires_at)
     }
 
     /// Builds an activity log entry for an event triggered outside the account's sessions.
     pub(crate) fn external_event(
         &self,
-        account: HolderId,
+        account: UserId,
         kind: EventKind,
         source: EventSource,
         now: Timestamp,
@@ -53,18 +53,18 @@ impl ActivityLog {
 
     fn entry(
         &self,
-        holder: HolderId,
+        user: UserId,
         event: &Event,
         category: ActivityCategory,
         expires_at: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let log = keys::activity(holder, category);
+        let log = keys::activity(user, category);
         let value = self.backend.records.seal(&log, event)?;
         Ok(LogEntry { log, value, capacity: category.capacity(), expires_at: Some(expires_at) })
     }
 
     /// Returns a user's events, newest first. The caller must authorise access.
-    pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
+    pub(crate) async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs = ActivityCategory::ALL.map(|category| keys::activity(id, category));
         let entries_per_log = self.backend.store.recent_each(&logs, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
@@ -134,8 +134,8 @@ pub(crate) fn log(visit: &Visit, factor: &FactorKind, event: AuthEvent) {
 
 /// Emits the log line. `problem` is the error code if the request was rejected.
 fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option<&str>) {
-    let (holder, network) = (&visit.session.holder, visit.network);
-    tracing::info!(target: "postern::auth", %holder, %factor, result, problem, %network);
+    let (user, network) = (&visit.session.user, visit.network);
+    tracing::info!(target: "postern::auth", %user, %factor, result, problem, %network);
 }
 
 /// Logs `success` or the rejection, updates the attempt metric and passes `outcome` through. Internal errors are logged

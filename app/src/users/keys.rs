@@ -6,23 +6,23 @@ use std::fmt::Display;
 use crate::backend::identity_key;
 use postern_core::engine;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ActivityCategory, FactorKind, HolderId, SessionHandle};
+use postern_core::model::{ActivityCategory, FactorKind, SessionHandle, UserId};
 use postern_core::port::Key;
 
-/// Store key name for `Holder` records.
-pub const HOLDER: &str = "holder";
+/// Store key name for `User` records.
+pub const USER: &str = "holder";
 
-pub fn holder(id: HolderId) -> Key {
-    Key::new(id, HOLDER)
+pub fn user(id: UserId) -> Key {
+    Key::new(id, USER)
 }
 
 /// Store key for a factor kind's attempt counter.
-pub fn attempts(id: HolderId, kind: &FactorKind) -> Key {
-    engine::attempts_key(&holder(id), kind)
+pub fn attempts(id: UserId, kind: &FactorKind) -> Key {
+    engine::attempts_key(&user(id), kind)
 }
 
 /// Store key for one activity log category.
-pub fn activity(id: HolderId, category: ActivityCategory) -> Key {
+pub fn activity(id: UserId, category: ActivityCategory) -> Key {
     Key::new(id, category.name())
 }
 
@@ -52,7 +52,7 @@ pub fn note(session: SessionHandle, page: impl Display) -> Key {
 }
 
 /// Store key for the recovery code regeneration rate limit.
-pub fn recovery_renewals(id: HolderId) -> Key {
+pub fn recovery_renewals(id: UserId) -> Key {
     Key::new(id, "recovery-renewals")
 }
 

@@ -9,7 +9,7 @@ use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{Email, EventSource, Holder, HolderId, Language, Timestamp, Visit};
+use postern_core::model::{Email, EventSource, Language, Timestamp, User, UserId, Visit};
 
 /// Emails to queue once the account change is committed.
 pub type Notifications = Vec<Notification>;
@@ -30,7 +30,7 @@ impl Notifier {
     /// Renders the notification for the account owner. Anonymous users get none.
     pub(crate) fn prepare(
         &self,
-        holder: &Holder,
+        user: &User,
         visit: &Visit,
         change: &AccountChange,
         now: Timestamp,
@@ -41,39 +41,39 @@ impl Notifier {
             session: Some(visit.session.handle),
             at: now,
         };
-        self.render(visit.session.holder, holder, origin, change)
+        self.render(visit.session.user, user, origin, change)
     }
 
     /// As [`Self::prepare`], for a change that an operator made.
     pub(crate) fn prepare_for_operator(
         &self,
-        id: HolderId,
-        holder: &Holder,
+        id: UserId,
+        user: &User,
         change: &AccountChange,
     ) -> Result<Notifications, InternalError> {
-        self.render(id, holder, ChangeOrigin::operator(self.backend.now()), change)
+        self.render(id, user, ChangeOrigin::operator(self.backend.now()), change)
     }
 
     fn render(
         &self,
-        id: HolderId,
-        holder: &Holder,
+        id: UserId,
+        user: &User,
         origin: ChangeOrigin,
         change: &AccountChange,
     ) -> Result<Notifications, InternalError> {
-        let Some(to) = holder.account.as_ref().and(address_of(holder)?) else { return Ok(Notifications::new()) };
+        let Some(to) = user.account.as_ref().and(address_of(user)?) else { return Ok(Notifications::new()) };
         // An attacker with mailbox access must not be able to undo a recovery, and an owner cannot undo what an
         // operator took away.
-        let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(holder, session, origin.at));
+        let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(user, session, origin.at));
         let is_reportable = match change {
             AccountChange::Deleted | AccountChange::Reported(_) | AccountChange::AddressRestored(_) => false,
             AccountChange::KeyApproved(_) => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
-        let link = if is_reportable { self.links.report_link(holder, id, &origin, change.kind())? } else { None };
+        let link = if is_reportable { self.links.report_link(user, id, &origin, change.kind())? } else { None };
         let support = self.backend.settings.support.as_deref();
         let render = || Notification::new(self.emails.sender(), to, change, origin, link, support);
-        Ok(vec![i18n::with_language(language_of(holder), render)])
+        Ok(vec![i18n::with_language(language_of(user), render)])
     }
 
     /// Queues notifications. Failures are only logged, because the account change is already committed.
@@ -88,19 +88,19 @@ impl Notifier {
 }
 
 /// Returns the account's language, falling back to the request's.
-fn language_of(holder: &Holder) -> Language {
-    holder.account.as_ref().map_or_else(i18n::current, |account| account.language)
+fn language_of(user: &User) -> Language {
+    user.account.as_ref().map_or_else(i18n::current, |account| account.language)
 }
 
 /// Copies the account deletion notice to former email addresses that are still restorable. An attacker may have changed
 /// the address, and deletion invalidates the link that would undo that.
 pub(crate) fn deletion_notifications(
-    holder: &Holder,
+    user: &User,
     mut notifications: Notifications,
     now: Timestamp,
 ) -> Result<Notifications, InternalError> {
     let Some(notification) = notifications.first().cloned() else { return Ok(notifications) };
-    for to in former_addresses(holder, now)? {
+    for to in former_addresses(user, now)? {
         let email = Email { to, ..notification.email.clone() };
         notifications.push(Notification { email, ..notification.clone() });
     }

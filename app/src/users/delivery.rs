@@ -2,9 +2,9 @@
 
 use async_trait::async_trait;
 
-use super::service::Holders;
+use super::service::Users;
 use postern_core::engine::Result;
-use postern_core::model::{FactorRecord, FactorState, HolderId, NextAttempt, Refusal, Timestamp, Visit};
+use postern_core::model::{FactorRecord, FactorState, NextAttempt, Refusal, Timestamp, UserId, Visit};
 
 /// Delivers one-time codes for sign-in and step-up.
 #[async_trait]
@@ -13,13 +13,13 @@ pub trait ChallengeSender: Send + Sync {
     ///
     /// # Errors
     /// Rejects requests over a rate limit, which the implementation must enforce.
-    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Result<()>;
+    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()>;
 
     /// Returns the destination and delivery status of the current code.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is corrupt.
-    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Result<Delivery>;
+    async fn status(&self, users: &Users, to: Recipient<'_>) -> Result<Delivery>;
 }
 
 /// The enrolled factor to send a code to, and the requesting session.
@@ -28,7 +28,7 @@ pub struct Recipient<'a> {
     /// The requesting session, which is still anonymous during sign-in.
     pub visit: &'a Visit,
     pub factor: &'a FactorRecord,
-    pub(crate) account: HolderId,
+    pub(crate) account: UserId,
 }
 
 impl Recipient<'_> {
@@ -39,12 +39,12 @@ impl Recipient<'_> {
     /// Returns the error from `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
     pub async fn update_state(
         self,
-        holders: &Holders,
+        users: &Users,
         update: impl Fn(&FactorState, Timestamp) -> Result<FactorState>,
     ) -> Result<()> {
-        let updated = holders.update_account(self.account, |holder, tx| {
+        let updated = users.update_account(self.account, |user, tx| {
             let factor =
-                holder.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
+                user.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
             factor.state = update(&factor.state, tx.now)?;
             Ok(())
         });

@@ -7,11 +7,11 @@ use std::sync::{Arc, OnceLock};
 use async_trait::async_trait;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::InternalError;
-use postern_core::model::HolderId;
+use postern_core::model::UserId;
 use tokio::sync::Mutex;
 
 use super::directory::Directory;
-use super::repository::HolderRepository;
+use super::repository::UserRepository;
 use crate::audit::{Action, AuditEvent, AuditLog, StagedEvent};
 use crate::backend::MAX_CONCURRENT_WRITES;
 
@@ -19,25 +19,25 @@ use crate::backend::MAX_CONCURRENT_WRITES;
 #[async_trait]
 pub(crate) trait AccountFollower: Send + Sync {
     /// Called at least once after each change to an account, including a sign-out and its deletion.
-    async fn on_account_changed(&self, id: HolderId) -> Result<(), InternalError>;
+    async fn on_account_changed(&self, id: UserId) -> Result<(), InternalError>;
 }
 
 /// Updates the directory and the audit log. The server runs it in the background, and readers run it first.
 pub struct Indexer {
     audit: AuditLog,
     directory: Directory,
-    repository: HolderRepository,
+    repository: UserRepository,
     follower: OnceLock<Arc<dyn AccountFollower>>,
     /// Held while indexing, so that a reader waits for the events that the background task has taken.
     running: Mutex<()>,
 }
 
 impl Indexer {
-    pub(super) fn new(audit: AuditLog, directory: Directory, repository: HolderRepository) -> Self {
+    pub(super) fn new(audit: AuditLog, directory: Directory, repository: UserRepository) -> Self {
         Self { audit, directory, repository, follower: OnceLock::new(), running: Mutex::default() }
     }
 
-    /// Sets the follower, unless there is one. It must not own the [`Holders`](super::Holders), which own it.
+    /// Sets the follower, unless there is one. It must not own the [`Users`](super::Users), which own it.
     pub(crate) fn set_follower(&self, follower: Arc<dyn AccountFollower>) {
         self.follower.get_or_init(|| follower);
     }
@@ -65,7 +65,7 @@ impl Indexer {
     }
 
     async fn index(&self, events: &[StagedEvent]) -> Result<(), InternalError> {
-        let subjects_except = |ignored: &[Action]| -> BTreeSet<HolderId> {
+        let subjects_except = |ignored: &[Action]| -> BTreeSet<UserId> {
             let changes = events.iter().map(|staged| &staged.event).filter(|event| !ignored.contains(&event.action));
             changes.filter_map(AuditEvent::subject_id).collect()
         };
@@ -88,8 +88,8 @@ impl Indexer {
         let mut events = self.audit.take_aggregates();
         // A failed attempt knows only the id of its account.
         for subject in events.iter_mut().filter_map(|event| event.subject.as_mut()) {
-            if let Ok(Some((holder, _))) = self.repository.load(subject.id, self.repository.backend.now()).await {
-                subject.user_name = holder.account.map(|account| account.user_name.into()).unwrap_or_default();
+            if let Ok(Some((user, _))) = self.repository.load(subject.id, self.repository.backend.now()).await {
+                subject.user_name = user.account.map(|account| account.user_name.into()).unwrap_or_default();
             }
         }
         let appended = self.audit.append(events.iter()).await;

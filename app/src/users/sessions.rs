@@ -1,11 +1,11 @@
-//! Creation, validation and revocation of the sessions listed in a [`Holder`] record.
+//! Creation, validation and revocation of the sessions listed in a [`User`] record.
 
 use std::time::Duration;
 
 use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
-use super::service::Holders;
+use super::service::Users;
 use super::state::{VisitState, has_address, is_superseded};
 use super::transaction::Transaction;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
@@ -16,9 +16,9 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EmailAddress, EventKind, FormerAddress, Grade, Holder, HolderId, Network, OpenedApplications,
-    PendingSignIn, Proof, Refusal, Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
-    TrustedBrowser, Visit,
+    DeviceId, EmailAddress, EventKind, FormerAddress, Grade, Network, OpenedApplications, PendingSignIn, Proof,
+    Refusal, Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User, UserId,
+    Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects, Window};
 use postern_core::rules::level::Level;
@@ -59,10 +59,10 @@ impl NewAccountSession {
     }
 
     /// Returns `false` if the pending sign-in was revoked or a factor it verified has since been removed.
-    pub fn is_valid(&self, holder: &Holder) -> bool {
-        let epoch = holder.sign_in_epoch();
+    pub fn is_valid(&self, user: &User) -> bool {
+        let epoch = user.sign_in_epoch();
         let restored = self.restored_address.as_ref().map(|former| former.record.id);
-        let has_factor = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
+        let has_factor = |proof: &Proof| user.factor(proof.factor).is_some() || Some(proof.factor) == restored;
         epoch == Some(self.epoch) && self.entry.proofs.iter().all(has_factor)
     }
 }
@@ -91,33 +91,32 @@ pub(crate) struct ApplicationAccess<'a> {
     pub network: Network,
 }
 
-impl Holders {
+impl Users {
     /// Audits the first access to an application. `remember` adds it to the account's record and returns whether it is
     /// new. If it is not new in `state`, this does not call the store.
     pub(crate) async fn record_access(
         &self,
         state: &mut VisitState,
         access: ApplicationAccess<'_>,
-        remember: impl Fn(&mut Holder) -> bool,
+        remember: impl Fn(&mut User) -> bool,
     ) -> Result<(), InternalError> {
-        if !remember(&mut state.holder) {
+        if !remember(&mut state.user) {
             return Ok(());
         }
-        let (id, now) = (state.session.holder, state.now);
+        let (id, now) = (state.session.user, state.now);
         let write = async {
-            let key = keys::holder(id);
+            let key = keys::user(id);
             let mut update = self.backend.records.update(&key, now);
-            while let Some(mut holder) = update.load::<Holder>().await?
-                && remember(&mut holder)
+            while let Some(mut user) = update.load::<User>().await?
+                && remember(&mut user)
             {
-                let actor = Actor::account(access.by, id, &holder);
+                let actor = Actor::account(access.by, id, &user);
                 let event = AuditEvent {
                     application: Some(access.application.to_owned()),
                     level: Some(access.level.number()),
-                    ..self.audit.event(Action::ApplicationOpened, actor, Some(access.network)).about(id, &holder)
+                    ..self.audit.event(Action::ApplicationOpened, actor, Some(access.network)).about(id, &user)
                 };
-                if self.audit.write(&update, &holder, self.repository.account_expiry(&holder, now), Some(event)).await?
-                {
+                if self.audit.write(&update, &user, self.repository.account_expiry(&user, now), Some(event)).await? {
                     break;
                 }
             }
@@ -138,10 +137,10 @@ impl Holders {
             return Err(Refusal::TooManySessions { until }.into());
         }
         let entropy = &*self.backend.entropy;
-        let (handle, holder) = (entropy.id(), entropy.id());
+        let (handle, user) = (entropy.id(), entropy.id());
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
-        Ok(Session { handle, holder, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
+        Ok(Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
     }
 
     /// Returns `visit` with a session that outlasts an email code and a second factor. The caller must save it.
@@ -155,7 +154,7 @@ impl Holders {
             return visit.clone();
         }
         let session = Session {
-            holder: self.backend.entropy.id(),
+            user: self.backend.entropy.id(),
             started_at: now,
             expires_at: now + limits::VISITOR_SESSION_LIFETIME,
             ..visit.session.clone()
@@ -169,21 +168,21 @@ impl Holders {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn load_visit_state(&self, visit: &Visit) -> Result<VisitState> {
         let now = self.backend.now();
-        let holder = self.load(visit, now).await?.map(|(holder, _)| holder).unwrap_or_default();
-        Ok(self.visit_state(visit, holder, now))
+        let user = self.load(visit, now).await?.map(|(user, _)| user).unwrap_or_default();
+        Ok(self.visit_state(visit, user, now))
     }
 
     /// Like [`Self::load_visit_state`], but uses an already loaded record.
-    fn visit_state(&self, visit: &Visit, holder: Holder, now: Timestamp) -> VisitState {
-        let level = level(&holder, visit.session.handle);
-        let must_enrol = holder.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&holder));
+    fn visit_state(&self, visit: &Visit, user: User, now: Timestamp) -> VisitState {
+        let level = level(&user, visit.session.handle);
+        let must_enrol = user.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&user));
         VisitState {
             session: visit.session.clone(),
             now,
             level,
             must_enrol,
             timeouts: self.backend.settings.session_timeouts,
-            holder,
+            user,
         }
     }
 
@@ -196,7 +195,7 @@ impl Holders {
             self.sign_out(visit).await?;
         } else {
             let now = self.backend.now();
-            self.purge(visit.session.holder, now).await?;
+            self.purge(visit.session.user, now).await?;
             self.purge_sessions(&[visit.session.handle], now).await;
         }
         metrics::count_session_end(visit.session.kind);
@@ -229,40 +228,40 @@ impl Holders {
             return Ok(None);
         }
         let now = self.backend.now();
-        let (mut holder, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
-        let mut sessions = holder.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
+        let (mut user, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
+        let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
         if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
         {
             origin.seen_at = now;
             origin.network = visit.network.to_string();
             // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
-            let written = self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await;
+            let written = self.write(visit, &user, Expect::Revision(revision), SideEffects::default(), now).await;
             self.backend.check_last_use_write(written)?;
         }
-        Ok(Some(self.visit_state(visit, holder, now)))
+        Ok(Some(self.visit_state(visit, user, now)))
     }
 
     /// Returns whether a verification within the last `period` has invalidated this request's session id.
     pub(crate) async fn was_just_superseded(&self, visit: &Visit, period: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
-        let holder = self.repository.load_or_default(visit.session.holder, now).await?;
-        let is_recent = holder.last_proof_at(visit.session.handle).is_some_and(|at| now < at + period);
-        Ok(is_recent && is_superseded(visit, &holder))
+        let user = self.repository.load_or_default(visit.session.user, now).await?;
+        let is_recent = user.last_proof_at(visit.session.handle).is_some_and(|at| now < at + period);
+        Ok(is_recent && is_superseded(visit, &user))
     }
 
     /// Returns the account targeted by the pending sign-in, and the current time.
-    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(Holder, Timestamp)> {
+    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(User, Timestamp)> {
         let now = self.backend.now();
-        let (_, holder) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        Ok((holder, now))
+        let (_, user) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        Ok((user, now))
     }
 
     /// Returns a copy of `visit` that is signed in to the given account.
-    pub(crate) fn account_visit(&self, visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
+    pub(crate) fn account_visit(&self, visit: &Visit, user: UserId, now: Timestamp) -> Visit {
         let session = Session {
             handle: visit.session.handle,
-            holder,
+            user,
             kind: SessionKind::Account,
             started_at: now,
             expires_at: now + self.backend.settings.session_timeouts.max_lifetime,
@@ -280,14 +279,14 @@ impl Holders {
         found: &FoundAccount,
         now: Timestamp,
     ) -> Result<(Visit, NewAccountSession)> {
-        self.index.renew_entries(found.id, &found.holder, now).await?;
+        self.index.renew_entries(found.id, &found.user, now).await?;
         let signed_in_visit = self.account_visit(visit, found.id, now);
         let entry = SessionEntry {
             handle: signed_in_visit.session.handle,
             proofs: Vec::new(),
             origin: Some(session_origin(&signed_in_visit)),
         };
-        let epoch = found.holder.sign_in_epoch().unwrap_or_default();
+        let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
         Ok((signed_in_visit, NewAccountSession { by_passkey: true, ..new_session }))
     }
@@ -297,22 +296,22 @@ impl Holders {
         &self,
         visit: &'v Visit,
         now: Timestamp,
-    ) -> Result<Option<(&'v PendingSignIn, Holder)>, InternalError> {
+    ) -> Result<Option<(&'v PendingSignIn, User)>, InternalError> {
         let pending = visit.session.pending.as_ref().filter(|pending| now < pending.expires_at);
         let Some(pending) = pending else { return Ok(None) };
-        let Some((holder, _)) = self.repository.load(pending.holder, now).await? else { return Ok(None) };
-        let epoch = holder.sign_in_epoch();
+        let Some((user, _)) = self.repository.load(pending.user, now).await? else { return Ok(None) };
+        let epoch = user.sign_in_epoch();
         let owns_address = match pending.restores {
-            Some(_) => restored_address(pending, &holder, now).is_some(),
-            None => has_address(&holder, &pending.address)?,
+            Some(_) => restored_address(pending, &user, now).is_some(),
+            None => has_address(&user, &pending.address)?,
         };
         let is_valid = epoch == Some(pending.epoch) && owns_address;
-        Ok(is_valid.then_some((pending, holder)))
+        Ok(is_valid.then_some((pending, user)))
     }
 
     /// Generates a device ID. The first four bytes are a keyed hash of the account ID, so the server can replace the
     /// account's previous ID in the cookie without revealing the account.
-    pub(crate) fn new_device(&self, account: HolderId) -> DeviceId {
+    pub(crate) fn new_device(&self, account: UserId) -> DeviceId {
         let mut bytes: [u8; 16] = self.backend.entropy.id();
         bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[account.as_bytes()])[..4]);
         DeviceId::from(bytes)
@@ -321,39 +320,39 @@ impl Holders {
     /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
     pub(crate) fn open_session(
         &self,
-        holder: &mut Holder,
+        user: &mut User,
         signed_in_visit: &Visit,
         new_session: &NewAccountSession,
         tx: &mut Transaction<'_>,
     ) -> Result<()> {
-        if holder.is_disabled() {
+        if user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
         if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.grade == Grade::Mail)
-            && let Some(email) = holder.find_by_kind_mut(&EMAIL)
+            && let Some(email) = user.find_by_kind_mut(&EMAIL)
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));
         }
         let now = tx.now;
         let timeouts = self.backend.settings.session_timeouts;
-        holder.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
-        holder.add_session(new_session.entry.clone());
-        for SessionEntry { handle, origin, .. } in &mut holder.sessions {
+        user.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
+        user.add_session(new_session.entry.clone());
+        for SessionEntry { handle, origin, .. } in &mut user.sessions {
             let Some(origin) = origin else { continue };
             let is_same_browser = origin.device.is_some_and(|device| signed_in_visit.browser.devices.contains(&device));
             if is_same_browser || *handle == new_session.entry.handle {
                 origin.device = Some(new_session.device);
             }
         }
-        let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
+        let surplus = user.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         // Sessions that have timed out go first, and of those the ones whose grants end soonest.
         let rank = |origin: &SessionOrigin| {
             let is_live = timeouts.is_live(origin, now);
             (is_live, origin.grants_until.filter(|_| !is_live), origin.seen_at)
         };
-        holder.sessions.sort_by_key(|session| session.origin.as_ref().map(rank));
-        holder.sessions.drain(..surplus);
-        let Some(account) = &mut holder.account else { return Ok(()) };
+        user.sessions.sort_by_key(|session| session.origin.as_ref().map(rank));
+        user.sessions.drain(..surplus);
+        let Some(account) = &mut user.account else { return Ok(()) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
         account.trusted_browsers.renew(&signed_in_visit.browser.devices, new_session.device, now);
@@ -368,7 +367,7 @@ impl Holders {
             });
         }
         let is_new = account.renew_device(&signed_in_visit.browser.devices, new_session.device);
-        if is_new { tx.notify(holder, signed_in_visit, &AccountChange::SignedIn) } else { Ok(()) }
+        if is_new { tx.notify(user, signed_in_visit, &AccountChange::SignedIn) } else { Ok(()) }
     }
 
     /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
@@ -379,10 +378,10 @@ impl Holders {
         device: DeviceId,
         now: Timestamp,
     ) -> SignedIn {
-        if visit.session.holder != signed_in_visit.session.holder && !visit.is_signed_in() {
+        if visit.session.user != signed_in_visit.session.user && !visit.is_signed_in() {
             // Most anonymous users have no record, in which case there is nothing else to purge.
-            let visitor = visit.session.holder;
-            let purged = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
+            let visitor = visit.session.user;
+            let purged = match self.backend.store.delete(&keys::user(visitor), Expect::Anything, now).await {
                 Ok(true) => self.purge(visitor, now).await,
                 Ok(false) => Ok(()),
                 Err(error) => Err(error.into()),
@@ -407,15 +406,15 @@ impl Holders {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, visit: &Visit) -> Result<()> {
         let now = self.backend.now();
-        self.update(visit, |holder, tx| {
-            let device = holder.session_origin(visit.session.handle).and_then(|origin| origin.device);
+        self.update(visit, |user, tx| {
+            let device = user.session_origin(visit.session.handle).and_then(|origin| origin.device);
             let is_left_behind = |origin: &SessionOrigin| {
                 origin.device == device && !self.backend.settings.session_timeouts.is_live(origin, now)
             };
-            holder.sessions.retain(|session| {
+            user.sessions.retain(|session| {
                 session.handle != visit.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
             });
-            tx.log(holder, visit, &EMAIL, EventKind::SignedOut)
+            tx.log(user, visit, &EMAIL, EventKind::SignedOut)
         })
         .await?;
         self.purge_sessions(&[visit.session.handle], now).await;
@@ -423,8 +422,8 @@ impl Holders {
         Ok(())
     }
 
-    pub(crate) fn trusted_browsers<'h>(&self, holder: &'h Holder, now: Timestamp) -> Vec<&'h TrustedBrowser> {
-        let Some((account, ttl)) = holder.account.as_ref().zip(self.backend.settings.browser_trust) else {
+    pub(crate) fn trusted_browsers<'h>(&self, user: &'h User, now: Timestamp) -> Vec<&'h TrustedBrowser> {
+        let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.browser_trust) else {
             return Vec::new();
         };
         account.trusted_browsers.live(ttl, now).collect()
@@ -432,8 +431,8 @@ impl Holders {
 }
 
 /// Returns the former email address that a pending sign-in restores.
-pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Timestamp) -> Option<FormerAddress> {
-    holder.account.as_ref()?.former_address(pending.restores?, now).cloned()
+pub(crate) fn restored_address(pending: &PendingSignIn, user: &User, now: Timestamp) -> Option<FormerAddress> {
+    user.account.as_ref()?.former_address(pending.restores?, now).cloned()
 }
 
 /// Returns the start time, browser and network of a session, for the account's record.

@@ -71,7 +71,7 @@ pub struct SessionOrigin {
 
 /// The user record of an anonymous visitor, an account or an API client's user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Holder {
+pub struct User {
     /// The non-suspended factors, oldest first.
     pub factors: Vec<FactorRecord>,
     /// The user's sessions. Always empty for API client users.
@@ -101,7 +101,7 @@ pub enum TransferState {
     Removed,
 }
 
-impl Holder {
+impl User {
     /// Creates an API client user with no factors.
     pub fn new_subject(id: SubjectId) -> Self {
         Self { subject: Some(Subject { id, transfer: None }), ..Self::default() }
@@ -258,13 +258,13 @@ mod tests {
     fn unknown_and_missing_optional_fields_are_accepted() {
         let now = Timestamp::from_secs(1_000);
         let account = Account::new("ada".parse().expect("a name"), crate::model::Language::English, now);
-        let holder = Holder { account: Some(account), ..Holder::default() };
-        let mut record = serde_json::to_value(&holder).expect("JSON");
+        let user = User { account: Some(account), ..User::default() };
+        let mut record = serde_json::to_value(&user).expect("JSON");
         record.as_object_mut().expect("a record").remove("subject");
         record["field_of_a_newer_version"] = 1.into();
 
         let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");
-        let decoded: Holder = rmp_serde::from_slice(&stored).expect("a readable record");
+        let decoded: User = rmp_serde::from_slice(&stored).expect("a readable record");
         let account = decoded.account.expect("an account");
         assert_eq!((account.created_at, account.sign_in_epoch), (now, 0));
         assert!(decoded.subject.is_none() && account.former_addresses(now).count() == 0);

@@ -1,4 +1,4 @@
-//! Authorises and applies updates to [`Holder`] records by compare-and-set, retrying on conflict.
+//! Authorises and applies updates to [`User`] records by compare-and-set, retrying on conflict.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use super::invitations::Invitations;
 use super::keys::{self, deletions_key};
 use super::links::Links;
 use super::notifier::Notifier;
-use super::repository::HolderRepository;
+use super::repository::UserRepository;
 use super::state::{Privileges, VisitState, address_of, check_session, former_addresses};
 use super::transaction::{AfterCommit, Transaction};
 use super::user_names::UserNames;
@@ -25,8 +25,8 @@ use postern_core::factor::{Factor, Factors, security_key};
 use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
-    Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder,
-    HolderId, Language, Refusal, SessionHandle, Timestamp, Visit,
+    Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade,
+    Language, Refusal, SessionHandle, Timestamp, User, UserId, Visit,
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 use postern_core::rules::limits;
@@ -43,16 +43,16 @@ const MAX_DISPLAY_NAME_CHARS: usize = 64;
 /// Retention and capacity of the account tombstone log, which stops a restore from reviving deleted accounts.
 pub(crate) const TOMBSTONE_LOG_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
 
-/// Loads, authorises and updates user records ([`Holder`]) and verifies their factors.
+/// Loads, authorises and updates user records ([`User`]) and verifies their factors.
 /// Cheap to clone, because most routes have it in their state and axum clones that for every request.
 #[derive(Clone)]
-pub struct Holders(Arc<HolderServices>);
+pub struct Users(Arc<UserServices>);
 
-/// The parts of [`Holders`].
-pub struct HolderServices {
+/// The parts of [`Users`].
+pub struct UserServices {
     pub(crate) backend: Arc<Backend>,
     pub(crate) factors: Factors,
-    pub(crate) repository: HolderRepository,
+    pub(crate) repository: UserRepository,
     pub index: AccountIndex,
     pub(crate) user_names: UserNames,
     pub(crate) invitations: Invitations,
@@ -64,24 +64,24 @@ pub struct HolderServices {
     pub(crate) notifier: Notifier,
 }
 
-impl std::ops::Deref for Holders {
-    type Target = HolderServices;
+impl std::ops::Deref for Users {
+    type Target = UserServices;
 
-    fn deref(&self) -> &HolderServices {
+    fn deref(&self) -> &UserServices {
         &self.0
     }
 }
 
-impl Holders {
+impl Users {
     pub(crate) fn new(backend: Arc<Backend>, factors: Factors, emails: EmailQueue) -> Self {
-        let repository = HolderRepository::new(Arc::clone(&backend));
+        let repository = UserRepository::new(Arc::clone(&backend));
         let index = AccountIndex::new(Arc::clone(&backend), repository.clone());
         let activity = ActivityLog::new(Arc::clone(&backend));
         let links = Links::new(Arc::clone(&backend));
         let notifier = Notifier::new(Arc::clone(&backend), emails, links.clone());
         let directory = Directory::new(Arc::clone(&backend), repository.clone());
         let audit = AuditLog::new(Arc::clone(&backend));
-        Self(Arc::new(HolderServices {
+        Self(Arc::new(UserServices {
             user_names: UserNames::new(Arc::clone(&backend)),
             invitations: Invitations::new(Arc::clone(&backend)),
             indexer: Indexer::new(audit.clone(), directory.clone(), repository.clone()),
@@ -113,7 +113,7 @@ impl Holders {
     /// with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows the account.
     pub(crate) async fn prepare_account(
         &self,
-        id: HolderId,
+        id: UserId,
         address: &EmailAddress,
         language: Language,
         now: Timestamp,
@@ -144,24 +144,24 @@ impl Holders {
     pub(crate) async fn update<T>(
         &self,
         visit: &Visit,
-        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
+        mut change: impl FnMut(&mut User, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
-        let check_access = |stored: Option<Holder>| {
+        let check_access = |stored: Option<User>| {
             check_session(visit, stored.as_ref(), self.backend.settings.session_timeouts, now)?;
             Ok(stored.unwrap_or_default())
         };
         let session = &visit.session;
         let mut new_generation = None;
-        let change = |holder: &mut Holder, tx: &mut Transaction<'_>| {
-            let before = Privileges::for_session(holder, session.handle, tx.now);
-            let result = change(holder, tx);
-            let is_elevated = Privileges::for_session(holder, session.handle, tx.now).exceed(before);
-            new_generation = is_elevated.then(|| holder.advance_generation(session.handle));
+        let change = |user: &mut User, tx: &mut Transaction<'_>| {
+            let before = Privileges::for_session(user, session.handle, tx.now);
+            let result = change(user, tx);
+            let is_elevated = Privileges::for_session(user, session.handle, tx.now).exceed(before);
+            new_generation = is_elevated.then(|| user.advance_generation(session.handle));
             result
         };
-        let outcome = self.update_record(session.holder, check_access, Some(session.expires_at), change).await?;
+        let outcome = self.update_record(session.user, check_access, Some(session.expires_at), change).await?;
         if let Some(generation) = new_generation {
             visit.elevation.record_generation(generation);
         }
@@ -172,8 +172,8 @@ impl Holders {
     /// account does not exist.
     pub(crate) async fn update_account<T>(
         &self,
-        id: HolderId,
-        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T>,
+        id: UserId,
+        change: impl FnMut(&mut User, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
         self.update_account_with(id, change).await
     }
@@ -181,37 +181,37 @@ impl Holders {
     /// Like [`Self::update_account`], for a feature with its own refusals.
     pub(crate) async fn update_account_with<T, R: From<Refusal>>(
         &self,
-        id: HolderId,
-        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
+        id: UserId,
+        change: impl FnMut(&mut User, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
     ) -> Result<T, UseCaseError<R>> {
         let check_access =
-            |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
+            |stored: Option<User>| stored.filter(|user| user.account.is_some()).ok_or(Refusal::NotEnrolled);
         self.update_record(id, check_access, None, change).await
     }
 
     /// Runs the read-modify-write loop, then sends notifications. Anonymous users' records expire at `visitor_expiry`.
     async fn update_record<T, R: From<Refusal>>(
         &self,
-        id: HolderId,
-        check_access: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
+        id: UserId,
+        check_access: impl Fn(Option<User>) -> Result<User, Refusal>,
         visitor_expiry: Option<Timestamp>,
-        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
+        mut change: impl FnMut(&mut User, &mut Transaction<'_>) -> Result<T, UseCaseError<R>>,
     ) -> Result<T, UseCaseError<R>> {
         let now = self.backend.now();
-        let key = keys::holder(id);
+        let key = keys::user(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let mut holder = check_access(update.load().await?)?;
-            holder.factors.retain(|factor| !factor.has_expired(now));
-            let removed_before = removed_credentials(&holder);
+            let mut user = check_access(update.load().await?)?;
+            user.factors.retain(|factor| !factor.has_expired(now));
+            let removed_before = removed_credentials(&user);
             let mut tx = self.transaction(now);
-            let outcome = change(&mut holder, &mut tx)?;
+            let outcome = change(&mut user, &mut tx)?;
             let expires_at =
-                if holder.account.is_some() { self.repository.account_expiry(&holder, now) } else { visitor_expiry };
+                if user.account.is_some() { self.repository.account_expiry(&user, now) } else { visitor_expiry };
             let (effects, after_commit) = tx.finish(id)?;
-            if update.write(&holder, expires_at, effects).await?.is_some() {
+            if update.write(&user, expires_at, effects).await?.is_some() {
                 self.after_commit(after_commit, now).await;
-                self.index.update_tombstones(id, &removed_before, &removed_credentials(&holder), now).await;
+                self.index.update_tombstones(id, &removed_before, &removed_credentials(&user), now).await;
                 return Ok(outcome);
             }
         }
@@ -227,27 +227,27 @@ impl Holders {
     }
 
     /// Returns the audit event for something that a session does to its own account.
-    pub(crate) fn session_event(&self, action: Action, holder: &Holder, visit: &Visit) -> AuditEvent {
-        let (id, level) = (visit.session.holder, assurance::level(holder, visit.session.handle).number());
-        let event = self.audit.event(action, Actor::account(ActorKind::Session, id, holder), Some(visit.network));
-        AuditEvent { level: (level > 0).then_some(level), ..event.about(id, holder) }
+    pub(crate) fn session_event(&self, action: Action, user: &User, visit: &Visit) -> AuditEvent {
+        let (id, level) = (visit.session.user, assurance::level(user, visit.session.handle).number());
+        let event = self.audit.event(action, Actor::account(ActorKind::Session, id, user), Some(visit.network));
+        AuditEvent { level: (level > 0).then_some(level), ..event.about(id, user) }
     }
 
     /// Returns the audit event for an entry of the activity log.
     pub(super) fn activity_event(
         &self,
-        holder: &Holder,
+        user: &User,
         visit: &Visit,
         factor: &FactorKind,
         kind: EventKind,
     ) -> Result<AuditEvent, InternalError> {
-        let mut event = self.session_event(kind.into(), holder, visit);
+        let mut event = self.session_event(kind.into(), user, visit);
         // The activity log uses the email factor for events that concern no factor.
         if *factor != email_code::KIND || matches!(kind, EventKind::SignedIn | EventKind::Passed) {
             event.factor = Some(factor.clone());
         }
         if matches!(event.action, Action::AccountCreated | Action::AddressChanged | Action::AddressRestored) {
-            event.address = address_of(holder)?;
+            event.address = address_of(user)?;
         }
         Ok(event)
     }
@@ -255,16 +255,16 @@ impl Holders {
     /// Logs an event and notifies the owner, without modifying the account record.
     pub(crate) async fn record(
         &self,
-        holder: &Holder,
+        user: &User,
         visit: &Visit,
         factor: &FactorKind,
         change: &AccountChange,
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
         let logged = self.backend.store.append(self.activity.event(visit, change.kind(), factor, now)?, now).await;
-        self.notifier.send(self.notifier.prepare(holder, visit, change, now)?, now).await;
-        if holder.account.is_some() {
-            let event = self.activity_event(holder, visit, factor, change.kind())?;
+        self.notifier.send(self.notifier.prepare(user, visit, change, now)?, now).await;
+        if user.account.is_some() {
+            let event = self.activity_event(user, visit, factor, change.kind())?;
             self.audit.record(AuditEvent { detail: change.name().map(str::to_owned), ..event }).await?;
         }
         Ok(logged?)
@@ -274,22 +274,18 @@ impl Holders {
     pub(crate) async fn write(
         &self,
         visit: &Visit,
-        holder: &Holder,
+        user: &User,
         expect: Expect,
         effects: SideEffects,
         now: Timestamp,
     ) -> Result<Option<Revision>, InternalError> {
-        let key = keys::holder(visit.session.holder);
-        self.backend.records.write(&key, expect, holder, self.expiry(visit, holder, now), effects, now).await
+        let key = keys::user(visit.session.user);
+        self.backend.records.write(&key, expect, user, self.expiry(visit, user, now), effects, now).await
     }
 
     /// Returns the record's expiry: session end for anonymous users, the inactivity deadline for accounts.
-    pub(super) fn expiry(&self, visit: &Visit, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
-        if holder.account.is_some() {
-            self.repository.account_expiry(holder, now)
-        } else {
-            Some(visit.session.expires_at)
-        }
+    pub(super) fn expiry(&self, visit: &Visit, user: &User, now: Timestamp) -> Option<Timestamp> {
+        if user.account.is_some() { self.repository.account_expiry(user, now) } else { Some(visit.session.expires_at) }
     }
 
     /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
@@ -303,21 +299,21 @@ impl Holders {
         kind: &FactorKind,
         limit: usize,
         name: &str,
-        state: impl Fn(&Holder) -> Result<FactorState>,
+        state: impl Fn(&User) -> Result<FactorState>,
     ) -> Result<FactorRecord> {
         let id: FactorId = self.backend.entropy.id();
-        self.update(visit, |holder, tx| {
-            self.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
-            holder.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
-            if holder.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
+        self.update(visit, |user, tx| {
+            self.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+            user.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
+            if user.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
-            if holder.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
+            if user.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
                 return Err(Refusal::Suspended.into());
             }
-            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(holder)?, tx.now);
+            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, tx.now);
             record.provenance.started_by = Some(visit.session.handle);
-            holder.factors.push(record.clone());
+            user.factors.push(record.clone());
             Ok(record)
         })
         .await
@@ -328,10 +324,10 @@ impl Holders {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Result<()> {
-        self.update(visit, |holder, _| {
+        self.update(visit, |user, _| {
             let is_pending_here =
                 |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
-            holder.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
+            user.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
             Ok(())
         })
         .await
@@ -348,15 +344,15 @@ impl Holders {
     /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
     pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
         let name = checked_name(name)?;
-        self.update(visit, |holder, tx| {
-            self.authorize(AccountAction::Manage, visit, holder, tx.now)?;
-            let factor = holder.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
+        self.update(visit, |user, tx| {
+            self.authorize(AccountAction::Manage, visit, user, tx.now)?;
+            let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
             if !self.is_renamable(&factor.kind) {
                 return Err(Refusal::FixedName.into());
             }
             factor.name.clone_from(&name);
             let kind = factor.kind.clone();
-            tx.record(holder, visit, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+            tx.record(user, visit, &kind, &AccountChange::FactorRenamed(name.clone()))?;
             Ok(name.clone())
         })
         .await
@@ -370,35 +366,34 @@ impl Holders {
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Result<()> {
         let handle = visit.session.handle;
         let mut address_to_unprotect = None;
-        let removed = self.update(visit, |holder, tx| {
-            let factor = holder.any_factor(id).filter(|factor| factor.is_visible_to(handle));
+        let removed = self.update(visit, |user, tx| {
+            let factor = user.any_factor(id).filter(|factor| factor.is_visible_to(handle));
             let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
-            if kind == email_code::KIND && holder.account.is_some() {
+            if kind == email_code::KIND && user.account.is_some() {
                 // Accounts are looked up by email address, so it cannot be removed.
                 return Err(Refusal::AddressOfAccount.into());
             }
-            if confirmed_at.is_some() && holder.account.is_some() {
-                self.authorize(AccountAction::RemoveFactor(id), visit, holder, tx.now)?;
-                assurance::remove_as_owner(holder, id, handle)?;
-                if self.lacks_second_factor(holder) {
+            if confirmed_at.is_some() && user.account.is_some() {
+                self.authorize(AccountAction::RemoveFactor(id), visit, user, tx.now)?;
+                assurance::remove_as_owner(user, id, handle)?;
+                if self.lacks_second_factor(user) {
                     return Err(Refusal::SecondFactorNeeded.into());
                 }
-                address_to_unprotect = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
-                tx.record(holder, visit, &kind, &AccountChange::FactorRemoved(name))?;
+                address_to_unprotect = address_of(user)?.filter(|_| !assurance::requires_second_factor(user));
+                tx.record(user, visit, &kind, &AccountChange::FactorRemoved(name))?;
             } else {
-                holder.remove(id, Some(handle));
-                tx.log(holder, visit, &kind, EventKind::Removed)?;
+                user.remove(id, Some(handle));
+                tx.log(user, visit, &kind, EventKind::Removed)?;
             }
             // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
-            tx.effects.reset =
-                holder.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
+            tx.effects.reset = user.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.user, &kind));
             Ok(kind)
         });
         let kind = removed.await?;
         if let Some(address) = address_to_unprotect {
             metrics::best_effort(
                 "address reservation",
-                self.index.unprotect_address(&address, visit.session.holder).await,
+                self.index.unprotect_address(&address, visit.session.user).await,
             );
         }
         log(visit, &kind, AuthEvent::Removed);
@@ -411,55 +406,55 @@ impl Holders {
         &self,
         action: AccountAction,
         visit: &Visit,
-        holder: &Holder,
+        user: &User,
         now: Timestamp,
     ) -> Result<Grade, Refusal> {
-        if holder.account.is_none() {
+        if user.account.is_none() {
             return self.backend.settings.features.walkthrough.check(false).map(|()| Grade::Mail);
         }
-        if self.is_reserved_for_operators(action, holder) {
+        if self.is_reserved_for_operators(action, user) {
             return Err(Refusal::OperatorOnly);
         }
-        if action != AccountAction::AddFactor && self.lacks_second_factor(holder) {
+        if action != AccountAction::AddFactor && self.lacks_second_factor(user) {
             return Err(Refusal::SecondFactorNeeded);
         }
-        assurance::authorize(action, holder, visit.session.handle, now)
+        assurance::authorize(action, user, visit.session.handle, now)
     }
 
     /// Returns whether the portal does not let the owner do this. A role must be revoked before its account is deleted.
-    pub(crate) fn is_reserved_for_operators(&self, action: AccountAction, holder: &Holder) -> bool {
+    pub(crate) fn is_reserved_for_operators(&self, action: AccountAction, user: &User) -> bool {
         match action {
             AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
-            AccountAction::Delete => !self.backend.settings.allow_deletion || holder.role().is_some(),
+            AccountAction::Delete => !self.backend.settings.allow_deletion || user.role().is_some(),
             _ => false,
         }
     }
 
     /// Returns whether the portal requires a second factor and the account has none.
-    pub(crate) fn lacks_second_factor(&self, holder: &Holder) -> bool {
-        self.backend.settings.require_second_factor && !assurance::requires_second_factor(holder)
+    pub(crate) fn lacks_second_factor(&self, user: &User) -> bool {
+        self.backend.settings.require_second_factor && !assurance::requires_second_factor(user)
     }
 
     /// Checks that the session is authorised to add a factor.
     pub(crate) fn check_may_add(&self, visit: &Visit, state: &VisitState) -> Result<()> {
-        Ok(self.authorize(AccountAction::AddFactor, visit, state.holder(), state.now).map(drop)?)
+        Ok(self.authorize(AccountAction::AddFactor, visit, state.user(), state.now).map(drop)?)
     }
 
     /// Checks that the session is authorised for [`AccountAction::Manage`].
     pub(crate) fn check_may_manage(&self, visit: &Visit, state: &VisitState) -> Result<()> {
-        Ok(self.authorize(AccountAction::Manage, visit, state.holder(), state.now).map(drop)?)
+        Ok(self.authorize(AccountAction::Manage, visit, state.user(), state.now).map(drop)?)
     }
 
     /// Deletes a user's record, attempt counters and activity logs.
-    pub(super) async fn purge(&self, holder: HolderId, now: Timestamp) -> Result<(), InternalError> {
-        let key = keys::holder(holder);
+    pub(super) async fn purge(&self, user: UserId, now: Timestamp) -> Result<(), InternalError> {
+        let key = keys::user(user);
         self.repository.account_cache.remove(&key);
         self.backend.store.delete(&key, Expect::Anything, now).await?;
         for kind in self.factors.kinds() {
-            self.backend.store.reset_attempts(&keys::attempts(holder, &kind)).await?;
+            self.backend.store.reset_attempts(&keys::attempts(user, &kind)).await?;
         }
         for category in ActivityCategory::ALL {
-            self.clear_log(keys::activity(holder, category), now).await?;
+            self.clear_log(keys::activity(user, category), now).await?;
         }
         Ok(())
     }
@@ -471,9 +466,9 @@ impl Holders {
     }
 
     /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
-    pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(Holder, Revision)>> {
-        let stored = self.repository.load(visit.session.holder, now).await?;
-        check_session(visit, stored.as_ref().map(|(holder, _)| holder), self.backend.settings.session_timeouts, now)?;
+    pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(User, Revision)>> {
+        let stored = self.repository.load(visit.session.user, now).await?;
+        check_session(visit, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
         Ok(stored)
     }
 
@@ -482,14 +477,14 @@ impl Holders {
     pub(crate) async fn delete_record(&self, update: &Update<'_>, event: AuditEvent) -> Result<bool, InternalError> {
         // A deletion cannot have side effects, so this writes an empty record that has already expired.
         let expired = event.at - limits::CLOCK_SKEW;
-        self.audit.write(update, &Holder::default(), Some(expired), Some(event)).await
+        self.audit.write(update, &User::default(), Some(expired), Some(event)).await
     }
 
     /// Writes a tombstone and cleans up dependent data. Call after deleting the account record.
     pub(crate) async fn purge_account(
         &self,
-        id: HolderId,
-        holder: &Holder,
+        id: UserId,
+        user: &User,
         address: &EmailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
@@ -500,11 +495,11 @@ impl Holders {
             .await?;
         self.purge(id, now).await?;
         self.index.release(UniqueKey::Address(address), id, now).await?;
-        for former in former_addresses(holder, now)? {
+        for former in former_addresses(user, now)? {
             self.index.release(UniqueKey::Address(&former), id, now).await?;
         }
-        self.index.update_tombstones(id, &[], &credentials(holder)?, now).await;
-        let handles: Vec<SessionHandle> = holder.sessions.iter().map(|session| session.handle).collect();
+        self.index.update_tombstones(id, &[], &credentials(user)?, now).await;
+        let handles: Vec<SessionHandle> = user.sessions.iter().map(|session| session.handle).collect();
         self.purge_sessions(&handles, now).await;
         Ok(())
     }

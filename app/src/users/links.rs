@@ -12,8 +12,8 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    ChangeNumber, EventKind, EventSource, FactorRecord, FormerAddress, Grade, Holder, HolderId, RecoveryLink, Refusal,
-    ReportScope, Timestamp,
+    ChangeNumber, EventKind, EventSource, FactorRecord, FormerAddress, Grade, RecoveryLink, Refusal, ReportScope,
+    Timestamp, User, UserId,
 };
 use postern_core::port::Key;
 use postern_core::rules::limits;
@@ -28,7 +28,8 @@ pub(crate) const RECOVER: &str = "/recover";
 /// Token payload of a "This wasn't me" link.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct ReportTicket {
-    pub holder: HolderId,
+    #[serde(rename = "holder")]
+    pub user: UserId,
     pub kind: EventKind,
     pub at: Timestamp,
     pub source: EventSource,
@@ -38,46 +39,38 @@ pub(crate) struct ReportTicket {
 
 impl ReportTicket {
     /// Returns the address that received the link, if it was replaced and can be restored.
-    pub fn former_address<'h>(&self, holder: &'h Holder, now: Timestamp) -> Option<&'h FormerAddress> {
-        holder
-            .account
+    pub fn former_address<'h>(&self, user: &'h User, now: Timestamp) -> Option<&'h FormerAddress> {
+        user.account
             .as_ref()
             .filter(|account| !account.changes.is_void(self.scope))?
             .former_address(self.scope.address, now)
     }
 
-    pub fn first_reportable_change(&self, holder: &Holder) -> ChangeNumber {
-        holder.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
+    pub fn first_reportable_change(&self, user: &User) -> ChangeNumber {
+        user.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }
 
     /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
-    pub fn effects(
-        &self,
-        holder: &Holder,
-        timeouts: SessionTimeouts,
-        now: Timestamp,
-    ) -> Result<ReportEffects, Refusal> {
-        let account = holder.account.as_ref().ok_or(Refusal::LinkExpired)?;
-        let is_address_gone = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
+    pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
+        let account = user.account.as_ref().ok_or(Refusal::LinkExpired)?;
+        let is_address_gone = user.factor(self.scope.address).is_none() && self.former_address(user, now).is_none();
         if is_address_gone || account.changes.is_void(self.scope) {
             return Err(Refusal::LinkExpired);
         }
         if account.changes.is_reported(self.scope) {
             return Err(Refusal::LinkUsed);
         }
-        let (suspect, older): (Vec<&FactorRecord>, _) = holder
-            .factors
-            .iter()
-            .partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(holder)));
+        let (suspect, older): (Vec<&FactorRecord>, _) =
+            user.factors.iter().partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(user)));
         let has_older_factor =
             older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
-        let sessions = holder.sessions.iter().filter_map(|session| session.origin.as_ref());
+        let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| timeouts.is_listed(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
-            admin_tokens: assurance::valid_admin_tokens(holder, now).count(),
-            needs_recovery: assurance::requires_second_factor(holder) && !has_older_factor,
+            admin_tokens: assurance::valid_admin_tokens(user, now).count(),
+            needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
         })
     }
 }
@@ -85,16 +78,17 @@ impl ReportTicket {
 /// Token payload of a recovery link.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RecoveryTicket {
-    pub holder: HolderId,
+    #[serde(rename = "holder")]
+    pub user: UserId,
     link: RecoveryLink,
 }
 
 impl RecoveryTicket {
     /// Returns whether this is the account's current, unexpired link.
-    pub fn is_valid(&self, holder: &Holder, now: Timestamp) -> bool {
+    pub fn is_valid(&self, user: &User, now: Timestamp) -> bool {
         let issued_at = self.link.issued_at;
         let is_live = issued_at <= now + limits::CLOCK_SKEW && now < issued_at + limits::RECOVERY_LINK_LIFETIME;
-        is_live && holder.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
+        is_live && user.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
     }
 }
 
@@ -109,19 +103,19 @@ impl Links {
         Self { backend }
     }
 
-    /// Builds a "This wasn't me" link for the current email address. `holder` is the state after the change.
+    /// Builds a "This wasn't me" link for the current email address. `user` is the state after the change.
     pub(super) fn report_link(
         &self,
-        holder: &Holder,
-        id: HolderId,
+        user: &User,
+        id: UserId,
         origin: &ChangeOrigin,
         kind: EventKind,
     ) -> Result<Option<String>, InternalError> {
-        let (Some(account), Some(email)) = (&holder.account, holder.find_by_kind(&EMAIL)) else { return Ok(None) };
+        let (Some(account), Some(email)) = (&user.account, user.find_by_kind(&EMAIL)) else { return Ok(None) };
         let issued = account.changes.latest();
         let since = if kind.adds_factor() { issued } else { account.changes.upcoming() };
         let ticket = ReportTicket {
-            holder: id,
+            user: id,
             kind,
             at: origin.at,
             source: origin.source.clone(),
@@ -161,8 +155,8 @@ impl Links {
         self.backend.records.open(key, &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
     }
 
-    pub(crate) fn recovery_url(&self, holder: HolderId, link: RecoveryLink) -> Result<String, InternalError> {
-        self.seal_link(RECOVER, &recovery_ticket_key(), &RecoveryTicket { holder, link })
+    pub(crate) fn recovery_url(&self, user: UserId, link: RecoveryLink) -> Result<String, InternalError> {
+        self.seal_link(RECOVER, &recovery_ticket_key(), &RecoveryTicket { user, link })
     }
 }
 

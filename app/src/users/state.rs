@@ -6,8 +6,8 @@ pub use postern_core::factor::email_code::address_of;
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
-    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Holder, Refusal, Session, SessionEntry,
-    SessionHandle, SessionOrigin, Timestamp, Visit,
+    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Refusal, Session, SessionEntry, SessionHandle,
+    SessionOrigin, Timestamp, User, Visit,
 };
 use postern_core::rules::level::Level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -22,13 +22,13 @@ pub struct VisitState {
     /// Whether the user must enrol a second factor first, due to portal policy or account recovery.
     pub must_enrol: bool,
     pub(crate) timeouts: SessionTimeouts,
-    pub(crate) holder: Holder,
+    pub(crate) user: User,
 }
 
 impl VisitState {
     /// Returns enrolled factors and this session's unexpired pending enrolments, oldest first.
     pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
-        self.holder
+        self.user
             .factors
             .iter()
             .filter(|factor| !factor.has_expired(self.now) && factor.is_visible_to(self.session.handle))
@@ -46,7 +46,7 @@ impl VisitState {
 
     /// Returns the name of the usable or suspended factor whose id is given as text, or [`Refusal::NotEnrolled`].
     pub(crate) fn factor_name(&self, id: &str) -> Result<String, Refusal> {
-        let factor = id.parse().ok().and_then(|id| self.holder.any_factor(id));
+        let factor = id.parse().ok().and_then(|id| self.user.any_factor(id));
         factor.map(|factor| factor.name.clone()).ok_or(Refusal::NotEnrolled)
     }
 
@@ -55,7 +55,7 @@ impl VisitState {
     /// # Errors
     /// Fails if the stored state of the factor is unreadable.
     pub fn address(&self) -> Result<Option<EmailAddress>, InternalError> {
-        Ok(address_of(&self.holder)?)
+        Ok(address_of(&self.user)?)
     }
 
     /// Returns the account's email address, or [`Refusal::NoSession`] if not signed in.
@@ -63,23 +63,23 @@ impl VisitState {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
 
-    pub(crate) const fn holder(&self) -> &Holder {
-        &self.holder
+    pub(crate) const fn user(&self) -> &User {
+        &self.user
     }
 
     /// The account that the session is signed in to.
     pub const fn account(&self) -> Option<&Account> {
-        self.holder.account.as_ref()
+        self.user.account.as_ref()
     }
 
     /// Returns the factors suspended through a "This wasn't me" link.
     pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
-        self.holder.suspended()
+        self.user.suspended()
     }
 
     /// Returns whether sign-in requires a second factor. Stays `true` if all are suspended.
     pub fn has_second_factor(&self) -> bool {
-        assurance::requires_second_factor(&self.holder)
+        assurance::requires_second_factor(&self.user)
     }
 
     /// Returns the `(remaining, total)` recovery code counts, or `None` if none were generated.
@@ -94,7 +94,7 @@ impl VisitState {
 
     /// When this session last verified a factor.
     pub fn verified_at(&self, factor: FactorId) -> Option<Timestamp> {
-        let proofs = self.holder.proofs(self.session.handle).iter();
+        let proofs = self.user.proofs(self.session.handle).iter();
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
     }
 
@@ -106,14 +106,13 @@ impl VisitState {
 
     /// Returns whether this is the only second factor that the session has verified.
     pub fn relies_only_on(&self, factor: FactorId) -> bool {
-        let mut second_factors =
-            self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
+        let mut second_factors = self.user.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
     /// Returns the account's sessions that are live or still have grants, most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
-        let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
+        let entries = self.user.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
         let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_listed(origin, self.now)).collect();
         listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         listed
@@ -123,28 +122,28 @@ impl VisitState {
 /// Fails with [`Refusal::NoSession`] if the session has ended, has moved to a new id or belongs to another user.
 pub fn check_session(
     visit: &Visit,
-    holder: Option<&Holder>,
+    user: Option<&User>,
     timeouts: SessionTimeouts,
     now: Timestamp,
 ) -> Result<(), Refusal> {
     visit.session.check_live(now)?;
-    let has_ended = |holder: &Holder| {
+    let has_ended = |user: &User| {
         let handle = visit.session.handle;
         let is_authenticated =
-            || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
+            || assurance::level(user, handle) > Level::NONE || assurance::is_recovering(user, handle, now);
         let has_timed_out = |origin: &SessionOrigin| !timeouts.is_live(origin, now) || !is_authenticated();
-        is_superseded(visit, holder) || holder.session_origin(handle).is_some_and(has_timed_out)
+        is_superseded(visit, user) || user.session_origin(handle).is_some_and(has_timed_out)
     };
-    match holder {
+    match user {
         None if !visit.is_signed_in() => Ok(()),
-        Some(holder) if holder.has_session(&visit.session) && !has_ended(holder) => Ok(()),
+        Some(user) if user.has_session(&visit.session) && !has_ended(user) => Ok(()),
         _ => Err(Refusal::NoSession),
     }
 }
 
 /// Returns whether another request has given the session more privileges since this request's session id was issued.
-pub(super) fn is_superseded(visit: &Visit, holder: &Holder) -> bool {
-    holder.session_origin(visit.session.handle).is_some_and(|origin| visit.generation() < origin.generation)
+pub(super) fn is_superseded(visit: &Visit, user: &User) -> bool {
+    user.session_origin(visit.session.handle).is_some_and(|origin| visit.generation() < origin.generation)
 }
 
 /// The privileges of a session. An increase rotates the session id, which prevents session fixation.
@@ -157,12 +156,12 @@ pub struct Privileges {
 }
 
 impl Privileges {
-    pub fn for_session(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
-        let is_account = holder.account.is_some();
+    pub fn for_session(user: &User, session: SessionHandle, now: Timestamp) -> Self {
+        let is_account = user.account.is_some();
         Self {
-            level: assurance::level(holder, session),
-            fresh_grade: assurance::fresh_grade(holder, session, now).filter(|_| is_account),
-            last_proof_at: holder.last_proof_at(session).filter(|_| is_account),
+            level: assurance::level(user, session),
+            fresh_grade: assurance::fresh_grade(user, session, now).filter(|_| is_account),
+            last_proof_at: user.last_proof_at(session).filter(|_| is_account),
         }
     }
 
@@ -172,8 +171,8 @@ impl Privileges {
 }
 
 /// Returns whether this is the user's email address, after normalisation.
-pub fn has_address(holder: &Holder, address: &EmailAddress) -> Result<bool, Unreadable> {
-    Ok(address_of(holder)?.is_some_and(|current| current.normalized() == address.normalized()))
+pub fn has_address(user: &User, address: &EmailAddress) -> Result<bool, Unreadable> {
+    Ok(address_of(user)?.is_some_and(|current| current.normalized() == address.normalized()))
 }
 
 /// Builds the email factor for a verified address.
@@ -187,36 +186,36 @@ pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> F
 /// Sets the user's email address and returns the email factor's ID. If the address differs, the factor is replaced
 /// under `new_id`, and sessions that verified the old address are revoked, except `current_session`.
 pub fn set_address(
-    holder: &mut Holder,
+    user: &mut User,
     address: &EmailAddress,
     current_session: Option<SessionHandle>,
     new_id: FactorId,
     now: Timestamp,
 ) -> Result<FactorId, Unreadable> {
-    if has_address(holder, address)?
-        && let Some(record) = holder.find_by_kind_mut(&KIND)
+    if has_address(user, address)?
+        && let Some(record) = user.find_by_kind_mut(&KIND)
     {
         record.last_used_at = Some(now);
         return Ok(record.id);
     }
-    add_address_to_history(holder)?;
-    if let Some(previous) = holder.find_by_kind(&KIND).map(|record| record.id) {
-        holder.remove(previous, current_session);
+    add_address_to_history(user)?;
+    if let Some(previous) = user.find_by_kind(&KIND).map(|record| record.id) {
+        user.remove(previous, current_session);
     }
-    holder.factors.insert(0, address_factor(address, new_id, now));
+    user.factors.insert(0, address_factor(address, new_id, now));
     Ok(new_id)
 }
 
 /// Remembers the current address of an account, which is about to be replaced.
-pub(super) fn add_address_to_history(holder: &mut Holder) -> Result<(), Unreadable> {
-    if let (Some(address), Some(account)) = (address_of(holder)?, &mut holder.account) {
+pub(super) fn add_address_to_history(user: &mut User) -> Result<(), Unreadable> {
+    if let (Some(address), Some(account)) = (address_of(user)?, &mut user.account) {
         account.add_to_address_history(address);
     }
     Ok(())
 }
 
 /// Returns the former email addresses that an account can still restore.
-pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<EmailAddress>, Unreadable> {
-    let entries = holder.account.iter().flat_map(|account| account.former_addresses(now));
+pub(super) fn former_addresses(user: &User, now: Timestamp) -> Result<Vec<EmailAddress>, Unreadable> {
+    let entries = user.account.iter().flat_map(|account| account.former_addresses(now));
     entries.map(|former| Ok(State::read(&former.record.state)?.address)).collect()
 }

@@ -17,13 +17,13 @@ use data_encoding::BASE64URL_NOPAD;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use serde::{Deserialize, Serialize};
 
-use super::keys::HOLDER;
-use super::repository::HolderRepository;
+use super::keys::USER;
+use super::repository::UserRepository;
 use super::state::{address_of, former_addresses, has_address};
 use crate::backend::{Backend, MAX_CONCURRENT_WRITES};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{Unreadable, email_code, security_key};
-use postern_core::model::{Account, DeviceId, EmailAddress, FactorRecord, Holder, HolderId, Refusal, Timestamp, Visit};
+use postern_core::model::{Account, DeviceId, EmailAddress, FactorRecord, Refusal, Timestamp, User, UserId, Visit};
 use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
 use postern_core::{assurance, metrics};
 
@@ -42,7 +42,8 @@ const DUMMY_ID: [u8; 16] = [0; 16];
 
 #[derive(Serialize, Deserialize)]
 struct Entry {
-    holder: HolderId,
+    #[serde(rename = "holder")]
+    user: UserId,
     reserved_at: Timestamp,
     /// Whether the entry was written without an expiry, because unused accounts are kept forever.
     is_permanent: bool,
@@ -63,8 +64,8 @@ pub(crate) enum UniqueKey<'a> {
 
 impl UniqueKey<'_> {
     /// Returns the deadline for the former owner to restore this email address.
-    fn restorable_until(self, holder: &Holder, now: Timestamp) -> Result<Option<Timestamp>, Unreadable> {
-        let (Self::Address(address), Some(account)) = (self, &holder.account) else { return Ok(None) };
+    fn restorable_until(self, user: &User, now: Timestamp) -> Result<Option<Timestamp>, Unreadable> {
+        let (Self::Address(address), Some(account)) = (self, &user.account) else { return Ok(None) };
         for former in account.former_addresses(now) {
             if email_code::State::read(&former.record.state)?.address.normalized() == address.normalized() {
                 return Ok(Some(former.restorable_until()));
@@ -74,10 +75,10 @@ impl UniqueKey<'_> {
     }
 
     /// Returns whether the account has this email address or credential ID.
-    fn belongs_to(self, holder: &Holder) -> Result<bool, Unreadable> {
+    fn belongs_to(self, user: &User) -> Result<bool, Unreadable> {
         match self {
-            Self::Address(address) => has_address(holder, address),
-            Self::Credential(id) => Ok(credentials(holder)?.iter().any(|credential| credential == id)),
+            Self::Address(address) => has_address(user, address),
+            Self::Credential(id) => Ok(credentials(user)?.iter().any(|credential| credential == id)),
         }
     }
 
@@ -91,19 +92,19 @@ impl UniqueKey<'_> {
 
 /// The result of an index lookup.
 pub(crate) struct FoundAccount {
-    pub id: HolderId,
-    pub holder: Holder,
+    pub id: UserId,
+    pub user: User,
 }
 
 /// Finds accounts by email address or credential id, and keeps both unique.
 #[derive(Clone)]
 pub struct AccountIndex {
     backend: Arc<Backend>,
-    repository: HolderRepository,
+    repository: UserRepository,
 }
 
 impl AccountIndex {
-    pub(crate) fn new(backend: Arc<Backend>, repository: HolderRepository) -> Self {
+    pub(crate) fn new(backend: Arc<Backend>, repository: UserRepository) -> Self {
         Self { backend, repository }
     }
 
@@ -134,25 +135,25 @@ impl AccountIndex {
         now: Timestamp,
     ) -> Result<Option<FoundAccount>, InternalError> {
         let entry = self.backend.records.load::<Entry>(&self.entry_key(unique), now).await?;
-        let id = entry.map_or(HolderId::from(DUMMY_ID), |(entry, _)| entry.holder);
-        let Some((holder, _)) = self.repository.load(id, now).await? else { return Ok(None) };
-        let is_confirmed = holder.account.is_some() && unique.belongs_to(&holder)?;
-        Ok(is_confirmed.then_some(FoundAccount { id, holder }))
+        let id = entry.map_or(UserId::from(DUMMY_ID), |(entry, _)| entry.user);
+        let Some((user, _)) = self.repository.load(id, now).await? else { return Ok(None) };
+        let is_confirmed = user.account.is_some() && unique.belongs_to(&user)?;
+        Ok(is_confirmed.then_some(FoundAccount { id, user }))
     }
 
     /// Reserves an index entry ahead of the account write. Fails if another account owns the entry.
-    pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Result<()> {
+    pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: UserId, now: Timestamp) -> Result<()> {
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {
             match update.load::<Entry>().await? {
-                Some(entry) if entry.holder != id => self.check_reclaimable(&entry, unique, now).await?,
+                Some(entry) if entry.user != id => self.check_reclaimable(&entry, unique, now).await?,
                 Some(entry) if entry.is_protected => return Ok(()),
                 _ => {}
             }
             let expires_at = self.entry_expiry(now);
             let entry = Entry {
-                holder: id,
+                user: id,
                 reserved_at: now,
                 is_permanent: expires_at.is_none(),
                 is_protected: false,
@@ -166,11 +167,11 @@ impl AccountIndex {
 
     /// Checks that another account's index entry is stale and can be reclaimed.
     async fn check_reclaimable(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Result<()> {
-        let holder = self.repository.load_or_default(entry.holder, now).await?;
-        if holder.account.is_some() && unique.belongs_to(&holder)? {
+        let user = self.repository.load_or_default(entry.user, now).await?;
+        if user.account.is_some() && unique.belongs_to(&user)? {
             return Err(unique.conflict().into());
         }
-        if let Some(until) = unique.restorable_until(&holder, now)? {
+        if let Some(until) = unique.restorable_until(&user, now)? {
             return Err(Refusal::AddressReplaced { until }.into());
         }
         if entry.is_protected {
@@ -183,15 +184,10 @@ impl AccountIndex {
     }
 
     /// Deletes an entry, if it still belongs to this account and is not protected.
-    pub(super) async fn release(
-        &self,
-        unique: UniqueKey<'_>,
-        id: HolderId,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
+    pub(super) async fn release(&self, unique: UniqueKey<'_>, id: UserId, now: Timestamp) -> Result<(), InternalError> {
         let key = self.entry_key(unique);
         if let Some((entry, revision)) = self.backend.records.load::<Entry>(&key, now).await?
-            && entry.holder == id
+            && entry.user == id
             && !entry.is_protected
         {
             self.backend.store.delete(&key, Expect::Revision(revision), now).await?;
@@ -204,19 +200,14 @@ impl AccountIndex {
     ///
     /// Call this before updating the account, so that it never outlives its entries and a committed update is never
     /// reported as failed.
-    pub(crate) async fn renew_entries(
-        &self,
-        id: HolderId,
-        holder: &Holder,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
-        let is_permanent = holder.account.as_ref().is_some_and(Account::is_permanent);
-        let protect = is_permanent || assurance::requires_second_factor(holder);
+    pub(crate) async fn renew_entries(&self, id: UserId, user: &User, now: Timestamp) -> Result<(), InternalError> {
+        let is_permanent = user.account.as_ref().is_some_and(Account::is_permanent);
+        let protect = is_permanent || assurance::requires_second_factor(user);
         let expires_at = self.entry_expiry(now).filter(|_| !is_permanent);
-        for address in address_of(holder)?.into_iter().chain(former_addresses(holder, now)?) {
+        for address in address_of(user)?.into_iter().chain(former_addresses(user, now)?) {
             self.renew(UniqueKey::Address(&address), id, protect, expires_at, now).await?;
         }
-        for credential in credentials(holder)? {
+        for credential in credentials(user)? {
             self.renew(UniqueKey::Credential(&credential), id, false, expires_at, now).await?;
         }
         Ok(())
@@ -228,7 +219,7 @@ impl AccountIndex {
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn repair(&self) -> Result<usize> {
         let (now, mut added) = (self.backend.now(), 0);
-        let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
+        let mut scan = self.backend.store.scan(Scope::Named(USER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             let repairs = stream::iter(values).map(|value| self.repair_entries(value, now));
             let counts: Vec<usize> = repairs.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect().await?;
@@ -238,9 +229,9 @@ impl AccountIndex {
     }
 
     async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Result<usize> {
-        let holder = self.backend.records.decrypt_scanned::<Holder>(&value)?.filter(|holder| holder.account.is_some());
-        let (Some(holder), Ok(id)) = (holder, value.key.slot().parse::<HolderId>()) else { return Ok(0) };
-        let (address, credentials) = (address_of(&holder)?, credentials(&holder)?);
+        let user = self.backend.records.decrypt_scanned::<User>(&value)?.filter(|user| user.account.is_some());
+        let (Some(user), Ok(id)) = (user, value.key.slot().parse::<UserId>()) else { return Ok(0) };
+        let (address, credentials) = (address_of(&user)?, credentials(&user)?);
         let address = address.iter().map(UniqueKey::Address);
         let mut added = 0;
         for unique in address.chain(credentials.iter().map(|id| UniqueKey::Credential(id))) {
@@ -250,7 +241,7 @@ impl AccountIndex {
             }
         }
         if added > 0 {
-            self.renew_entries(id, &holder, now).await?;
+            self.renew_entries(id, &user, now).await?;
         }
         Ok(added)
     }
@@ -264,7 +255,7 @@ impl AccountIndex {
     async fn renew(
         &self,
         unique: UniqueKey<'_>,
-        id: HolderId,
+        id: UserId,
         protect: bool,
         expires_at: Option<Timestamp>,
         now: Timestamp,
@@ -272,8 +263,7 @@ impl AccountIndex {
         let key = self.entry_key(unique);
         let expires_at = expires_at.filter(|_| !protect);
         let mut update = self.backend.records.update(&key, now);
-        while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id && !entry.is_protected)
-        {
+        while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.user == id && !entry.is_protected) {
             let is_current = entry.is_permanent && expires_at.is_none() && !protect;
             let entry = Entry { is_permanent: expires_at.is_none(), is_protected: protect, ..entry };
             if is_current || update.write(&entry, expires_at, SideEffects::default()).await?.is_some() {
@@ -287,20 +277,20 @@ impl AccountIndex {
     /// and deletion all repeat this step.
     pub(crate) async fn protect_addresses(&self, visit: &Visit) {
         if visit.is_signed_in() {
-            metrics::best_effort("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
+            metrics::best_effort("address reservation", self.reload_and_renew_entries(visit.session.user).await);
         }
     }
 
-    pub(crate) async fn reload_and_renew_entries(&self, id: HolderId) -> Result<(), InternalError> {
-        let Some((holder, _)) = self.repository.load(id, self.backend.now()).await? else { return Ok(()) };
-        self.renew_entries(id, &holder, self.backend.now()).await
+    pub(crate) async fn reload_and_renew_entries(&self, id: UserId) -> Result<(), InternalError> {
+        let Some((user, _)) = self.repository.load(id, self.backend.now()).await? else { return Ok(()) };
+        self.renew_entries(id, &user, self.backend.now()).await
     }
 
     /// Lifts the permanent reservation of an email address after the last second factor is removed.
-    pub(crate) async fn unprotect_address(&self, address: &EmailAddress, id: HolderId) -> Result<(), InternalError> {
+    pub(crate) async fn unprotect_address(&self, address: &EmailAddress, id: UserId) -> Result<(), InternalError> {
         let key = self.entry_key(UniqueKey::Address(address));
         let mut update = self.backend.records.update(&key, self.backend.now());
-        if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) {
+        if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.user == id) {
             update.write(&Entry { is_protected: false, ..entry }, None, SideEffects::default()).await?;
         }
         // Restores the expiry, or the protection if a factor was added in the meantime.
@@ -318,18 +308,18 @@ impl AccountIndex {
 
     /// Releases a former email address for sign-up; `owner` is `None` for operators. Fails with
     /// [`Refusal::AddressNotReserved`], or for owners with [`Refusal::AddressReplaced`] while the change can be undone.
-    pub(crate) async fn free_address(&self, address: &EmailAddress, owner: Option<HolderId>) -> Result<()> {
+    pub(crate) async fn free_address(&self, address: &EmailAddress, owner: Option<UserId>) -> Result<()> {
         let (unique, now) = (UniqueKey::Address(address), self.backend.now());
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let entry = update.load::<Entry>().await?.filter(|entry| owner.is_none_or(|id| id == entry.holder));
-            let id = entry.ok_or(Refusal::AddressNotReserved)?.holder;
-            let holder = self.repository.load_or_default(id, now).await?;
-            if unique.belongs_to(&holder)? {
+            let entry = update.load::<Entry>().await?.filter(|entry| owner.is_none_or(|id| id == entry.user));
+            let id = entry.ok_or(Refusal::AddressNotReserved)?.user;
+            let user = self.repository.load_or_default(id, now).await?;
+            if unique.belongs_to(&user)? {
                 return Err(Refusal::AddressNotReserved.into());
             }
-            if let Some(until) = owner.and(unique.restorable_until(&holder, now)?) {
+            if let Some(until) = owner.and(unique.restorable_until(&user, now)?) {
                 return Err(Refusal::AddressReplaced { until }.into());
             }
             if update.delete().await? {
@@ -340,24 +330,24 @@ impl AccountIndex {
 
     /// Deletes the index entries for removed email addresses, unless they are back in use or restorable. Best effort:
     /// orphaned entries are harmless and can be reclaimed later.
-    pub(crate) async fn release_addresses(&self, dropped: &[FactorRecord], id: HolderId, now: Timestamp) {
+    pub(crate) async fn release_addresses(&self, dropped: &[FactorRecord], id: UserId, now: Timestamp) {
         metrics::best_effort("release of addresses", self.try_release_addresses(dropped, id, now).await);
     }
 
     async fn try_release_addresses(
         &self,
         dropped: &[FactorRecord],
-        id: HolderId,
+        id: UserId,
         now: Timestamp,
     ) -> Result<(), InternalError> {
         if dropped.is_empty() {
             return Ok(());
         }
-        let holder = self.repository.load_or_default(id, now).await?;
+        let user = self.repository.load_or_default(id, now).await?;
         for record in dropped {
             let address = email_code::State::read(&record.state)?.address;
             let unique = UniqueKey::Address(&address);
-            if !unique.belongs_to(&holder)? && unique.restorable_until(&holder, now)?.is_none() {
+            if !unique.belongs_to(&user)? && unique.restorable_until(&user, now)?.is_none() {
                 self.release(unique, id, now).await?;
             }
         }
@@ -372,7 +362,7 @@ impl AccountIndex {
 
     /// Leaves a tombstone for each credential ID that is new in `after`, and deletes those that are only in `before`.
     /// Best effort: without a tombstone, a browser merely keeps a passkey that no longer works.
-    pub(super) async fn update_tombstones(&self, id: HolderId, before: &[Vec<u8>], after: &[Vec<u8>], now: Timestamp) {
+    pub(super) async fn update_tombstones(&self, id: UserId, before: &[Vec<u8>], after: &[Vec<u8>], now: Timestamp) {
         for credential in after.iter().filter(|credential| !before.contains(credential)) {
             metrics::best_effort("release of keys", self.write_tombstone(credential, id, now).await);
         }
@@ -381,11 +371,11 @@ impl AccountIndex {
         }
     }
 
-    async fn write_tombstone(&self, credential: &[u8], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+    async fn write_tombstone(&self, credential: &[u8], id: UserId, now: Timestamp) -> Result<(), InternalError> {
         let unique = UniqueKey::Credential(credential);
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
-        let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) else { return Ok(()) };
+        let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.user == id) else { return Ok(()) };
         // The key may have been registered again. If that happens after this check, the write conflicts.
         if !unique.belongs_to(&self.repository.load_or_default(id, now).await?)? {
             let tombstone = Entry { is_permanent: false, is_tombstone: true, ..entry };
@@ -394,10 +384,10 @@ impl AccountIndex {
         Ok(())
     }
 
-    async fn delete_tombstone(&self, credential: &[u8], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+    async fn delete_tombstone(&self, credential: &[u8], id: UserId, now: Timestamp) -> Result<(), InternalError> {
         let key = self.entry_key(UniqueKey::Credential(credential));
         let mut update = self.backend.records.update(&key, now);
-        if update.load::<Entry>().await?.is_some_and(|entry| entry.holder == id && entry.is_tombstone) {
+        if update.load::<Entry>().await?.is_some_and(|entry| entry.user == id && entry.is_tombstone) {
             update.delete().await?;
         }
         Ok(())
@@ -410,7 +400,7 @@ impl AccountIndex {
         devices: &[DeviceId],
         now: Timestamp,
     ) -> Result<Option<DeviceId>, InternalError> {
-        let account = self.find_by_address(address, now).await?.and_then(|found| found.holder.account);
+        let account = self.find_by_address(address, now).await?.and_then(|found| found.user.account);
         Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
     }
 
@@ -423,16 +413,16 @@ impl AccountIndex {
     pub(crate) async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         let entry = self.backend.records.load::<Entry>(&self.entry_key(UniqueKey::Address(address)), now).await?;
         let Some((entry, _)) = entry else { return Ok(false) };
-        Ok(self.repository.load_or_default(entry.holder, now).await?.is_disabled())
+        Ok(self.repository.load_or_default(entry.user, now).await?.is_disabled())
     }
 }
 
 /// Returns the credential IDs of all the user's security keys, including suspended keys.
-pub(crate) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
-    Ok(security_key::all_credentials(holder)?.into_iter().map(|key| key.credential_id).collect())
+pub(crate) fn credentials(user: &User) -> Result<Vec<Vec<u8>>, Unreadable> {
+    Ok(security_key::all_credentials(user)?.into_iter().map(|key| key.credential_id).collect())
 }
 
 /// Returns the credential IDs of the security keys whose removal an account remembers.
-pub(super) fn removed_credentials(holder: &Holder) -> Vec<Vec<u8>> {
-    holder.account.iter().flat_map(Account::removed_credentials).map(<[u8]>::to_vec).collect()
+pub(super) fn removed_credentials(user: &User) -> Vec<Vec<u8>> {
+    user.account.iter().flat_map(Account::removed_credentials).map(<[u8]>::to_vec).collect()
 }

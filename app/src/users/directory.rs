@@ -11,13 +11,13 @@ use futures::future::try_join_all;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::has_second_factor;
-use postern_core::model::{EmailAddress, Grade, GroupName, Holder, HolderId};
+use postern_core::model::{EmailAddress, Grade, GroupName, User, UserId};
 use postern_core::port::{Expect, Key, Order, SideEffects};
 use serde::{Deserialize, Serialize};
 
 use super::index::FoundAccount;
-use super::keys::HOLDER;
-use super::repository::HolderRepository;
+use super::keys::USER;
+use super::repository::UserRepository;
 use super::state::address_of;
 use crate::backend::{Backend, identity_key};
 use crate::partitions::{Paged, Partitions, position};
@@ -54,11 +54,11 @@ impl AccountStatus {
         }
     }
 
-    fn applies_to(self, holder: &Holder) -> bool {
+    fn applies_to(self, user: &User) -> bool {
         match self {
-            Self::NotEnrolled => !holder.is_disabled() && !has_second_factor(holder),
-            Self::Disabled => holder.is_disabled(),
-            Self::HasRole => holder.role().is_some(),
+            Self::NotEnrolled => !user.is_disabled() && !has_second_factor(user),
+            Self::Disabled => user.is_disabled(),
+            Self::HasRole => user.role().is_some(),
         }
     }
 }
@@ -125,11 +125,11 @@ enum Term<'a> {
 #[derive(Clone)]
 pub struct Directory {
     backend: Arc<Backend>,
-    repository: HolderRepository,
+    repository: UserRepository,
 }
 
 impl Directory {
-    pub(crate) fn new(backend: Arc<Backend>, repository: HolderRepository) -> Self {
+    pub(crate) fn new(backend: Arc<Backend>, repository: UserRepository) -> Self {
         Self { backend, repository }
     }
 
@@ -154,11 +154,11 @@ impl Directory {
             (_, Some(group), _) => Term::Group(group),
             (.., status) => status.map_or(Term::All, Term::Status),
         };
-        let matches = |FoundAccount { holder, .. }: &FoundAccount| {
-            let (words, groups) = (account_words(holder), holder.account.as_ref().map(|account| &account.groups));
+        let matches = |FoundAccount { user, .. }: &FoundAccount| {
+            let (words, groups) = (account_words(user), user.account.as_ref().map(|account| &account.groups));
             wanted.iter().all(|wanted| words.iter().any(|word| word.starts_with(wanted)))
                 && filter.group.as_ref().is_none_or(|group| groups.is_some_and(|groups| groups.contains(group)))
-                && filter.status.is_none_or(|status| status.applies_to(holder))
+                && filter.status.is_none_or(|status| status.applies_to(user))
         };
         let (index, mut items) = (self.index(&term), Vec::new());
         for _ in 0..MAX_EXAMINED.div_ceil(limit) {
@@ -168,7 +168,7 @@ impl Directory {
             cursor = page.next;
             if items.len() > limit {
                 items.truncate(limit);
-                cursor = items.last().and_then(|found| position_of(found.id, &found.holder));
+                cursor = items.last().and_then(|found| position_of(found.id, &found.user));
             }
             if cursor.is_none() || items.len() == limit {
                 break;
@@ -194,20 +194,20 @@ impl Directory {
     }
 
     /// Returns up to two accounts that have or had this address.
-    pub(crate) async fn ids_with_address(&self, address: &EmailAddress) -> Result<Vec<HolderId>, InternalError> {
+    pub(crate) async fn ids_with_address(&self, address: &EmailAddress) -> Result<Vec<UserId>, InternalError> {
         Ok(self.ids(&self.index(&Term::Address(address)), None, 2).await?.items)
     }
 
-    async fn ids(&self, index: &str, after: Option<String>, limit: usize) -> Result<Paged<HolderId>, InternalError> {
+    async fn ids(&self, index: &str, after: Option<String>, limit: usize) -> Result<Paged<UserId>, InternalError> {
         let Paged { items, next } = PARTITIONS.page(&self.backend, index, Order::Descending, after, limit).await?;
         let items = items.iter().filter_map(|(key, _)| position(key).split_once('.')?.1.parse().ok()).collect();
         Ok(Paged { items, next })
     }
 
     /// Loads an account. One that is corrupt is logged and treated as missing.
-    async fn load(&self, id: HolderId) -> Result<Option<FoundAccount>, InternalError> {
+    async fn load(&self, id: UserId) -> Result<Option<FoundAccount>, InternalError> {
         let found = InternalError::skip_unreadable(self.repository.load(id, self.backend.now()).await)?;
-        Ok(found.filter(|(holder, _)| holder.account.is_some()).map(|(holder, _)| FoundAccount { id, holder }))
+        Ok(found.filter(|(user, _)| user.account.is_some()).map(|(user, _)| FoundAccount { id, user }))
     }
 
     pub(crate) async fn coverage(&self) -> Result<Coverage, InternalError> {
@@ -223,8 +223,8 @@ impl Directory {
     }
 
     /// Brings the entries of these accounts up to date.
-    pub(crate) async fn refresh_all(&self, ids: impl IntoIterator<Item = HolderId>) -> Result<(), InternalError> {
-        let mut by_slot = BTreeMap::<String, Vec<HolderId>>::new();
+    pub(crate) async fn refresh_all(&self, ids: impl IntoIterator<Item = UserId>) -> Result<(), InternalError> {
+        let mut by_slot = BTreeMap::<String, Vec<UserId>>::new();
         for id in ids {
             by_slot.entry(slot_of(id)).or_default().push(id);
         }
@@ -233,14 +233,14 @@ impl Directory {
     }
 
     /// Accounts of one partition share its counts, so concurrent refreshes would only conflict.
-    async fn refresh_in_turn(&self, ids: Vec<HolderId>) -> Result<(), InternalError> {
+    async fn refresh_in_turn(&self, ids: Vec<UserId>) -> Result<(), InternalError> {
         for id in ids {
             self.refresh(id).await?;
         }
         Ok(())
     }
 
-    async fn refresh(&self, id: HolderId) -> Result<(), InternalError> {
+    async fn refresh(&self, id: UserId) -> Result<(), InternalError> {
         let (records, slot) = (&self.backend.records, slot_of(id));
         let (counts_key, key) = (counts_key(&slot), Key::new(&slot, format_args!("directory/{id}")));
         let mut update = records.update(&counts_key, self.backend.now());
@@ -294,7 +294,7 @@ impl Directory {
     pub async fn rebuild(&self) -> Result<(), InternalError> {
         let (store, now) = (&self.backend.store, self.backend.now());
         // All at once, because one batch of a sorted scan belongs to a single partition.
-        self.refresh_all(store.slots(HOLDER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await?;
+        self.refresh_all(store.slots(USER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await?;
         Ok(store.delete(&Self::incomplete_key(), Expect::Anything, now).await.map(drop)?)
     }
 
@@ -308,21 +308,21 @@ impl Directory {
         key.name().starts_with("directory")
     }
 
-    fn entry(&self, FoundAccount { id, holder }: &FoundAccount) -> Option<Entry> {
-        let (account, address, words) = (holder.account.as_ref()?, address_of(holder).ok()?, account_words(holder));
+    fn entry(&self, FoundAccount { id, user }: &FoundAccount) -> Option<Entry> {
+        let (account, address, words) = (user.account.as_ref()?, address_of(user).ok()?, account_words(user));
         let mut terms = vec![Term::All];
         terms.extend(address.iter().chain(account.address_history()).map(Term::Address));
         terms.extend(words.iter().flat_map(|word| [Term::Word(word), Term::Prefix(word)]));
         terms.extend(account.groups.iter().map(Term::Group));
-        terms.extend(AccountStatus::ALL.into_iter().filter(|status| status.applies_to(holder)).map(Term::Status));
-        let class = match (holder.is_disabled(), has_second_factor(holder)) {
+        terms.extend(AccountStatus::ALL.into_iter().filter(|status| status.applies_to(user)).map(Term::Status));
+        let class = match (user.is_disabled(), has_second_factor(user)) {
             (true, _) => Class::Disabled,
             (_, false) => Class::NotEnrolled,
-            _ if assurance::kinds_with_grade(holder, Grade::Key).is_empty() => Class::WithCode,
+            _ if assurance::kinds_with_grade(user, Grade::Key).is_empty() => Class::WithCode,
             _ => Class::WithKey,
         };
         let indexes = terms.iter().map(|term| self.index(term)).collect();
-        Some(Entry { position: position_of(*id, holder)?, indexes, class })
+        Some(Entry { position: position_of(*id, user)?, indexes, class })
     }
 
     fn index(&self, term: &Term<'_>) -> String {
@@ -339,7 +339,7 @@ impl Directory {
 }
 
 /// Uses the id's last byte. Its first byte orders accounts of the same age, so a page of those would lie in one slot.
-fn slot_of(id: HolderId) -> String {
+fn slot_of(id: UserId) -> String {
     PARTITIONS.slot(id.as_bytes()[15])
 }
 
@@ -347,8 +347,8 @@ fn counts_key(slot: &str) -> Key {
     Key::new(slot, "directory-counts")
 }
 
-fn position_of(id: HolderId, holder: &Holder) -> Option<String> {
-    holder.account.as_ref().map(|account| format!("{:012x}.{id}", account.created_at.as_millis()))
+fn position_of(id: UserId, user: &User) -> Option<String> {
+    user.account.as_ref().map(|account| format!("{:012x}.{id}", account.created_at.as_millis()))
 }
 
 /// Splits a text into lower-case words.
@@ -357,8 +357,8 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 }
 
 /// Returns the words of the user name, the display name and the local part of the address.
-fn account_words(holder: &Holder) -> BTreeSet<String> {
-    let (Some(account), Ok(Some(address))) = (&holder.account, address_of(holder)) else { return BTreeSet::new() };
+fn account_words(user: &User) -> BTreeSet<String> {
+    let (Some(account), Ok(Some(address))) = (&user.account, address_of(user)) else { return BTreeSet::new() };
     let texts = [account.user_name.as_str(), account.display_name.as_deref().unwrap_or_default(), address.local()];
     texts.into_iter().flat_map(words).take(MAX_WORDS).collect()
 }

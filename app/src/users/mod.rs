@@ -1,4 +1,4 @@
-//! Logic shared by anonymous visitors and accounts. Both own factors and are stored as a `Holder`.
+//! Logic shared by anonymous visitors and accounts. Both own factors and are stored as a `User`.
 //!
 //! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
 //! is a compare-and-set that consumes the code, records the proof, resets the count and appends the event.
@@ -36,9 +36,9 @@ pub use links::Links;
 pub(crate) use links::{RECOVER, RecoveryTicket, ReportTicket, recovery_ticket_key, report_ticket_key};
 pub use notifier::Notifier;
 pub(crate) use notifier::deletion_notifications;
-pub use repository::HolderRepository;
+pub use repository::UserRepository;
 pub(crate) use service::TOMBSTONE_LOG_LIMITS;
-pub use service::{FACTOR_NAME_FIELD, HolderServices, Holders, checked_display_name, checked_name};
+pub use service::{FACTOR_NAME_FIELD, UserServices, Users, checked_display_name, checked_name};
 pub use sessions::SignedIn;
 pub(crate) use sessions::{ApplicationAccess, NewAccountSession, restored_address, session_origin};
 pub use state::VisitState;

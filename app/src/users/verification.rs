@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use super::activity::{AuthEvent, log, log_result};
 use super::delivery::{ChallengeSender, Delivery};
 use super::keys;
-use super::service::Holders;
+use super::service::Users;
 use super::sessions::NewAccountSession;
 use super::state::{Privileges, check_session};
 use super::transaction::{AfterCommit, restore_address};
@@ -20,8 +20,8 @@ use postern_core::engine::{
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, Holder, HolderId, NextAttempt, Proof, Refusal, Secret,
-    Timestamp, Visit,
+    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, NextAttempt, Proof, Refusal, Secret, Timestamp, User,
+    UserId, Visit,
 };
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
@@ -65,9 +65,9 @@ pub trait FactorMethod: Factor {
     ///
     /// # Errors
     /// Fails if the response is malformed, wrong or replayed, or the factor is throttled or locked.
-    async fn verify_answer(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
-        holders.verify(request, &self.kind(), &Submission::Code(&code)).await
+        users.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
 }
 
@@ -97,10 +97,10 @@ impl<'a> VerificationRequest<'a> {
     }
 
     /// Checks that the session or pending sign-in is still valid for this user.
-    fn check(self, holder: &Holder, timeouts: SessionTimeouts, now: Timestamp) -> Result<(), Refusal> {
+    fn check(self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<(), Refusal> {
         match self.new_session {
-            None => check_session(self.visit, Some(holder), timeouts, now),
-            Some(new_session) if new_session.is_valid(holder) => Ok(()),
+            None => check_session(self.visit, Some(user), timeouts, now),
+            Some(new_session) if new_session.is_valid(user) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
     }
@@ -119,11 +119,11 @@ pub struct Choice {
     pub next_attempt: NextAttempt,
 }
 
-impl Holders {
+impl Users {
     /// Builds the verification engine's context. Used directly by factors that do extra work between counting and
     /// verifying an attempt.
-    pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> HolderVerification<'a> {
-        HolderVerification { holders: self, request, key: keys::holder(request.visit.session.holder) }
+    pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> UserVerification<'a> {
+        UserVerification { users: self, request, key: keys::user(request.visit.session.user) }
     }
 
     /// Counts an attempt, then verifies the submission.
@@ -156,7 +156,7 @@ impl Holders {
             Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled,
         )) = outcome
         {
-            let subject = visit.is_signed_in().then(|| Subject { id: visit.session.holder, user_name: String::new() });
+            let subject = visit.is_signed_in().then(|| Subject { id: visit.session.user, user_name: String::new() });
             let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(visit.network));
             self.audit.aggregate(AuditEvent { subject, factor: Some(kind.clone()), ..event });
         }
@@ -211,15 +211,15 @@ impl Holders {
             NextAttempt::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
             _ => return Ok(()),
         };
-        let holder = self.repository.load_or_default(visit.session.holder, self.backend.now()).await?;
-        if holder.account.is_none() {
+        let user = self.repository.load_or_default(visit.session.user, self.backend.now()).await?;
+        if user.account.is_none() {
             return Ok(());
         }
         // Attempts are counted by kind, and an account may have several security keys.
-        let factors = holder.factors.iter().filter(|factor| factor.kind == *kind);
+        let factors = user.factors.iter().filter(|factor| factor.kind == *kind);
         let name = factors.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
         log(visit, kind, event);
-        self.record(&holder, visit, kind, &change(name)).await
+        self.record(&user, visit, kind, &change(name)).await
     }
 
     /// Returns when the current user may next try this factor kind. Does not count as an attempt.
@@ -227,21 +227,21 @@ impl Holders {
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Result<NextAttempt> {
-        Ok(self.next_attempt_for_user(visit.session.holder, kind, self.backend.now()).await?)
+        Ok(self.next_attempt_for_user(visit.session.user, kind, self.backend.now()).await?)
     }
 
     /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
     pub(crate) async fn next_attempt_for_user(
         &self,
-        id: HolderId,
+        id: UserId,
         kind: &FactorKind,
         now: Timestamp,
     ) -> Result<NextAttempt, InternalError> {
         let throttle =
             limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
-            let holder = self.repository.load_or_default(id, now).await?;
-            let is_unlocked = other_factor_verified_since_failure(&holder, kind, throttle);
+            let user = self.repository.load_or_default(id, now).await?;
+            let is_unlocked = other_factor_verified_since_failure(&user, kind, throttle);
             if is_unlocked { NextAttempt::Left(limits::FACTOR.free_attempts) } else { NextAttempt::Never }
         } else if now < throttle.not_before {
             NextAttempt::At(throttle.not_before)
@@ -260,28 +260,28 @@ pub(crate) struct Accepted {
 }
 
 /// Verification context for portal users, as opposed to API clients' users.
-pub(crate) struct HolderVerification<'a> {
-    holders: &'a Holders,
+pub(crate) struct UserVerification<'a> {
+    users: &'a Users,
     request: VerificationRequest<'a>,
     key: Key,
 }
 
 #[async_trait]
-impl VerificationContext for HolderVerification<'_> {
+impl VerificationContext for UserVerification<'_> {
     /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
     type PriorState = (Privileges, Result<Grade, Refusal>);
     type Output = Accepted;
     type Refusal = Refusal;
 
     fn records(&self) -> &Records {
-        &self.holders.backend.records
+        &self.users.backend.records
     }
 
     fn factors(&self) -> &Factors {
-        &self.holders.factors
+        &self.users.factors
     }
 
-    fn holder_key(&self) -> &Key {
+    fn user_key(&self) -> &Key {
         &self.key
     }
 
@@ -289,14 +289,14 @@ impl VerificationContext for HolderVerification<'_> {
         policy(self.request.visit, now)
     }
 
-    fn expires_at(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
-        self.holders.expiry(self.request.visit, holder, now)
+    fn expires_at(&self, user: &User, now: Timestamp) -> Option<Timestamp> {
+        self.users.expiry(self.request.visit, user, now)
     }
 
     /// Lifts a lockout if another factor has been verified since. The reset is a compare-and-set on the record loaded
     /// *before* the counter, so concurrent requests cannot unlock twice with one verification.
     async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
-        let Some((holder, revision)) = self.records().load::<Holder>(&self.key, now).await? else {
+        let Some((user, revision)) = self.records().load::<User>(&self.key, now).await? else {
             return Ok(false);
         };
         let attempts_key = engine::attempts_key(&self.key, kind);
@@ -304,19 +304,19 @@ impl VerificationContext for HolderVerification<'_> {
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
         }
-        if !other_factor_verified_since_failure(&holder, kind, throttle) {
+        if !other_factor_verified_since_failure(&user, kind, throttle) {
             return Ok(false);
         }
         let effects = SideEffects { reset: Some(attempts_key), ..SideEffects::default() };
-        engine::write_holder(self, &holder, Expect::Revision(revision), effects, now).await?;
+        engine::write_user(self, &user, Expect::Revision(revision), effects, now).await?;
         Ok(true)
     }
 
-    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::PriorState, Refusal> {
-        self.request.check(holder, self.holders.backend.settings.session_timeouts, now)?;
+    fn admit(&self, user: &User, now: Timestamp) -> Result<Self::PriorState, Refusal> {
+        self.request.check(user, self.users.backend.settings.session_timeouts, now)?;
         let visit = self.request.visit;
-        let may_add = self.holders.authorize(AccountAction::AddFactor, visit, holder, now);
-        Ok((Privileges::for_session(holder, visit.session.handle, now), may_add))
+        let may_add = self.users.authorize(AccountAction::AddFactor, visit, user, now);
+        Ok((Privileges::for_session(user, visit.session.handle, now), may_add))
     }
 
     /// Pending enrolments are eligible only in the session that started them, never at sign-in.
@@ -328,39 +328,39 @@ impl VerificationContext for HolderVerification<'_> {
         }
     }
 
-    async fn on_cloned_key(&self, holder: &Holder, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
-        Ok(self.holders.record(holder, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
+    async fn on_cloned_key(&self, user: &User, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
+        Ok(self.users.record(user, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
     /// Logs a security key anomaly, and notifies the owner if the key became syncable. A failure here does not undo the
     /// verification.
     async fn on_notice(
         &self,
-        holder: &Holder,
+        user: &User,
         verified: &Verified,
         notice: Notice,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
+        let Self { users, request: VerificationRequest { visit, .. }, .. } = self;
         let Verified { kind, name, .. } = verified;
         log(visit, kind, AuthEvent::KeyNotice(notice));
         match notice {
-            Notice::BecameSynced => holders.record(holder, visit, kind, &AccountChange::KeySynced(name.clone())).await,
+            Notice::BecameSynced => users.record(user, visit, kind, &AccountChange::KeySynced(name.clone())).await,
             Notice::CounterNotIncreased => {
-                let event = holders.activity.event(visit, EventKind::CountNotRisen, kind, now)?;
-                Ok(holders.backend.store.append(event, now).await?)
+                let event = users.activity.event(visit, EventKind::CountNotRisen, kind, now)?;
+                Ok(users.backend.store.append(event, now).await?)
             }
         }
     }
 
     fn accept(
         &self,
-        holder: &mut Holder,
+        user: &mut User,
         (before, may_add): Self::PriorState,
         verified: &Verified,
         now: Timestamp,
     ) -> Result<Committed<Self::Output>> {
-        let Self { holders, request: VerificationRequest { visit, new_session: opens }, .. } = self;
+        let Self { users, request: VerificationRequest { visit, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = visit.session.handle;
         let event = match opens {
@@ -369,54 +369,54 @@ impl VerificationContext for HolderVerification<'_> {
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
         };
-        let factor = holder.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
         let grade = if *confirmed_now {
             let factor = factor.clone();
-            assurance::add_factor(holder, factor, may_add?, handle, now)
+            assurance::add_factor(user, factor, may_add?, handle, now)
         } else {
             assurance::grade(factor)
         };
-        let mut tx = holders.transaction(now);
+        let mut tx = users.transaction(now);
         if let Some(new_session) = opens {
             if let Some(former) = &new_session.restored_address {
-                restore_address(holder, former.record.id, visit, &mut tx)?;
+                restore_address(user, former.record.id, visit, &mut tx)?;
             }
-            holders.open_session(holder, visit, new_session, &mut tx)?;
+            users.open_session(user, visit, new_session, &mut tx)?;
         }
         if *kind == recovery_codes::KIND
-            && let Some(account) = &mut holder.account
+            && let Some(account) = &mut user.account
         {
             // Recovery code use suggests a lost device or stolen codes.
             account.trusted_browsers.clear();
         }
         let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
-        holder.record_proof(handle, proof);
-        assurance::record_user_verification(holder, *id, handle)?;
-        holder.save_token_state(*id);
-        tx.log(holder, visit, kind, event)?;
-        if let Some(codes) = holder.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
+        user.record_proof(handle, proof);
+        assurance::record_user_verification(user, *id, handle)?;
+        user.save_token_state(*id);
+        tx.log(user, visit, kind, event)?;
+        if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
-            tx.notify(holder, visit, &AccountChange::RecoveryCodeUsed(remaining))?;
+            tx.notify(user, visit, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
-            tx.notify(holder, visit, &AccountChange::FactorAdded(name.clone()))?;
+            tx.notify(user, visit, &AccountChange::FactorAdded(name.clone()))?;
         }
-        let after = Privileges::for_session(holder, handle, now);
+        let after = Privileges::for_session(user, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
-        let new_generation = (passed.elevated && opens.is_none()).then(|| holder.advance_generation(handle));
-        let (effects, after_commit) = tx.finish(visit.session.holder)?;
+        let new_generation = (passed.elevated && opens.is_none()).then(|| user.advance_generation(handle));
+        let (effects, after_commit) = tx.finish(visit.session.user)?;
         Ok(Committed { output: Accepted { passed, new_generation, after_commit }, effects })
     }
 }
 
 /// Returns whether another factor kind was verified after the last failure. For accounts, email codes do not count,
 /// because an attacker guessing the second factor has already passed that step.
-fn other_factor_verified_since_failure(holder: &Holder, kind: &FactorKind, throttle: ThrottleState) -> bool {
+fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle: ThrottleState) -> bool {
     let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
-    let is_other_kind = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
-    let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
+    let is_other_kind = |proof: &Proof| user.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
+    let mut proofs = user.sessions.iter().flat_map(|session| &session.proofs);
     proofs.any(|proof| {
-        proof.at > last_failure && is_other_kind(proof) && (holder.account.is_none() || proof.grade > Grade::Mail)
+        proof.at > last_failure && is_other_kind(proof) && (user.account.is_none() || proof.grade > Grade::Mail)
     })
 }
 
