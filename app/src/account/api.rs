@@ -65,8 +65,8 @@ struct FactorResponse {
     ),
 )]
 async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let visit = ActiveSession::of(&request, StartSession::WithoutCookie).await?.visit;
-    let state = users.load_visit_state(&visit).await?;
+    let context = ActiveSession::of(&request, StartSession::WithoutCookie).await?.context;
+    let state = users.load_session_state(&context).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),
         id: factor.id.to_string(),
@@ -75,8 +75,8 @@ async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl Into
         last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
     });
     Ok(Json(SessionResponse {
-        created_at: visit.session.started_at.rfc3339(),
-        expires_at: visit.session.expires_at.rfc3339(),
+        created_at: context.session.started_at.rfc3339(),
+        expires_at: context.session.expires_at.rfc3339(),
         level: state.level.number(),
         factors: factors.collect(),
     }))
@@ -96,7 +96,7 @@ async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl Into
         ErrorResponses<(SessionRoute, StateChange)>,
     ),
 )]
-async fn end(ActiveSession { visit, current, .. }: ActiveSession) -> ApiResult<StatusCode> {
-    current.end(&visit).await?;
+async fn end(ActiveSession { context, current, .. }: ActiveSession) -> ApiResult<StatusCode> {
+    current.end(&context).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -9,7 +9,7 @@ use crate::email::AccountChange;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
-use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, Timestamp, Visit};
+use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, SessionContext, Timestamp};
 
 /// A human-readable export of an account's data, excluding secrets.
 #[derive(Clone, Debug, Serialize)]
@@ -81,14 +81,14 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
-    pub async fn export(&self, visit: &Visit) -> Result<Export> {
-        let state = self.users.load_visit_state(visit).await?;
+    pub async fn export(&self, context: &SessionContext) -> Result<Export> {
+        let state = self.users.load_session_state(context).await?;
         let Account { user_name, display_name, created_at, groups, app_passwords, .. } =
             state.account().ok_or(Refusal::NoSession)?;
         self.users
-            .update(visit, |user, tx| {
-                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
-                tx.record(user, visit, &EMAIL, &AccountChange::Exported)
+            .update(context, |user, tx| {
+                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+                tx.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;
         let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {
@@ -103,7 +103,7 @@ impl Accounts {
             begun_at: origin.at.rfc3339(),
             last_seen_at: origin.seen_at.rfc3339(),
         });
-        let activity = self.activity(visit).await?.into_iter().map(|event| ExportedEvent {
+        let activity = self.activity(context).await?.into_iter().map(|event| ExportedEvent {
             at: event.at.rfc3339(),
             what: event.kind,
             factor: event.factor.to_string(),

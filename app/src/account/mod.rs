@@ -2,7 +2,7 @@
 
 mod api;
 mod export;
-mod from_visit;
+mod from_session;
 mod pages;
 mod reports;
 mod service;
@@ -16,7 +16,7 @@ use crate::session::Notes;
 use crate::ui::Routes;
 
 pub use export::Export;
-pub use from_visit::ClaimableFactor;
+pub use from_session::ClaimableFactor;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
@@ -29,7 +29,7 @@ pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
         .provide(gate)
         .provide(provider)
         .provide(SecurityKeys::new(users.clone()))
-        .merge(pages::save_visit::routes())
+        .merge(pages::save_session::routes())
         .merge(pages::remove_factor::routes())
         .merge(pages::end_sessions::routes())
         .merge(pages::change_address::routes())

@@ -11,7 +11,7 @@ use crate::users::{ReportTicket, UniqueKey, Users, report_ticket_key, restore_ad
 use postern_core::assurance;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
-use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, Timestamp, User, Visit};
+use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User};
 use postern_core::rules::limits;
 
 /// The event behind a "This wasn't me" link, and the effects of reporting it.
@@ -47,9 +47,9 @@ impl Reports {
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
-    async fn load_report_ticket(&self, visit: &Visit, token: &str) -> Result<(ReportTicket, User)> {
+    async fn load_report_ticket(&self, context: &SessionContext, token: &str) -> Result<(ReportTicket, User)> {
         let Some(ticket) = self.users.links.open_ticket::<ReportTicket>(&report_ticket_key(), token) else {
-            tracing::info!(target: "postern::auth", result = "forged ticket", network = %visit.network);
+            tracing::info!(target: "postern::auth", result = "forged ticket", network = %context.network);
             return Err(Refusal::LinkExpired.into());
         };
         let now = self.backend.now();
@@ -62,8 +62,8 @@ impl Reports {
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
-    pub async fn preview(&self, visit: &Visit, token: &str) -> Result<ReportLinkDetails> {
-        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+    pub async fn preview(&self, context: &SessionContext, token: &str) -> Result<ReportLinkDetails> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
         let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
         Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
@@ -73,18 +73,18 @@ impl Reports {
     /// # Errors
     ///
     /// As [`Self::preview`].
-    pub async fn report(&self, visit: &Visit, token: &str) -> Result<ReportEffects> {
-        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+    pub async fn report(&self, context: &SessionContext, token: &str) -> Result<ReportEffects> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
         self.users.index.renew_entries(id, &user, self.backend.now()).await?;
-        let mut reporter = visit.clone();
+        let mut reporter = context.clone();
         reporter.session.user = id;
         let reported = self.users.update_account(id, |user, tx| {
             let effects = ticket.effects(user, self.backend.settings.session_timeouts, tx.now)?;
             assurance::report(user, ticket.scope.address, ticket.first_reportable_change(user), tx.now);
-            let event = self.users.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
+            let event = self.users.activity.external_event(id, EventKind::Disowned, context.network.into(), tx.now)?;
             tx.effects.event = Some(event);
-            let event = self.users.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(visit.network));
+            let event = self.users.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
             tx.audit.push(event.about(id, user));
             tx.notify(user, &reporter, &AccountChange::Reported(effects.clone()))?;
             if let Some((former, mut copy)) = ticket.former_address(user, tx.now).zip(tx.notifications.first().cloned())
@@ -99,7 +99,7 @@ impl Reports {
             UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::LinkExpired.into(),
             other => other,
         })?;
-        tracing::info!(target: "postern::auth", user = %id, network = %visit.network, "unauthorised change reported");
+        tracing::info!(target: "postern::auth", user = %id, network = %context.network, "unauthorised change reported");
         Ok(effects)
     }
 
@@ -109,8 +109,12 @@ impl Reports {
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid or expired.
-    pub async fn address_restore_requirement(&self, visit: &Visit, token: &str) -> Result<Option<RestoreRequirement>> {
-        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+    pub async fn address_restore_requirement(
+        &self,
+        context: &SessionContext,
+        token: &str,
+    ) -> Result<Option<RestoreRequirement>> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
         let now = self.backend.now();
         Ok(ticket.former_address(&user, now).and_then(|former| restore_requirement(&user, former.record.id, now)))
     }
@@ -121,8 +125,8 @@ impl Reports {
     /// # Errors
     ///
     /// [`Refusal::LinkExpired`] if the link cannot restore an address.
-    pub async fn begin_address_restore(&self, visit: &Visit, token: &str) -> Result<Option<Session>> {
-        let (ticket, user) = self.load_report_ticket(visit, token).await?;
+    pub async fn begin_address_restore(&self, context: &SessionContext, token: &str) -> Result<Option<Session>> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
         let (id, now) = (ticket.user, self.backend.now());
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
@@ -130,13 +134,13 @@ impl Reports {
         self.users.index.renew_entries(id, &user, now).await?;
         if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = user.sign_in_epoch().unwrap_or_default();
-            let session = self.users.with_time_to_sign_in(visit).session;
+            let session = self.users.with_time_to_sign_in(context).session;
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
-        let owner = self.users.account_visit(visit, id, now);
+        let owner = self.users.account_context(context, id, now);
         self.users
             .update_account(id, |user, tx| {
                 let former = ticket.former_address(user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;

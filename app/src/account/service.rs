@@ -8,7 +8,7 @@ use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::hardware_tokens::HardwareTokens;
 use crate::users::{
-    AuthEvent, UniqueKey, Users, VisitState, address_of, check_session, checked_display_name, deletion_notifications,
+    AuthEvent, SessionState, UniqueKey, Users, address_of, check_session, checked_display_name, deletion_notifications,
     has_address, keys, log, log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
@@ -17,8 +17,8 @@ use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::security_key;
 use postern_core::metrics;
 use postern_core::model::{
-    AppPasswordId, Code, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionHandle, Timestamp,
-    TrustedBrowser, User, Visit,
+    AppPasswordId, Code, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext, SessionHandle,
+    Timestamp, TrustedBrowser, User,
 };
 
 /// Lets owners create and manage their accounts.
@@ -38,18 +38,18 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn activity(&self, visit: &Visit) -> Result<Vec<Event>> {
+    pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
         let now = self.backend.now();
-        self.users.load(visit, now).await?;
-        Ok(self.users.activity.list(visit.session.user, now).await?)
+        self.users.load(context, now).await?;
+        Ok(self.users.activity.list(context.session.user, now).await?)
     }
 
     /// Ends one other session of the account.
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
-    pub async fn end_session(&self, visit: &Visit, other: SessionHandle) -> Result<()> {
-        self.end_sessions(visit, |handle| handle == other, false).await
+    pub async fn end_session(&self, context: &SessionContext, other: SessionHandle) -> Result<()> {
+        self.end_sessions(context, |handle| handle == other, false).await
     }
 
     /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
@@ -57,21 +57,26 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
-    pub async fn end_other_sessions(&self, visit: &Visit) -> Result<()> {
-        self.end_sessions(visit, |_| true, true).await?;
+    pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
+        self.end_sessions(context, |_| true, true).await?;
         // A new session id also locks out whoever has a copy of this session's cookie.
-        visit.elevation.record(true);
+        context.elevation.record(true);
         Ok(())
     }
 
-    async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Result<()> {
-        let current = visit.session.handle;
+    async fn end_sessions(
+        &self,
+        context: &SessionContext,
+        should_end: impl Fn(SessionHandle) -> bool,
+        all: bool,
+    ) -> Result<()> {
+        let current = context.session.handle;
         self.users
-            .update(visit, |user, tx| {
-                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+            .update(context, |user, tx| {
+                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
                 let ends_tokens = all && !user.admin_tokens().is_empty();
                 if let Some(account) = user.account.as_mut().filter(|_| all) {
-                    account.forget_devices_except(&visit.browser.devices);
+                    account.forget_devices_except(&context.browser.devices);
                     account.end_sign_ins();
                     account.revoke_admin_tokens();
                 }
@@ -79,18 +84,18 @@ impl Accounts {
                 user.sessions.retain(|session| session.handle == current || !should_end(session.handle));
                 if user.sessions.len() == before && !ends_tokens {
                     // No other session was left, but the grants of this one have ended.
-                    tx.audit.extend(all.then(|| self.users.session_event(Action::SessionsEnded, user, visit)));
+                    tx.audit.extend(all.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
                     return Ok(());
                 }
-                tx.record(user, visit, &EMAIL, &AccountChange::SessionsEnded)
+                tx.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await
     }
 
-    async fn authorize_address_change(&self, visit: &Visit) -> Result<VisitState> {
-        let state = self.users.load_visit_state(visit).await?;
+    async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {
+        let state = self.users.load_session_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        self.users.authorize(AccountAction::ChangeAddress, visit, state.user(), state.now)?;
+        self.users.authorize(AccountAction::ChangeAddress, context, state.user(), state.now)?;
         Ok(state)
     }
 
@@ -98,8 +103,8 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
-    pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Result<SendReceipt> {
-        let state = self.authorize_address_change(visit).await?;
+    pub async fn begin_address_change(&self, context: &SessionContext, address: &str) -> Result<SendReceipt> {
+        let state = self.authorize_address_change(context).await?;
         let new: EmailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.user(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
@@ -107,7 +112,7 @@ impl Accounts {
         if !self.backend.settings.sign_up.allows_change_to(&new) {
             return Err(Refusal::SignUpClosed.into());
         }
-        self.email_codes.send(visit, CodeForm::ChangeAddress, address).await
+        self.email_codes.send(context, CodeForm::ChangeAddress, address).await
     }
 
     /// Verifies `code` and switches the account to the new email address. Ends all other sessions, since they were
@@ -115,31 +120,36 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
-    pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Result<EmailAddress> {
+    pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
-        let state = self.authorize_address_change(visit).await?;
-        self.users.index.renew_entries(visit.session.user, state.user(), state.now).await?;
-        let outcome = match self.email_codes.consume(visit, Purpose::ChangeAddress, code).await {
-            Ok(address) => self.change_address(visit, address, state.now).await,
+        let state = self.authorize_address_change(context).await?;
+        self.users.index.renew_entries(context.session.user, state.user(), state.now).await?;
+        let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
+            Ok(address) => self.change_address(context, address, state.now).await,
             Err(error) => Err(error),
         };
-        log_result(visit, &EMAIL, AuthEvent::AddressChanged, outcome)
+        log_result(context, &EMAIL, AuthEvent::AddressChanged, outcome)
     }
 
-    async fn change_address(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<EmailAddress> {
-        self.users.index.reserve(UniqueKey::Address(&address), visit.session.user, now).await?;
-        let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
+    async fn change_address(
+        &self,
+        context: &SessionContext,
+        address: EmailAddress,
+        now: Timestamp,
+    ) -> Result<EmailAddress> {
+        self.users.index.reserve(UniqueKey::Address(&address), context.session.user, now).await?;
+        let (handle, new_id) = (context.session.handle, self.backend.entropy.id::<FactorId>());
         let dropped = self
             .users
-            .update(visit, |user, tx| {
-                let grade = self.users.authorize(AccountAction::ChangeAddress, visit, user, tx.now)?;
-                tx.notify(user, visit, &AccountChange::AddressReplaced(address.masked()))?;
+            .update(context, |user, tx| {
+                let grade = self.users.authorize(AccountAction::ChangeAddress, context, user, tx.now)?;
+                tx.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.sessions.retain(|session| session.handle == handle);
                 user.record_proof(handle, Proof::new(factor, GRADE, tx.now));
-                tx.record(user, visit, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                tx.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 let replaced = previous.filter(|previous| previous.id != factor).zip(user.account.as_mut());
                 let dropped = replaced.map(|(previous, account)| {
                     account.trusted_browsers.clear();
@@ -149,8 +159,8 @@ impl Accounts {
                 Ok(dropped.unwrap_or_default())
             })
             .await?;
-        self.users.index.release_addresses(&dropped, visit.session.user, now).await;
-        self.users.index.protect_addresses(visit).await;
+        self.users.index.release_addresses(&dropped, context.session.user, now).await;
+        self.users.index.protect_addresses(context).await;
         Ok(address)
     }
 
@@ -159,12 +169,12 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
-    pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Result<()> {
-        let state = self.authorize_address_change(visit).await?;
+    pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
+        let state = self.authorize_address_change(context).await?;
         let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-        self.users.index.free_address(&address, Some(visit.session.user)).await?;
+        self.users.index.free_address(&address, Some(context.session.user)).await?;
         let change = AccountChange::AddressReleased(address.masked());
-        metrics::best_effort("activity", self.users.record(state.user(), visit, &EMAIL, &change).await);
+        metrics::best_effort("activity", self.users.record(state.user(), context, &EMAIL, &change).await);
         Ok(())
     }
 
@@ -172,9 +182,9 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
-    pub async fn set_language(&self, visit: &Visit, language: Language) -> Result<()> {
+    pub async fn set_language(&self, context: &SessionContext, language: Language) -> Result<()> {
         self.users
-            .update(visit, |user, _| {
+            .update(context, |user, _| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
                 Ok(())
             })
@@ -185,13 +195,13 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the name is invalid, or the session has ended or needs a step-up.
-    pub async fn set_display_name(&self, visit: &Visit, name: &str) -> Result<()> {
+    pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
-                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
-                tx.audit.push(self.users.session_event(Action::AccountRenamed, user, visit));
+                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+                tx.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
                 Ok(())
             })
             .await
@@ -202,28 +212,28 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
-    pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Result<()> {
-        let (now, id) = (self.backend.now(), visit.session.user);
+    pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
+        let (now, id) = (self.backend.now(), context.session.user);
         let key = keys::user(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let user: User = update.load().await?.ok_or(Refusal::NoSession)?;
-            check_session(visit, Some(&user), self.backend.settings.session_timeouts, now)?;
-            let address = self.authorize_deletion(visit, &user, confirmation, now)?;
+            check_session(context, Some(&user), self.backend.settings.session_timeouts, now)?;
+            let address = self.authorize_deletion(context, &user, confirmation, now)?;
             self.users.index.renew_entries(id, &user, now).await?;
             HardwareTokens::new(self.users.clone()).save_states(&user).await?;
-            let notification = self.users.notifier.prepare(&user, visit, &AccountChange::Deleted, now)?;
+            let notification = self.users.notifier.prepare(&user, context, &AccountChange::Deleted, now)?;
             let notifications = deletion_notifications(&user, notification, now)?;
             // Compare-and-delete, because the session may have ended or the email address changed since the checks
             // above.
-            let event = self.users.session_event(Action::AccountDeleted, &user, visit).address(&address);
+            let event = self.users.session_event(Action::AccountDeleted, &user, context).address(&address);
             if self.users.delete_record(&update, event).await? {
                 if releases_address {
                     metrics::best_effort("address reservation", self.users.index.unprotect_address(&address, id).await);
                 }
                 metrics::best_effort("account cleanup", self.users.purge_account(id, &user, &address, now).await);
                 self.users.notifier.send(notifications, now).await;
-                log(visit, &EMAIL, AuthEvent::AccountDeleted);
+                log(context, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }
         }
@@ -232,7 +242,7 @@ impl Accounts {
     /// Checks that this session may delete the account and that `confirmation` is its address. Returns the address.
     fn authorize_deletion(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         user: &User,
         confirmation: &str,
         now: Timestamp,
@@ -240,7 +250,7 @@ impl Accounts {
         if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
-        self.users.authorize(AccountAction::Delete, visit, user, now)?;
+        self.users.authorize(AccountAction::Delete, context, user, now)?;
         let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
@@ -248,7 +258,7 @@ impl Accounts {
     }
 
     /// Returns the trusted browsers of the account, the oldest first.
-    pub fn trusted_browsers<'s>(&self, state: &'s VisitState) -> Vec<&'s TrustedBrowser> {
+    pub fn trusted_browsers<'s>(&self, state: &'s SessionState) -> Vec<&'s TrustedBrowser> {
         self.users.trusted_browsers(state.user(), state.now)
     }
 
@@ -256,15 +266,15 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Result<()> {
+    pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 if let Some(account) = &mut user.account {
                     match session {
                         Some(session) => account.trusted_browsers.remove(session),
                         None => account.trusted_browsers.clear(),
                     }
-                    tx.audit.push(self.users.session_event(Action::TrustRevoked, user, visit));
+                    tx.audit.push(self.users.session_event(Action::TrustRevoked, user, context));
                 }
                 Ok(())
             })
@@ -276,13 +286,13 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
-    pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Result<String> {
+    pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::KeepFactor(id), visit, user, tx.now)?;
+                self.users.authorize(AccountAction::KeepFactor(id), context, user, tx.now)?;
                 assurance::keep_factor(user, id, tx.now);
-                tx.record(user, visit, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
+                tx.record(user, context, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
                 Ok(factor.name)
             })
             .await
@@ -293,15 +303,15 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
-    pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Result<String> {
+    pub async fn approve_key(&self, context: &SessionContext, fingerprint: &str) -> Result<String> {
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::ApproveKey, visit, user, tx.now)?;
+                self.users.authorize(AccountAction::ApproveKey, context, user, tx.now)?;
                 assurance::approve_key(user, key.id, tx.now);
-                tx.record(user, visit, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
+                tx.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
                 Ok(key.name)
             })
             .await
@@ -311,16 +321,16 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
-    pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Result<()> {
+    pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
         self.users
-            .update(visit, |user, tx| {
-                self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+            .update(context, |user, tx| {
+                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
                 let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
                 };
                 let name = passwords.remove(index).name;
-                tx.record(user, visit, &EMAIL, &AccountChange::AppPasswordRemoved(name))
+                tx.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
     }

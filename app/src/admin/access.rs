@@ -7,7 +7,7 @@ use postern_core::assurance;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Network, Permission, Refusal,
-    Secret, User, Visit,
+    Secret, SessionContext, User,
 };
 use postern_core::port::Count;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
@@ -17,7 +17,7 @@ use super::service::AdminService;
 use crate::audit::{Action, Actor, ActorKind, ActorToken, AuditEvent};
 use crate::email::AccountChange;
 use crate::session::Notes;
-use crate::users::{VisitState, checked_name};
+use crate::users::{SessionState, checked_name};
 
 /// The maximum number of admin tokens of an account.
 const MAX_TOKENS: usize = 10;
@@ -35,7 +35,7 @@ pub(super) struct Operator {
     is_stale: bool,
     /// The confirmed key that proved the session.
     key: Option<FactorId>,
-    session: Option<Visit>,
+    session: Option<SessionContext>,
 }
 
 impl Operator {
@@ -61,19 +61,19 @@ impl Authorizer {
     /// # Errors
     ///
     /// `Forbidden` without a role, `KeyNotConfirmed` without a confirmed key, and otherwise a step-up with that key.
-    pub fn for_session(&self, visit: &Visit, state: &VisitState) -> Result<AdminService, AdminRefusal> {
+    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<AdminService, AdminRefusal> {
         let user = state.user();
         let grant = user.role().ok_or(AdminRefusal::Forbidden)?;
-        let Some(proof) = assurance::role_proof(user, visit.session.handle) else {
+        let Some(proof) = assurance::role_proof(user, context.session.handle) else {
             return Err(if has_confirmed_key(user) { step_up() } else { AdminRefusal::KeyNotConfirmed });
         };
         Ok(self.0.acting_as(Operator {
-            actor: Actor::account(ActorKind::Session, visit.session.user, user),
+            actor: Actor::account(ActorKind::Session, context.session.user, user),
             permissions: grant.role.permissions().to_vec(),
-            network: Some(visit.network),
+            network: Some(context.network),
             is_stale: state.now > proof.at + MAX_PROOF_AGE,
             key: Some(proof.factor),
-            session: Some(visit.clone()),
+            session: Some(context.clone()),
         }))
     }
 
@@ -187,7 +187,7 @@ impl AdminService {
     }
 
     /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
-    fn token_owner(&self) -> Result<(&Visit, FactorId), AdminRefusal> {
+    fn token_owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
         let owner = self.operator.session.as_ref().zip(self.operator.key).ok_or(AdminRefusal::Forbidden)?;
         if self.operator.is_stale { Err(step_up()) } else { Ok(owner) }
     }
@@ -198,8 +198,8 @@ impl AdminService {
     ///
     /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
     pub async fn create_token(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
-        let (visit, key) = self.token_owner()?;
-        let id = visit.session.user;
+        let (context, key) = self.token_owner()?;
+        let id = context.session.user;
         let name = checked_name(new.name)?;
         if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.has(*scope)) {
             return Err(AdminRefusal::invalid("scope").into());
@@ -212,7 +212,7 @@ impl AdminService {
         let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
         let created = self.users.update_account_with(id, |user, tx| {
             // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = assurance::role_proof(user, visit.session.handle).is_some();
+            let is_current = assurance::role_proof(user, context.session.handle).is_some();
             let grant = user.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
             let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
             tokens.retain(|token| tx.now < token.expires_at);
@@ -222,7 +222,7 @@ impl AdminService {
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
             let change = AccountChange::AdminTokenCreated(name.clone());
-            Ok(tx.record(user, visit, &email_code::KIND, &change)?)
+            Ok(tx.record(user, context, &email_code::KIND, &change)?)
         });
         created.await.map(|()| value.to_text())
     }
@@ -233,8 +233,8 @@ impl AdminService {
     ///
     /// Fails unless the operator is a session with a fresh key.
     pub async fn revoke_token(&self, token: AppPasswordId) -> Result<()> {
-        let (visit, _) = self.token_owner()?;
-        let id = visit.session.user;
+        let (context, _) = self.token_owner()?;
+        let id = context.session.user;
         self.users
             .update_account_with(id, |user, tx| {
                 let grant = user.account.as_mut().and_then(|account| account.role.as_mut());

@@ -12,7 +12,7 @@ use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::email_code;
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
-    Secret, SessionHandle, Timestamp, Usage, Visit,
+    Secret, SessionContext, SessionHandle, Timestamp, Usage,
 };
 use postern_core::port::{Count, Expect, Key, Lane, Revision, Scope, SideEffects, Window};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, MAX_API_KEYS};
@@ -26,7 +26,7 @@ use super::rotation::{self, Rotation};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
-use crate::users::{Users, VisitState};
+use crate::users::{SessionState, Users};
 
 /// Rate limit on API key requests, per network and email address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
@@ -312,7 +312,7 @@ impl Clients {
 
     /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
     /// must be signed in; otherwise an email code would bypass the account's second factor.
-    pub(super) async fn owner(&self, state: &VisitState) -> Result<EmailAddress> {
+    pub(super) async fn owner(&self, state: &SessionState) -> Result<EmailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
         }
@@ -364,9 +364,9 @@ impl Clients {
     }
 
     /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
-    pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Result<()> {
-        if visit.is_signed_in() {
-            return Ok(self.users.check_may_manage(visit, state)?);
+    pub(super) fn check_may_disable(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        if context.is_signed_in() {
+            return Ok(self.users.check_may_manage(context, state)?);
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
             Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
@@ -374,17 +374,17 @@ impl Clients {
         }
     }
 
-    pub(super) async fn disable_owned(&self, visit: &Visit, id: &str) -> Result<()> {
+    pub(super) async fn disable_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
         // A malformed id should not cause a step-up.
         id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
-        let state = self.users.load_visit_state(visit).await?;
+        let state = self.users.load_session_state(context).await?;
         let owner = self.owner(&state).await?;
-        self.check_may_disable(visit, &state)?;
+        self.check_may_disable(context, &state)?;
         let actor = match state.account() {
             Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
             None => Actor::ANONYMOUS,
         };
-        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(visit.network)).await
+        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(context.network)).await
     }
 
     /// Disables a client, using its API secret as authorization.

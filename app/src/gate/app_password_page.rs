@@ -21,10 +21,10 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, gate) = context::<Gate>()?;
-    let state = context.state().await?;
+    let (request, gate) = context::<Gate>()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.flash(PAGE).await?;
+    let flash = request.flash(PAGE).await?;
     let offered = gate.offered_hosts(&state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
     let hosts = offered.into_iter().map(|offered| offered.host).collect();
@@ -34,8 +34,8 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
 async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lasts: Input) -> UiResult {
-    let (context, gate) = context::<Gate>()?;
-    let state = context.state().await?;
+    let (request, gate) = context::<Gate>()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let name = checked_name(name.text())?;
     if !LIFETIMES.contains(&lasts.text()) {
@@ -43,7 +43,7 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
     }
     let ttl = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
     let access = AppPasswordRequest { name: &name, hosts: &host, has_highest_level: protected.is_checked(), ttl };
-    let password = gate.create_app_password(&context.visit, &state, access).await?;
+    let password = gate.create_app_password(&request.context, &state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
 }
 

@@ -7,13 +7,13 @@ use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
-use crate::users::{ApplicationAccess, AuthEvent, VisitState, address_of, checked_name, keys, log};
+use crate::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, LastUse, Membership, Refusal, Secret, Session, SessionHandle, SessionKind, User,
-    Visit,
+    AppPassword, AppPasswordValue, LastUse, Membership, Refusal, Secret, Session, SessionContext, SessionHandle,
+    SessionKind, User,
 };
 use postern_core::port::{Count, Expect, SideEffects};
 use postern_core::rules::gate::{Access, HostPattern, Requirement};
@@ -54,7 +54,7 @@ impl Gate {
 
     /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its
     /// access rules and that rule has no `max_age`.
-    pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
+    pub fn offered_hosts(&self, state: &SessionState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
         let (Some(account), Ok(Some(address))) = (state.account(), state.address()) else { return offered };
         for rule in self.settings().rules.iter() {
@@ -86,8 +86,8 @@ impl Gate {
     /// `BadSetting` for an invalid name or host list, `TooManyAppPasswords`, or `StepUp`.
     pub async fn create_app_password(
         &self,
-        visit: &Visit,
-        state: &VisitState,
+        context: &SessionContext,
+        state: &SessionState,
         access: AppPasswordRequest<'_>,
     ) -> Result<Secret<String>> {
         let mut hosts = self.offered_hosts(state);
@@ -100,11 +100,11 @@ impl Gate {
         }
         let name = checked_name(access.name)?;
         let entropy = &*self.backend.entropy;
-        let value = AppPasswordValue::new(visit.session.user, entropy.id(), entropy.id());
+        let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.users.authorize(AccountAction::CreateAppPassword(level), visit, user, tx.now)?;
+                self.users.authorize(AccountAction::CreateAppPassword(level), context, user, tx.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
@@ -119,10 +119,10 @@ impl Gate {
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
                 passwords.push(password);
-                tx.record(user, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
+                tx.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
             .await?;
-        log(visit, &EMAIL, AuthEvent::AppPasswordCreated);
+        log(context, &EMAIL, AuthEvent::AppPasswordCreated);
         Ok(value.to_text())
     }
 
@@ -176,7 +176,7 @@ impl Gate {
         value: &AppPasswordValue,
         request: GateRequest<'_>,
         requirements: &[&Requirement],
-    ) -> Result<Option<VisitState>, InternalError> {
+    ) -> Result<Option<SessionState>, InternalError> {
         let now = self.backend.now();
         let Some((mut user, revision)) = self.users.repository.load(value.user, now).await? else {
             return Ok(None);
@@ -223,7 +223,7 @@ impl Gate {
             generation: Session::ANY_GENERATION,
         };
         let (must_enrol, timeouts) = (self.users.lacks_second_factor(&user), self.backend.settings.session_timeouts);
-        Ok(Some(VisitState { session, now, level, must_enrol, timeouts, user }))
+        Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
     }
 }
 

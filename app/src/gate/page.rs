@@ -8,7 +8,7 @@ use http::StatusCode;
 use http::request::Parts;
 use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{Grade, Refusal, Visit};
+use postern_core::model::{Grade, Refusal, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 
 use super::error::{GateRefusal, PassState, UseCaseError};
@@ -20,7 +20,7 @@ use crate::ui::prelude::*;
 use crate::ui::{
     ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
 };
-use crate::users::VisitState;
+use crate::users::SessionState;
 
 const PAGE: Page = Page::Gate;
 
@@ -37,7 +37,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (site, (context, gate)) = (site(), context::<Gate>()?);
+    let (site, (request, gate)) = (site(), context::<Gate>()?);
 
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
@@ -46,15 +46,15 @@ async fn load_page() -> UiResult {
     if let Some(ticket) = ticket {
         ReturnAddress::new(&site, Destination::Application(ticket.request))?.set_current();
     }
-    let Some((address, Interrupted { return_to, target, method, nonce })) =
-        ReturnAddress::current().and_then(|address| Interrupted::parse(&address).map(|request| (address, request)))
+    let Some((address, Interrupted { return_to, target, method, nonce })) = ReturnAddress::current()
+        .and_then(|address| Interrupted::parse(&address).map(|interrupted| (address, interrupted)))
     else {
         return Ok(expired_link(&site));
     };
-    if !context.visit.is_signed_in() {
+    if !request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::SignIn));
     }
-    let (host, state) = (target.host(), context.state().await?);
+    let (host, state) = (target.host(), request.state().await?);
     let pass = match gate.issue_pass(&target, &method, &state) {
         Ok(pass) => pass,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
@@ -63,11 +63,11 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => {
             let user = gate.refused_user(&target, &method, &state);
             let page = RefusalPage { site: &site, host, user: user.as_ref(), address: &address };
-            return page.resolve(&context, &state, refusal).await;
+            return page.resolve(&request, &state, refusal).await;
         }
     };
     if let Some(failed_pass) = failed_pass
-        && count_return(&gate, &context.visit, &return_to).await? > MAX_RETURNS
+        && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
     {
         let has_cookie = cookies::values(&expect_context::<Parts>().headers, COOKIE).next().is_some();
         return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
@@ -110,18 +110,18 @@ impl Interrupted {
 
 /// Counts a return to `url` and returns the count, which starts again once it has exceeded [`MAX_RETURNS`]. URLs share
 /// 256 counters, so that a session cannot create more records than that.
-async fn count_return(gate: &Gate, visit: &Visit, url: &Target) -> UiResult<u8> {
+async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> UiResult<u8> {
     let [bucket, ..] = gate.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
     let (notes, key) = (Notes::new(Arc::clone(&gate.backend)), format!("{PAGE}/returns/{bucket}"));
-    let count = notes.get::<u8>(visit, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
-    notes.put_with_ttl(visit, &key, &count, REDIRECT_LOOP_WINDOW).await?;
+    let count = notes.get::<u8>(context, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
+    notes.put_with_ttl(context, &key, &count, REDIRECT_LOOP_WINDOW).await?;
     Ok(count)
 }
 
 /// Redirects to step-up authentication, or tells the user which factor to enrol first.
 async fn step_up(
-    context: &RequestContext,
-    state: &VisitState,
+    request: &RequestContext,
+    state: &SessionState,
     refusal: GateRefusal,
     page: &RefusalPage<'_>,
 ) -> UiResult {
@@ -132,7 +132,7 @@ async fn step_up(
     };
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
-        return Ok(Reply::redirect(handle_refusal(context, form, Refusal::StepUp { with }.into()).await?));
+        return Ok(Reply::redirect(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
     let (heading, text, link) = if required_grade != Grade::Key {
@@ -166,8 +166,8 @@ pub struct RefusalPage<'a> {
 
 impl RefusalPage<'_> {
     /// Leads a signed-in user to what the session lacks, or says that the account has no access.
-    pub async fn resolve(&self, context: &RequestContext, state: &VisitState, refusal: GateRefusal) -> UiResult {
-        if refusal.is_resolvable() { step_up(context, state, refusal, self).await } else { Ok(self.not_allowed()) }
+    pub async fn resolve(&self, request: &RequestContext, state: &SessionState, refusal: GateRefusal) -> UiResult {
+        if refusal.is_resolvable() { step_up(request, state, refusal, self).await } else { Ok(self.not_allowed()) }
     }
 
     /// Renders the 403 page for an account that the rule excludes.

@@ -16,7 +16,7 @@ use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::tokens::{Pass, PassCookie, Tokens};
 use crate::audit::ActorKind;
 use crate::backend::Backend;
-use crate::users::{ApplicationAccess, Users, VisitState, address_of};
+use crate::users::{ApplicationAccess, SessionState, Users, address_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
@@ -79,7 +79,7 @@ pub(crate) struct RefusedUser {
 
 impl RefusedUser {
     /// Returns `None` unless the session has an account. `excluding` is the requirement that does not list it.
-    pub fn new(state: &VisitState, excluding: Option<&Requirement>) -> Option<Self> {
+    pub fn new(state: &SessionState, excluding: Option<&Requirement>) -> Option<Self> {
         let members = excluding.into_iter().flat_map(Requirement::alternatives).flat_map(|it| &it.members);
         let groups = members.filter_map(Member::group).map(ToString::to_string);
         Some(Self { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
@@ -141,10 +141,10 @@ impl Gate {
         Ok(self.identity(&state, level, &address))
     }
 
-    async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, VisitState)> {
+    async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
         let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.users.touch_session(&pass.visit(request.network)).await;
+        let admitted = self.users.touch_session(&pass.context(request.network)).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((pass, state))
     }
@@ -159,7 +159,7 @@ impl Gate {
     }
 
     /// Like [`find_refused_user`](Self::find_refused_user), for a session that is already loaded.
-    pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &VisitState) -> Option<RefusedUser> {
+    pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
         let settings = self.settings();
         let (mut requirements, _) = self.requirements(&settings, target, method).ok()??;
         requirements.retain(|requirement| {
@@ -174,7 +174,7 @@ impl Gate {
     /// # Errors
     ///
     /// The [`GateRefusal`] of the rule that the session does not meet.
-    pub fn issue_pass(&self, target: &Target, method: &Method, state: &VisitState) -> Result<Option<PassCookie>> {
+    pub fn issue_pass(&self, target: &Target, method: &Method, state: &SessionState) -> Result<Option<PassCookie>> {
         let settings = self.settings();
         let Some((requirements, domain)) = self.requirements(&settings, target, method)? else {
             return Ok(None);
@@ -211,7 +211,7 @@ impl Gate {
         Ok(Some((requirements, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
     }
 
-    pub(super) fn identity(&self, state: &VisitState, level: Level, address: &EmailAddress) -> Identity {
+    pub(super) fn identity(&self, state: &SessionState, level: Level, address: &EmailAddress) -> Identity {
         let email = address.normalized();
         let remote_user = match self.settings().remote_user {
             RemoteUser::Id => state.session.user.to_string(),
@@ -241,7 +241,7 @@ impl GateSettings {
 /// are ignored.
 pub(crate) fn check_session(
     requirement: &Requirement,
-    state: &VisitState,
+    state: &SessionState,
     level: Level,
     until: Timestamp,
 ) -> Result<EmailAddress> {

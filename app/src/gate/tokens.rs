@@ -12,7 +12,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use http::{HeaderMap, HeaderValue};
 use postern_core::engine::InternalError;
-use postern_core::model::{Browser, Network, Session, SessionHandle, SessionKind, Timestamp, UserId, Visit};
+use postern_core::model::{Browser, Network, Session, SessionContext, SessionHandle, SessionKind, Timestamp, UserId};
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::gate::Target;
 use postern_core::rules::level::Level;
@@ -23,7 +23,7 @@ use super::error::PassState;
 use crate::backend::Backend;
 use crate::session::cookies;
 use crate::ui::ApplicationRequest;
-use crate::users::{RecordCache, VisitState};
+use crate::users::{RecordCache, SessionState};
 
 /// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
 pub const COOKIE: &str = "__Secure-postern-gate";
@@ -60,8 +60,8 @@ pub struct PassCookie {
 }
 
 impl Pass {
-    /// Builds a [`Visit`] for the cookie's session, without checking that the session is still active.
-    pub fn visit(&self, network: Network) -> Visit {
+    /// Builds a [`SessionContext`] for the cookie's session, without checking that the session is still active.
+    pub fn context(&self, network: Network) -> SessionContext {
         let session = Session {
             handle: self.handle,
             user: self.user,
@@ -71,7 +71,7 @@ impl Pass {
             pending: None,
             generation: Session::ANY_GENERATION,
         };
-        Visit::new(session, network, Browser::default())
+        SessionContext::new(session, network, Browser::default())
     }
 }
 
@@ -124,7 +124,7 @@ impl Tokens {
         Self { backend, passes: RecordCache::default() }
     }
 
-    pub fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
+    pub fn issue_pass(&self, domain: &str, state: &SessionState) -> Result<PassCookie, InternalError> {
         let Session { handle, user, started_at, expires_at, .. } = state.session;
         let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now };
         let value = self.encrypt(&format!("gate-pass/{domain}"), &pass)?;

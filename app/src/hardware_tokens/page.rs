@@ -14,10 +14,10 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let context = request()?;
-    let state = context.state().await?;
+    let request = request()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
     let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
     let tokens = HardwareTokens::unconfirmed(state.user());
     let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
@@ -29,8 +29,8 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
 async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
-    let (context, tokens) = context::<HardwareTokens>()?;
-    match tokens.confirm(&context.visit, serial.text(), &code.code()?, &next_code.code()?).await {
+    let (request, tokens) = context::<HardwareTokens>()?;
+    match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
         Ok(name) => Ok(Reply::done(Outcome::FactorAdded, Page::Account).with("name", name)),
         // The token was taken back, so its page is gone.
         Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::Account)),

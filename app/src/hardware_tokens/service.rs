@@ -7,7 +7,7 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::hotp;
 use postern_core::model::{
-    AssignedToken, Code, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, User, UserId, Visit,
+    AssignedToken, Code, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, User, UserId,
 };
 use postern_core::port::{Key, Order, SideEffects};
 use postern_core::rules::limits;
@@ -106,16 +106,17 @@ impl HardwareTokens {
     /// # Errors
     ///
     /// Fails if the token is not assigned to the account, the codes are wrong, or a step-up is needed.
-    pub async fn confirm(&self, visit: &Visit, serial: &str, first: &Code, second: &Code) -> Result<String> {
-        log_result(visit, &CONFIRMATION, AuthEvent::Enrolled, self.try_confirm(visit, serial, first, second).await)
+    pub async fn confirm(&self, context: &SessionContext, serial: &str, first: &Code, second: &Code) -> Result<String> {
+        log_result(context, &CONFIRMATION, AuthEvent::Enrolled, self.try_confirm(context, serial, first, second).await)
     }
 
-    async fn try_confirm(&self, visit: &Visit, serial: &str, first: &Code, second: &Code) -> Result<String> {
-        let (id, handle, state) = (visit.session.user, visit.session.handle, self.users.load_visit_state(visit).await?);
+    async fn try_confirm(&self, context: &SessionContext, serial: &str, first: &Code, second: &Code) -> Result<String> {
+        let (id, handle, state) =
+            (context.session.user, context.session.handle, self.users.load_session_state(context).await?);
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
-        self.users.check_may_add(visit, &state)?;
+        self.users.check_may_add(context, &state)?;
         let record = self.load(serial).await?.filter(|it| it.user == Some(id) && it.previous_user.is_none());
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
         let attempts = keys::attempts(id, &CONFIRMATION);
@@ -124,8 +125,8 @@ impl HardwareTokens {
             return Err(Refusal::Throttled { until }.into());
         }
         let (kind, name) = (token.kind(), t!("hardware-token-name", serial = serial));
-        let confirmed = self.users.update(visit, |user, tx| {
-            let authorized_by = self.users.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+        let confirmed = self.users.update(context, |user, tx| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, tx.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
             let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
             if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {
@@ -139,10 +140,10 @@ impl HardwareTokens {
             user.record_proof(handle, Proof::new(factor, grade, tx.now));
             user.save_token_state(factor);
             tx.effects.reset = Some(attempts.clone());
-            tx.record(user, visit, &kind, &AccountChange::FactorAdded(name.clone()))
+            tx.record(user, context, &kind, &AccountChange::FactorAdded(name.clone()))
         });
         confirmed.await?;
-        self.users.index.protect_addresses(visit).await;
+        self.users.index.protect_addresses(context).await;
         Ok(name)
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{Network, Secret, Timestamp, Visit};
+use postern_core::model::{Network, Secret, SessionContext, Timestamp};
 use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
@@ -18,7 +18,7 @@ use super::token::{Token, TokenKind};
 use crate::audit::{Action, AuditEvent};
 use crate::gate::{self, GateRefusal, PassState, check_session};
 use crate::ui::PendingId;
-use crate::users::VisitState;
+use crate::users::SessionState;
 
 impl Provider {
     /// Returns the application of an authorization request, and where its response goes.
@@ -61,19 +61,19 @@ impl Provider {
     /// The [`GateRefusal`] that says what the session lacks.
     pub async fn authorize(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         application: &Application,
         request: &AuthorizationRequest,
         requested_at: Timestamp,
     ) -> gate::Result<Secret<String>> {
         let signed_out =
             |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
-        let state = self.users.load_visit_state(visit).await.map_err(signed_out)?;
+        let state = self.users.load_session_state(context).await.map_err(signed_out)?;
         let authentication = authenticate(&state, &application.settings.requirement, request, requested_at)?;
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
-        let (entropy, session) = (&*self.backend.entropy, &visit.session);
+        let (entropy, session) = (&*self.backend.entropy, &context.session);
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
         let (redirect_uri, challenge) = (request.redirect_uri, request.challenge);
@@ -93,29 +93,29 @@ impl Provider {
             expires_at: state.now + Grant::lifetime(application, &scopes),
             scopes,
         };
-        self.record_grant(visit, application, grant.expires_at).await.map_err(signed_out)?;
+        self.record_grant(context, application, grant.expires_at).await.map_err(signed_out)?;
         self.grants.update(session.user, |grants, _| grants.push(grant.clone())).await?;
         Ok(code.to_text(&self.backend.lookup))
     }
 
     /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
-    pub(super) async fn is_completed(&self, visit: &Visit, id: PendingId) -> Result<bool, InternalError> {
-        let Some((_, grants)) = self.grants.load(visit.session.user).await? else { return Ok(false) };
+    pub(super) async fn is_completed(&self, context: &SessionContext, id: PendingId) -> Result<bool, InternalError> {
+        let Some((_, grants)) = self.grants.load(context.session.user).await? else { return Ok(false) };
         Ok(grants.iter().any(|grant| grant.pending_id == Some(id) && grant.is_redeemed()))
     }
 
     /// Keeps the session listed until the grant expires, and audits its first access to the application.
     async fn record_grant(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         application: &Application,
         expires_at: Timestamp,
     ) -> postern_core::engine::Result<()> {
-        let recorded = self.users.update(visit, |user, tx| {
-            let Some(origin) = user.session_origin_mut(visit.session.handle) else { return Ok(()) };
+        let recorded = self.users.update(context, |user, tx| {
+            let Some(origin) = user.session_origin_mut(context.session.handle) else { return Ok(()) };
             origin.grants_until = origin.grants_until.max(Some(expires_at));
             if origin.opened.insert(&application.audit_name()) {
-                let event = self.users.session_event(Action::ApplicationOpened, user, visit);
+                let event = self.users.session_event(Action::ApplicationOpened, user, context);
                 tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             }
             Ok(())
@@ -128,7 +128,7 @@ impl Provider {
 /// in `acr_values` that the session meets, because clients compare `acr` with the value that they asked for. Without
 /// `acr_values`, reports the highest.
 fn authenticate(
-    state: &VisitState,
+    state: &SessionState,
     minimum: &Requirement,
     request: &AuthorizationRequest,
     requested_at: Timestamp,

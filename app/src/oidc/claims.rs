@@ -9,7 +9,7 @@ use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use crate::users::{VisitState, address_of};
+use crate::users::{SessionState, address_of};
 
 const ACR_PREFIX: &str = "urn:postern:level:";
 
@@ -93,7 +93,7 @@ pub(super) struct Authentication {
 
 impl Authentication {
     /// `required_level` is the level that the session was checked for: at least `reported_level`.
-    pub fn new(state: &VisitState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
+    pub fn new(state: &SessionState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
         let user = state.user();
         let mut methods = Vec::new();
         let proofs = user.proofs(state.session.handle);

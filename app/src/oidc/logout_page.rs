@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use http::HeaderName;
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Network, Visit};
+use postern_core::model::{Network, SessionContext};
 
 use super::application::Application;
 use super::error::ErrorCode::InvalidRequest;
@@ -37,46 +37,46 @@ struct LogoutRequest {
 
 /// Signs out without asking only if the request has an ID token of this very session, because any site can link here.
 async fn load_page() -> UiResult {
-    let ((context, provider), parameters) = (context::<Provider>()?, query_parameters());
-    let request = provider.read_logout(&parameters, context.visit.network).await?;
-    let state = context.state().await?;
+    let ((request, provider), parameters) = (context::<Provider>()?, query_parameters());
+    let logout = provider.read_logout(&parameters, request.context.network).await?;
+    let state = request.state().await?;
     let is_current = |hint: &IdTokenHint| {
         hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle)
     };
-    if !context.visit.is_signed_in()
-        || request.as_ref().and_then(|request| request.hint.as_ref()).is_some_and(is_current)
+    if !request.context.is_signed_in()
+        || logout.as_ref().and_then(|logout| logout.hint.as_ref()).is_some_and(is_current)
     {
-        return sign_out(&context, &provider, request, |_, location| Reply::redirect_to(&location)).await;
+        return sign_out(&request, &provider, logout, |_, location| Reply::redirect_to(&location)).await;
     }
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
-    let hidden = PARAMETERS.into_iter().filter(|_| request.is_some()).filter_map(field).collect();
+    let hidden = PARAMETERS.into_iter().filter(|_| logout.is_some()).filter_map(field).collect();
     let address = state.address()?.map(|address| address.to_string());
     Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address action=Confirm::PATH hidden /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
 async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_uri: Input, state: Input) -> UiResult {
-    let (context, provider) = context::<Provider>()?;
+    let (request, provider) = context::<Provider>()?;
     let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
-    let request = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), context.visit.network).await?;
-    sign_out(&context, &provider, request, |name, location| return_notice(name, location).reply(&site())).await
+    let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), request.context.network).await?;
+    sign_out(&request, &provider, logout, |name, location| return_notice(name, location).reply(&site())).await
 }
 
 /// Ends the browser's session, and what is left of that of the request. `leave` leads to the application of that name.
 async fn sign_out(
-    context: &RequestContext,
+    request: &RequestContext,
     provider: &Provider,
-    request: Option<LogoutRequest>,
+    logout: Option<LogoutRequest>,
     leave: fn(&str, String) -> Reply,
 ) -> UiResult {
-    let was_signed_in = context.visit.is_signed_in();
+    let was_signed_in = request.context.is_signed_in();
     if was_signed_in {
-        context.start_over().await?;
+        request.start_over().await?;
     }
-    if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &request {
-        provider.end_hinted_sign_in(application, hint, &context.visit).await?;
+    if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
+        provider.end_hinted_sign_in(application, hint, &request.context).await?;
     }
-    let reply = match request {
+    let reply = match logout {
         Some(LogoutRequest { application, location: Some(location), .. }) => {
             leave(&application.settings.name, location)
         }
@@ -126,12 +126,12 @@ impl Provider {
         &self,
         application: &Application,
         hint: &IdTokenHint,
-        visit: &Visit,
+        context: &SessionContext,
     ) -> Result<(), InternalError> {
         let (id, user) = (hint.sub, self.users.repository.load_or_default(hint.sub, self.backend.now()).await?);
         let Some(handle) = Grant::session_of(&hint.sid, &user) else { return Ok(()) };
         let Some(origin) = user.session_origin(handle) else { return Ok(()) };
-        if !origin.device.is_some_and(|device| visit.browser.devices.contains(&device)) {
+        if !origin.device.is_some_and(|device| context.browser.devices.contains(&device)) {
             let is_named = |grant: &&mut Grant| grant.session == handle && grant.client_id == application.client_id;
             return self
                 .grants
@@ -141,7 +141,7 @@ impl Provider {
         let ended = self.users.update_account(id, |user, tx| {
             user.sessions.retain(|session| session.handle != handle);
             let event =
-                self.users.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(visit.network)).about(id, user);
+                self.users.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(context.network)).about(id, user);
             tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             Ok(())
         });

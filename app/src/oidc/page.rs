@@ -70,29 +70,29 @@ async fn resume() -> UiResult {
 }
 
 async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) -> UiResult {
-    let (context, provider) = context::<Provider>()?;
-    let (application, callback) = match provider.find_callback(parameters, context.visit.network).await {
+    let (request, provider) = context::<Provider>()?;
+    let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
         Ok(found) => found,
-        Err(UseCaseError::Refused(error)) => return Ok(error_page(&context.app, &error)),
+        Err(UseCaseError::Refused(error)) => return Ok(error_page(&request.app, &error)),
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
     };
-    let now = context.app.now();
+    let now = request.app.now();
     let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
     let pending_id = resumed.map(|pending| pending.id);
     if let Some(id) = pending_id
-        && provider.is_completed(&context.visit, id).await?
+        && provider.is_completed(&request.context, id).await?
     {
-        return Ok(completed_page(&context.app, &application));
+        return Ok(completed_page(&request.app, &application));
     }
     // The application then sends a new request. A native application has no page to go to, and gets its response.
     if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
-        return Ok(return_notice(&application.settings.name, url).reply(&context.app));
+        return Ok(return_notice(&application.settings.name, url).reply(&request.app));
     }
     let flow =
-        Flow { context: &context, provider: &provider, application: &application, callback, requested_at, pending_id };
-    let request = provider.read_request(parameters, &application, &flow.callback).await;
-    match provider.record_if_refused(&application, context.visit.network, request).await {
-        Ok(request) => flow.decide(parameters, &AuthorizationRequest { pending_id, ..request }).await,
+        Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
+    let authorization = provider.read_request(parameters, &application, &flow.callback).await;
+    match provider.record_if_refused(&application, request.context.network, authorization).await {
+        Ok(authorization) => flow.decide(parameters, &AuthorizationRequest { pending_id, ..authorization }).await,
         Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
     }
@@ -100,7 +100,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) 
 
 /// An authorization request with a registered redirect URI.
 struct Flow<'a> {
-    context: &'a RequestContext,
+    request: &'a RequestContext,
     provider: &'a Provider,
     application: &'a Application,
     callback: Callback,
@@ -110,14 +110,14 @@ struct Flow<'a> {
 }
 
 impl Flow<'_> {
-    async fn decide(&self, parameters: &Parameters, request: &AuthorizationRequest) -> UiResult {
-        let visit = &self.context.visit;
-        if visit.is_signed_in() && request.subject.is_some_and(|subject| subject != visit.session.user) {
+    async fn decide(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
+        let context = &self.request.context;
+        if context.is_signed_in() && authorization.subject.is_some_and(|subject| subject != context.session.user) {
             return Ok(
                 self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
             );
         }
-        let refusal = match self.provider.authorize(visit, self.application, request, self.requested_at).await {
+        let refusal = match self.provider.authorize(context, self.application, authorization, self.requested_at).await {
             Ok(code) => return Ok(self.respond(Ok(code))),
             Err(gate::UseCaseError::Refused(refusal)) => refusal,
             Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
@@ -127,20 +127,20 @@ impl Flow<'_> {
             GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
             _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
             _ => {
-                let name = self.context.state().await?.account().map(|account| account.user_name.to_string());
+                let name = self.request.state().await?.account().map(|account| account.user_name.to_string());
                 let error = AccessDenied
                     .because("the account may not use this application")
                     .with_value(name.unwrap_or_default());
-                self.provider.registry.record_refusal(self.application, &error, visit.network).await;
+                self.provider.registry.record_refusal(self.application, &error, context.network).await;
                 error
             }
         };
-        if request.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
+        if authorization.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
     }
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
-        let (site, settings) = (&self.context.app, &self.application.settings);
+        let (site, settings) = (&self.request.app, &self.application.settings);
         let (application, query) = (settings.name.clone(), parameters.authorization_query());
         let id = self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id());
         let pending = PendingAuthorization { id, application, query, requested_at: self.requested_at };
@@ -149,10 +149,10 @@ impl Flow<'_> {
         if let GateRefusal::SignIn(_) = refusal {
             return Ok(Reply::redirect(Page::SignIn));
         }
-        let state = self.context.state().await?;
+        let state = self.request.state().await?;
         let refused = RefusedUser::new(&state, Some(&settings.requirement));
         let page = RefusalPage { site, host: &settings.name, user: refused.as_ref(), address: &address };
-        page.resolve(self.context, &state, refusal).await
+        page.resolve(self.request, &state, refusal).await
     }
 
     /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207).
@@ -164,7 +164,7 @@ impl Flow<'_> {
         };
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
-        let (site, name) = (&self.context.app, &self.application.settings.name);
+        let (site, name) = (&self.request.app, &self.application.settings.name);
         if *is_form_post {
             let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
             return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);

@@ -38,30 +38,31 @@ pub(super) fn application(origin: &str) -> Application {
 }
 
 async fn load_page() -> UiResult {
-    let (context, provider) = context::<Provider>()?;
-    let (visit, notes) = (&context.visit, Notes::new(provider.backend.clone()));
+    let (request, provider) = context::<Provider>()?;
+    let (context, notes) = (&request.context, Notes::new(provider.backend.clone()));
     let url = format!("{}{PAGE}", provider.issuer());
     // A real application stores a random verifier in its own session.
-    let verifier = provider.backend.lookup.name("sample verifier", &visit.session.handle.to_string());
+    let verifier = provider.backend.lookup.name("sample verifier", &context.session.handle.to_string());
     let client = [("client_id", CLIENT_ID), ("redirect_uri", &url)];
     if let Some(code) = query("code") {
         let grant = [("grant_type", "authorization_code"), ("code", &code), ("code_verifier", &verifier)];
         let form: Parameters = client.into_iter().chain(grant).collect();
-        match provider.issue_tokens(ClientCredentials { basic: None, form: &form, network: visit.network }).await {
-            Ok(tokens) => notes.put(visit, PAGE, &tokens.id_token).await?,
+        match provider.issue_tokens(ClientCredentials { basic: None, form: &form, network: context.network }).await {
+            Ok(tokens) => notes.put(context, PAGE, &tokens.id_token).await?,
             Err(UseCaseError::Refused(_)) => {}
             Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         }
         return Ok(Reply::redirect(PAGE));
     }
     let challenge = BASE64URL_NOPAD.encode(Hash::of(&verifier).as_bytes());
-    let request =
+    let parameters =
         [("response_type", "code"), ("scope", "openid profile email groups"), ("code_challenge_method", "S256")];
-    let authorize = with_query(AUTHORIZE, client.into_iter().chain(request).chain([("code_challenge", &*challenge)]));
-    let signed_in = match notes.get::<String>(visit, PAGE).await? {
+    let authorize =
+        with_query(AUTHORIZE, client.into_iter().chain(parameters).chain([("code_challenge", &*challenge)]));
+    let signed_in = match notes.get::<String>(context, PAGE).await? {
         Some(token) => {
             let sign_out = with_query(LOGOUT, [("id_token_hint", &*token), ("post_logout_redirect_uri", &url)]);
-            provider.keys.load().await?.verify_id_token(&token, context.app.now()).map(|claims| (claims, sign_out))
+            provider.keys.load().await?.verify_id_token(&token, request.app.now()).map(|claims| (claims, sign_out))
         }
         None => None,
     };

@@ -8,13 +8,13 @@ use axum::response::Response;
 use http::header;
 use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{EmailAddress, Network, Refusal, Visit};
+use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
 use postern_core::rules::features::Availability;
 
 use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
 use crate::api::{Problem, ToProblem};
 use crate::i18n;
-use crate::users::VisitState;
+use crate::users::SessionState;
 
 /// The request extension from which the session is extracted. The server inserts it, and calls
 /// [`commit`](Self::commit) after the handler.
@@ -89,10 +89,10 @@ pub(crate) enum StartSession {
 /// A valid session. As an extractor, it rejects requests that have none with 401.
 #[derive(Clone)]
 pub struct ActiveSession {
-    pub visit: Visit,
+    pub context: SessionContext,
     pub current: CurrentSession,
     /// The account as it was at the start of the request. `None` unless signed in.
-    pub(crate) state: Option<Arc<VisitState>>,
+    pub(crate) state: Option<Arc<SessionState>>,
 }
 
 /// Why a request has no [`ActiveSession`].
@@ -113,8 +113,8 @@ impl ActiveSession {
             StartSession::WithoutCookie => !current.has_cookie(&request.headers),
             StartSession::Always => true,
         };
-        let (visit, state) = match current.resume().await.map_err(NoSession::Failed)? {
-            SessionStatus::Active(visit, state) => (visit, state),
+        let (context, state) = match current.resume().await.map_err(NoSession::Failed)? {
+            SessionStatus::Active(context, state) => (context, state),
             _ if may_start() => (current.begin().await.map_err(NoSession::Failed)?, None),
             SessionStatus::SignedOut => return Err(NoSession::SignedOut),
             SessionStatus::Missing => return Err(NoSession::Missing),
@@ -122,7 +122,7 @@ impl ActiveSession {
         if let Some(account) = state.as_ref().and_then(|state| state.account()) {
             i18n::set_language(account.language);
         }
-        Ok(Self { visit, current, state })
+        Ok(Self { context, current, state })
     }
 }
 
@@ -160,7 +160,7 @@ impl Creator {
     }
 
     /// Returns the sender's account, or `None` if the feature needs none.
-    async fn account(&self, availability: Availability) -> Result<Option<Arc<VisitState>>, UseCaseError> {
+    async fn account(&self, availability: Availability) -> Result<Option<Arc<SessionState>>, UseCaseError> {
         if availability == Availability::Everyone {
             return Ok(None);
         }

@@ -7,7 +7,7 @@ use cookie::Cookie;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
-use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
+use postern_core::model::{Browser, Elevation, Network, Session, SessionContext, SessionKind};
 use postern_core::port::{Expect, Key, StoreError, Write};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use serde_json::Value;
@@ -18,7 +18,7 @@ use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies};
 use crate::backend::Backend;
-use crate::users::{SignedIn, Users, VisitState};
+use crate::users::{SessionState, SignedIn, Users};
 
 /// The key in the tower-sessions data map. Its value is the session as JSON text, because the map holds JSON values,
 /// and a string is the only one that can be stored without encoding the session a second time.
@@ -150,7 +150,7 @@ struct Inner {
     presented_ids: Vec<Id>,
     network: Network,
     browser: Browser,
-    /// Shared with every [`Visit`] of this request.
+    /// Shared with every [`SessionContext`] of this request.
     elevation: Elevation,
     state: Mutex<State>,
 }
@@ -168,7 +168,7 @@ struct State {
 #[expect(clippy::large_enum_variant, reason = "returned once per request and never stored")]
 pub enum SessionStatus {
     /// The session is valid. Includes the account state if signed in.
-    Active(Visit, Option<Arc<VisitState>>),
+    Active(SessionContext, Option<Arc<SessionState>>),
     /// The session belonged to an account, and has expired or was revoked.
     SignedOut,
     /// There is no session, or an anonymous session has expired.
@@ -176,10 +176,10 @@ pub enum SessionStatus {
 }
 
 impl CurrentSession {
-    /// Returns the [`Visit`] without checking that its session is still valid.
-    pub fn visit(&self) -> Option<Visit> {
+    /// Returns the [`SessionContext`] without checking that its session is still valid.
+    pub fn context(&self) -> Option<SessionContext> {
         let session = self.state().session.clone()?;
-        Some(self.build_visit(session))
+        Some(self.build_context(session))
     }
 
     /// Returns whether `headers` have a session cookie, even a malformed one.
@@ -210,17 +210,17 @@ impl CurrentSession {
     /// Fails if the account cannot be read.
     pub async fn resume(&self) -> Result<SessionStatus> {
         let sessions = &self.0.sessions;
-        let Some(visit) = self.visit() else { return Ok(SessionStatus::Missing) };
-        if visit.session.check_live(sessions.backend.now()).is_ok() {
-            match sessions.users.touch_session(&visit).await {
+        let Some(context) = self.context() else { return Ok(SessionStatus::Missing) };
+        if context.session.check_live(sessions.backend.now()).is_ok() {
+            match sessions.users.touch_session(&context).await {
                 Err(UseCaseError::Refused(_)) => {
-                    let is_being_rotated = sessions.users.was_just_superseded(&visit, ROTATION_GRACE).await?;
+                    let is_being_rotated = sessions.users.was_just_superseded(&context, ROTATION_GRACE).await?;
                     self.state().is_being_rotated = is_being_rotated;
                 }
-                state => return Ok(SessionStatus::Active(visit, state?.map(Arc::new))),
+                state => return Ok(SessionStatus::Active(context, state?.map(Arc::new))),
             }
         }
-        Ok(if visit.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
+        Ok(if context.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
     }
 
     /// Replaces the current session with a new anonymous session.
@@ -228,11 +228,11 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
-    pub async fn begin(&self) -> Result<Visit> {
-        let session = self.0.sessions.users.begin_visit(self.0.network).await?;
+    pub async fn begin(&self) -> Result<SessionContext> {
+        let session = self.0.sessions.users.begin_session(self.0.network).await?;
         self.update(&session).await?;
         metrics::count_session_start(session.kind);
-        Ok(self.build_visit(session))
+        Ok(self.build_context(session))
     }
 
     /// Resumes the session if it is valid, and begins a new one otherwise.
@@ -240,9 +240,9 @@ impl CurrentSession {
     /// # Errors
     ///
     /// See [`resume`](Self::resume) and [`begin`](Self::begin).
-    pub async fn resume_or_begin(&self) -> Result<Visit> {
+    pub async fn resume_or_begin(&self) -> Result<SessionContext> {
         match self.resume().await? {
-            SessionStatus::Active(visit, _) => Ok(visit),
+            SessionStatus::Active(context, _) => Ok(context),
             SessionStatus::SignedOut | SessionStatus::Missing => self.begin().await,
         }
     }
@@ -283,9 +283,9 @@ impl CurrentSession {
     /// # Errors
     ///
     /// Fails if the session was already revoked, or the store is unavailable.
-    pub async fn end(&self, visit: &Visit) -> Result<()> {
+    pub async fn end(&self, context: &SessionContext) -> Result<()> {
         let Inner { sessions, stored, .. } = &*self.0;
-        sessions.users.end_visit(visit).await?;
+        sessions.users.end_session(context).await?;
         self.state().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()
@@ -343,9 +343,9 @@ impl CurrentSession {
         new_id.map_err(to_internal_error)
     }
 
-    fn build_visit(&self, session: Session) -> Visit {
+    fn build_context(&self, session: Session) -> SessionContext {
         let Inner { network, browser, elevation, .. } = &*self.0;
-        Visit { session, network: *network, browser: browser.clone(), elevation: elevation.clone() }
+        SessionContext { session, network: *network, browser: browser.clone(), elevation: elevation.clone() }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use crate::backend::Backend;
 use crate::users::keys;
 use postern_core::engine::InternalError;
-use postern_core::model::Visit;
+use postern_core::model::SessionContext;
 use postern_core::port::{Count, Expect, Key, Window, Write};
 
 /// Default TTL of a session note.
@@ -32,28 +32,38 @@ impl Notes {
     /// # Errors
     ///
     /// Fails if the store is unavailable or the note is too large.
-    pub async fn put<T: Serialize>(&self, visit: &Visit, page: impl Display, note: &T) -> Result<(), InternalError> {
-        self.put_with_ttl(visit, page, note, NOTE_LIFETIME).await
+    pub async fn put<T: Serialize>(
+        &self,
+        context: &SessionContext,
+        page: impl Display,
+        note: &T,
+    ) -> Result<(), InternalError> {
+        self.put_with_ttl(context, page, note, NOTE_LIFETIME).await
     }
 
     /// Like [`Self::put`], with a custom TTL.
     pub(crate) async fn put_with_ttl<T: Serialize>(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         page: impl Display,
         note: &T,
         lifetime: Duration,
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
-        let key = keys::note(visit.session.handle, page);
+        let key = keys::note(context.session.handle, page);
         let ciphertext = self.backend.records.seal(&key, note)?;
         self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + lifetime)), now).await?;
         Ok(())
     }
 
     /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.
-    pub(crate) async fn reserve(&self, visit: &Visit, kind: &str, limit: u32) -> Result<bool, InternalError> {
-        let key = Key::new(visit.session.handle, format_args!("notes/{kind}"));
+    pub(crate) async fn reserve(
+        &self,
+        context: &SessionContext,
+        kind: &str,
+        limit: u32,
+    ) -> Result<bool, InternalError> {
+        let key = Key::new(context.session.handle, format_args!("notes/{kind}"));
         let window = Window { limit, span: NOTE_LIFETIME };
         Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
     }
@@ -65,16 +75,16 @@ impl Notes {
     /// Fails if the store is unavailable or the value is not a `T`.
     pub async fn get<T: DeserializeOwned>(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         page: impl Display,
     ) -> Result<Option<T>, InternalError> {
-        let key = keys::note(visit.session.handle, page);
+        let key = keys::note(context.session.handle, page);
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
     }
 
     /// Deletes the value stored for `page`, if any.
-    pub(crate) async fn delete(&self, visit: &Visit, page: impl Display) -> Result<(), InternalError> {
-        let key = keys::note(visit.session.handle, page);
+    pub(crate) async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
+        let key = keys::note(context.session.handle, page);
         self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
         Ok(())
     }

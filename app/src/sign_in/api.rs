@@ -22,9 +22,9 @@ pub fn routes(keys: SecurityKeys) -> Routes {
 /// Returns `PublicKeyCredentialRequestOptionsJSON` (WebAuthn Level 3 §5.8.2).
 async fn key_options(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
-    Ok(Json(keys.begin_sign_in_authentication(&visit).await?))
+    Ok(Json(keys.begin_sign_in_authentication(&context).await?))
 }
 
 fn already_signed_in() -> Problem {
@@ -48,11 +48,11 @@ fn already_signed_in() -> Problem {
     ),
 )]
 async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let visit = ActiveSession::of(&request, StartSession::Always).await?.visit;
-    if visit.is_signed_in() {
+    let context = ActiveSession::of(&request, StartSession::Always).await?.context;
+    if context.is_signed_in() {
         return Err(already_signed_in());
     }
-    Ok(Json(keys.begin_passkey_sign_in(&visit).await?))
+    Ok(Json(keys.begin_passkey_sign_in(&context).await?))
 }
 
 /// Sign in with a passkey
@@ -74,13 +74,13 @@ async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<im
 )]
 async fn finish(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, current, .. }: ActiveSession,
+    ActiveSession { context, current, .. }: ActiveSession,
     Json(assertion): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
-    if visit.is_signed_in() {
+    if context.is_signed_in() {
         return Err(already_signed_in());
     }
-    let (id, signed_in) = keys.sign_in_with_passkey(&visit, &assertion).await?;
+    let (id, signed_in) = keys.sign_in_with_passkey(&context, &assertion).await?;
     current.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

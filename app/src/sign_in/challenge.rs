@@ -42,8 +42,8 @@ pub struct Challenge<'a> {
 
 impl<'a> Challenge<'a> {
     /// Returns the challenge for the current request.
-    pub fn new(context: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
-        let site = &context.app;
+    pub fn new(request: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
+        let site = &request.app;
         let (factors, origin, support) = (catalog(), &site.origin, site.support.as_deref());
         Self {
             flow,
@@ -189,11 +189,11 @@ pub fn verification_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, mi
 
 #[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
 async fn send_challenge() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());
-    let sent = sign_in.send_challenge(&context.visit, &kind).await;
+    let sent = sign_in.send_challenge(&request.context, &kind).await;
     if sent.is_ok() {
-        remember_return_address(&context, &sign_in, page).await;
+        remember_return_address(&request, &sign_in, page).await;
     }
     let reply = match sent {
         Ok(true) => Reply::done(Outcome::CodeResent, page),

@@ -16,13 +16,13 @@ pub fn routes() -> Routes {
 }
 
 /// Remembers the return address of the tab that has just requested a code on `page`.
-pub async fn remember_return_address(context: &RequestContext, sign_in: &SignIn, page: Page) {
+pub async fn remember_return_address(request: &RequestContext, sign_in: &SignIn, page: Page) {
     let key = note_key(page.path());
     let saved = match ReturnAddress::current() {
         Some(address) => {
-            sign_in.notes.put_with_ttl(&context.visit, key, &address.destination, VISITOR_SESSION_LIFETIME).await
+            sign_in.notes.put_with_ttl(&request.context, key, &address.destination, VISITOR_SESSION_LIFETIME).await
         }
-        None => sign_in.notes.delete(&context.visit, key).await,
+        None => sign_in.notes.delete(&request.context, key).await,
     };
     // The code has been sent, and works in that tab.
     metrics::best_effort("return address", saved);
@@ -33,15 +33,15 @@ fn note_key(page: &str) -> String {
 }
 
 async fn load_page() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     let name = query("form").unwrap_or_default();
     let form = CodeForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or(CodeForm::SignIn);
-    let visit = &context.visit;
-    if let Some(destination) = sign_in.notes.get::<Destination>(visit, note_key(form.path())).await? {
-        ReturnAddress::new(&context.app, destination)?.set_current();
+    let context = &request.context;
+    if let Some(destination) = sign_in.notes.get::<Destination>(context, note_key(form.path())).await? {
+        ReturnAddress::new(&request.app, destination)?.set_current();
     }
-    let has_passed_code = form == CodeForm::SignIn && (visit.is_signed_in() || visit.session.pending.is_some());
-    if has_passed_code || sign_in.email_codes.pending(visit, form.purpose()).await?.is_some() {
+    let has_passed_code = form == CodeForm::SignIn && (context.is_signed_in() || context.session.pending.is_some());
+    if has_passed_code || sign_in.email_codes.pending(context, form.purpose()).await?.is_some() {
         return Ok(Reply::redirect_to(&with_return_address(form.path())));
     }
     Ok(Reply::page(t!("enter-code-heading"), &[], view! { <OtherBrowserPage form /> }))

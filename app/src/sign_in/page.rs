@@ -42,24 +42,24 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    if context.visit.is_signed_in() {
+    let (request, sign_in) = context::<SignIn>()?;
+    if request.context.is_signed_in() {
         return Ok(Reply::redirect(next_page()));
     }
-    let step = load_step(&context, &sign_in).await?;
+    let step = load_step(&request, &sign_in).await?;
     let application = return_application().map(|(name, _)| name);
     Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
 }
 
-async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let (support, now) = (context.app.support.as_deref(), context.app.now());
-    if let Some(pending) = sign_in.pending(&context.visit).await? {
+async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let (support, now) = (request.app.support.as_deref(), request.app.now());
+    if let Some(pending) = sign_in.pending(&request.context).await? {
         if pending.needs_recovery {
             let text = t!("recovery-ask-for-link", contact = support_contact(support));
             return Ok(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any());
         }
-        let mut challenge = Challenge::new(context, FLOW, &pending.choices, &flash);
+        let mut challenge = Challenge::new(request, FLOW, &pending.choices, &flash);
         challenge.trust_days = sign_in.browser_trust_days();
         return Ok(second_factor_step(&pending.address.to_string(), pending.verified_at, &challenge));
     }
@@ -67,41 +67,41 @@ async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
     if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
         return Ok(no_account(address, support));
     }
-    if let (Some(code), None) = (sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?, address) {
+    if let (Some(code), None) = (sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?, address) {
         return Ok(code_step(SentCodeView::new(&code, Some(&flash), now)));
     }
-    let has_factors = context.state().await?.enrolled().any(is_second_factor);
-    let remembered = remembered_address(context, sign_in).await?;
-    Ok(address_step(&flash, remembered, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
+    let has_factors = request.state().await?.enrolled().any(is_second_factor);
+    let remembered = remembered_address(request, sign_in).await?;
+    Ok(address_step(&flash, remembered, sign_in.is_sign_up_open(), has_factors, &request.app.origin, now))
 }
 
 /// Returns the address with which this browser last signed in, as long as that account knows the browser.
-async fn remembered_address(context: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let (records, https) = (&sign_in.users.backend.records, context.app.is_https());
+async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
+    let (records, https) = (&sign_in.users.backend.records, request.app.is_https());
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
     // A damaged account must not keep this browser from signing in to another one.
-    let is_known = sign_in.knows_browser(&context.visit, &address).await;
+    let is_known = sign_in.knows_browser(&request.context, &address).await;
     InternalError::skip_unreadable(is_known.map(|is_known| is_known.then(|| address.to_string())))
 }
 
 /// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
 #[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm)]
 async fn send_code(address: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    if context.visit.is_signed_in() {
+    let (request, sign_in) = context::<SignIn>()?;
+    if request.context.is_signed_in() {
         return Ok(already_signed_in());
     }
     let address = address.required()?;
-    let mut visit = context.visit.clone();
-    if visit.session.pending.is_some() {
-        visit.session = sign_in.cancel(&visit).await?;
-        context.session.update(&visit.session).await?;
+    let mut context = request.context.clone();
+    if context.session.pending.is_some() {
+        context.session = sign_in.cancel(&context).await?;
+        request.session.update(&context.session).await?;
     }
-    let visit = sign_in.users.with_time_to_sign_in(&visit);
-    let receipt = sign_in.email_codes.send(&visit, CodeForm::SignIn, address).await?;
-    context.session.update(&visit.session).await?;
-    remember_return_address(&context, &sign_in, PAGE).await;
+    let context = sign_in.users.with_time_to_sign_in(&context);
+    let receipt = sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?;
+    request.session.update(&context.session).await?;
+    remember_return_address(&request, &sign_in, PAGE).await;
     Ok(if receipt.is_for_known_addresses_only {
         Reply::done(Outcome::CodeSentIfInvited, PAGE)
     } else {
@@ -111,11 +111,11 @@ async fn send_code(address: Input) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    let visit = sign_in.users.with_time_to_sign_in(&context.visit);
-    let receipt = sign_in.email_codes.resend(&visit, CodeForm::SignIn).await?;
-    context.session.update(&visit.session).await?;
-    remember_return_address(&context, &sign_in, PAGE).await;
+    let (request, sign_in) = context::<SignIn>()?;
+    let context = sign_in.users.with_time_to_sign_in(&request.context);
+    let receipt = sign_in.email_codes.resend(&context, CodeForm::SignIn).await?;
+    request.session.update(&context.session).await?;
+    remember_return_address(&request, &sign_in, PAGE).await;
     Ok(Reply::done(
         if receipt.is_for_known_addresses_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent },
         PAGE,
@@ -125,23 +125,23 @@ async fn resend_code() -> UiResult {
 /// Returns to an empty address field.
 #[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
 async fn cancel() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    context.session.update(&sign_in.cancel(&context.visit).await?).await?;
-    Ok(Reply::redirect(PAGE).header(header::SET_COOKIE, address_cookie::removal(context.app.is_https()).to_string()))
+    let (request, sign_in) = context::<SignIn>()?;
+    request.session.update(&sign_in.cancel(&request.context).await?).await?;
+    Ok(Reply::redirect(PAGE).header(header::SET_COOKIE, address_cookie::removal(request.app.is_https()).to_string()))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm)]
 async fn verify_code(code: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     let code = code.code()?;
-    let sent = sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?;
-    match (sign_in.verify_email_code(&context.visit, &code).await, sent) {
+    let sent = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?;
+    match (sign_in.verify_email_code(&request.context, &code).await, sent) {
         (Ok(SignInOutcome::SecondFactorRequired(session)), _) => {
-            context.session.update(&session).await?;
+            request.session.update(&session).await?;
             Ok(Reply::redirect(PAGE))
         }
         (Ok(SignInOutcome::SignedIn(signed_in)), _) => {
-            complete_sign_in(&context, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
+            complete_sign_in(&request, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
         }
         (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
             Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
@@ -152,21 +152,21 @@ async fn verify_code(code: Input) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     let answer = read_challenge_response(&code, &answer)?;
-    let signed_in = sign_in.verify_second_factor(&context.visit, &answer, trust.is_checked()).await?;
-    complete_sign_in(&context, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+    let signed_in = sign_in.verify_second_factor(&request.context, &answer, trust.is_checked()).await?;
+    complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]
 async fn verify_passkey(answer: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
-    if context.visit.is_signed_in() {
+    let (request, keys) = context::<SecurityKeys>()?;
+    if request.context.is_signed_in() {
         return Ok(already_signed_in());
     }
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
-    match keys.sign_in_with_passkey(&context.visit, &answer).await {
-        Ok((_, signed_in)) => complete_sign_in(&context, None, signed_in).await,
+    match keys.sign_in_with_passkey(&request.context, &answer).await {
+        Ok((_, signed_in)) => complete_sign_in(&request, None, signed_in).await,
         Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
             Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))
         }
@@ -175,9 +175,9 @@ async fn verify_passkey(answer: Input) -> UiResult {
 }
 
 /// Completes sign-in and redirects to the return address, or to the account page if there is an `outcome` to show.
-async fn complete_sign_in(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
-    context.session.sign_in(signed_in).await?;
+    request.session.sign_in(signed_in).await?;
     if offers_passkey {
         return Ok(Reply::redirect(Page::PasskeyOffer));
     }
@@ -231,7 +231,7 @@ pub fn address_step(
         view! {
             <Note note=NoteView::info(message!("sign-in-not-saved")) />
             <div class="actions">
-                <ButtonLink label=t!("save-account-heading") href=Page::SaveVisit.path() kind=Kind::Outlined />
+                <ButtonLink label=t!("save-account-heading") href=Page::SaveSession.path() kind=Kind::Outlined />
             </div>
         }
     });

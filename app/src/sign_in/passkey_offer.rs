@@ -18,12 +18,12 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let context = request()?;
-    if !context.visit.is_signed_in() {
+    let request = request()?;
+    if !request.context.is_signed_in() {
         return Err(Refusal::NoSession.into());
     }
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let (origin, now) = (context.app.origin.clone(), context.app.now());
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let (origin, now) = (request.app.origin.clone(), request.app.now());
     let next = next_page();
     let page = view! { <PasskeyOfferPage flash next origin now /> };
     Ok(Reply::page(t!("passkey-create"), &["countdown.js", "security-key.js"], page))
@@ -31,14 +31,14 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/passkey", protocol = HtmlForm)]
 async fn create_passkey(answer: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
-    if !context.visit.is_signed_in() {
+    let (request, keys) = context::<SecurityKeys>()?;
+    if !request.context.is_signed_in() {
         return Err(Refusal::NoSession.into());
     }
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    expect_context::<SignIn>().users.check_may_add(&context.visit, &*context.state().await?)?;
+    expect_context::<SignIn>().users.check_may_add(&request.context, &*request.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = keys.finish_registration(&context.visit, &answer, None).await?;
+    let key = keys.finish_registration(&request.context, &answer, None).await?;
     Ok(Reply::done(Outcome::FactorAdded, next_page()).with("name", key.name))
 }
 

@@ -21,10 +21,10 @@ async fn load_page() -> UiResult {
 /// Sends the email code in a new session, and continues on the sign-in page.
 #[server(prefix = "/forms", endpoint = "recover", protocol = HtmlForm)]
 async fn recover(ticket: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     sign_in.read_recovery_link(ticket.text()).await?;
-    let context = context.start_over().await?;
-    match sign_in.begin_recovery(&context.visit, ticket.text()).await {
+    let request = request.start_over().await?;
+    match sign_in.begin_recovery(&request.context, ticket.text()).await {
         Ok(_) => Ok(Reply::redirect(Page::SignIn)),
         Err(UseCaseError::Refused(refusal)) => Ok(Reply::flash(refusal, Page::SignIn)),
         Err(error) => Err(error.into()),

@@ -9,7 +9,7 @@ use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::session::Notes;
 use crate::users::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
-    Recipient, RecoveryTicket, SignedIn, Users, VerificationRequest, VisitState, address_factor, address_of,
+    Recipient, RecoveryTicket, SessionState, SignedIn, Users, VerificationRequest, address_factor, address_of,
     has_address, log_result, recovery_ticket_key, restored_address, session_origin,
 };
 use postern_core::assurance;
@@ -18,7 +18,7 @@ use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, PendingSignIn, Proof, Refusal, Session,
-    SessionEntry, SessionOrigin, Timestamp, User, UserId, Visit,
+    SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::port::Expect;
 use postern_core::rules::limits;
@@ -69,25 +69,25 @@ impl SignIn {
     }
 
     /// Sends a code for the pending sign-in or for a step-up. Returns whether it replaces an earlier one.
-    pub(super) async fn send_challenge(&self, visit: &Visit, kind: &FactorKind) -> Result<bool> {
+    pub(super) async fn send_challenge(&self, context: &SessionContext, kind: &FactorKind) -> Result<bool> {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
         let now = self.backend.now();
-        let (account, user) = if visit.is_signed_in() {
-            (visit.session.user, self.users.load_visit_state(visit).await?.user().clone())
+        let (account, user) = if context.is_signed_in() {
+            (context.session.user, self.users.load_session_state(context).await?.user().clone())
         } else {
-            let (pending, user) = self.pending_account(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+            let (pending, user) = self.pending_account(context, now).await?.ok_or(Refusal::NoSignIn)?;
             (pending.user, user)
         };
         let factor = confirmed_factors(&user, kind).next().ok_or(Refusal::NotEnrolled)?;
-        let to = Recipient { visit, factor, account };
+        let to = Recipient { context, factor, account };
         let previous = sender.status(&self.users, to).await?;
         sender.send(&self.users, to).await?;
         Ok(matches!(previous, Delivery::Sent(_)))
     }
 
     /// Returns the pending sign-in and its account, with only the factors that can complete it.
-    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Result<Option<(PendingSignIn, User)>> {
-        let Some((pending, mut user)) = self.users.pending_sign_in(visit, now).await? else { return Ok(None) };
+    async fn pending_account(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(PendingSignIn, User)>> {
+        let Some((pending, mut user)) = self.users.pending_sign_in(context, now).await? else { return Ok(None) };
         let former = restored_address(pending, &user, now);
         user.factors.retain(|factor| {
             factor.kind != EMAIL && former.as_ref().is_none_or(|former| assurance::can_restore(factor, former))
@@ -106,88 +106,89 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the code is wrong or expired, or with [`Refusal::SignUpClosed`] if the address may not sign up.
-    pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Result<SignInOutcome> {
-        let outcome = match self.email_codes.consume(visit, Purpose::SignIn, code).await {
-            Ok(address) => self.sign_in(visit, address).await,
+    pub async fn verify_email_code(&self, context: &SessionContext, code: &Code) -> Result<SignInOutcome> {
+        let outcome = match self.email_codes.consume(context, Purpose::SignIn, code).await {
+            Ok(address) => self.sign_in(context, address).await,
             Err(error) => Err(error),
         };
-        self.users.audit_failure(visit, &EMAIL, &outcome);
-        log_result(visit, &EMAIL, AuthEvent::Verified, outcome)
+        self.users.audit_failure(context, &EMAIL, &outcome);
+        log_result(context, &EMAIL, AuthEvent::Verified, outcome)
     }
 
-    async fn sign_in(&self, visit: &Visit, address: EmailAddress) -> Result<SignInOutcome> {
+    async fn sign_in(&self, context: &SessionContext, address: EmailAddress) -> Result<SignInOutcome> {
         let now = self.backend.now();
         let Some(found) = self.users.index.find_by_address(&address, now).await? else {
-            return self.sign_up(visit, address, now).await.map(SignInOutcome::SignedIn);
+            return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
         if found.user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
         self.users.index.renew_entries(found.id, &found.user, now).await?;
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
-        let link = self.presented_recovery_link(visit, &found).await?;
+        let link = self.presented_recovery_link(context, &found).await?;
         if assurance::requires_second_factor(&found.user)
             && link.is_none()
-            && !self.trusts_browser(&found.user, visit, now)
+            && !self.trusts_browser(&found.user, context, now)
         {
-            let expires_at = visit.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
-            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..visit.session.clone() }));
+            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
-        let signed_in_visit = self.users.account_visit(visit, found.id, now);
+        let signed_in_context = self.users.account_context(context, found.id, now);
         let device = self.users.new_device(found.id);
         let update = self.users.update_account(found.id, |user, tx| {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(user, tx.now));
             let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
-            let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
-            let entry = SessionEntry { origin, ..session_entry(&signed_in_visit, user.find_by_kind(&EMAIL), tx.now)? };
+            let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_context) });
+            let entry =
+                SessionEntry { origin, ..session_entry(&signed_in_context, user.find_by_kind(&EMAIL), tx.now)? };
             let new_session = NewAccountSession::new(entry, epoch, device);
             // Recheck, because a second factor may have been added or the email address changed concurrently.
-            let may_sign_in = !is_remembered || self.trusts_browser(user, visit, tx.now);
+            let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
             if !may_sign_in || !has_address(user, &address)? || !new_session.is_valid(user) {
                 return Err(Refusal::NoSignIn.into());
             }
             if is_recovery {
                 assurance::redeem_recovery_link(user, tx.now);
             }
-            self.users.open_session(user, &signed_in_visit, &new_session, tx)?;
+            self.users.open_session(user, &signed_in_context, &new_session, tx)?;
             if is_recovery {
                 // Send the recovery notification instead of the new-browser notification.
                 tx.notifications.clear();
-                return tx.record(user, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
+                return tx.record(user, &signed_in_context, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
-            tx.log(user, &signed_in_visit, &EMAIL, EventKind::SignedIn)
+            tx.log(user, &signed_in_context, &EMAIL, EventKind::SignedIn)
         });
         update.await?;
-        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), ..signed_in }))
     }
 
     /// Creates an account for an address whose email code was verified.
-    async fn sign_up(&self, visit: &Visit, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
+    async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         // Derive the account ID from the session, so that a retry can reuse a failed attempt's address reservation.
-        let visitor = visit.session.handle;
+        let visitor = context.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
         let id = UserId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
-        let signed_in_visit = self.users.account_visit(visit, id, now);
+        let signed_in_context = self.users.account_context(context, id, now);
         let device = self.users.new_device(id);
-        let account = self.users.prepare_account(id, &address, visit.browser.language, now).await?;
+        let account = self.users.prepare_account(id, &address, context.browser.language, now).await?;
         let mut user = User { account: Some(account), ..User::default() };
         user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
         let new_session =
-            NewAccountSession::new(session_entry(&signed_in_visit, user.find_by_kind(&EMAIL), now)?, 0, device);
+            NewAccountSession::new(session_entry(&signed_in_context, user.find_by_kind(&EMAIL), now)?, 0, device);
         let mut tx = self.users.transaction(now);
-        self.users.open_session(&mut user, &signed_in_visit, &new_session, &mut tx)?;
+        self.users.open_session(&mut user, &signed_in_context, &new_session, &mut tx)?;
         // Skip the new-browser notification on sign-up.
         tx.notifications.clear();
-        tx.record(&user, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
+        tx.record(&user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
         let (effects, after_commit) = tx.finish(id)?;
-        let written = self.users.write(&signed_in_visit, &user, Expect::Absent, effects, now).await?;
+        let written = self.users.write(&signed_in_context, &user, Expect::Absent, effects, now).await?;
         written.ok_or(InternalError::Contended)?;
         self.users.after_commit(after_commit, now).await;
         self.users.invitations.accept(&address).await;
-        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 
@@ -196,11 +197,11 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn pending(&self, visit: &Visit) -> Result<Option<PendingSignInState>> {
+    pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
-        let Some((pending, user)) = self.pending_account(visit, now).await? else { return Ok(None) };
+        let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_grade(&user, Grade::Code).is_empty();
-        let choices = self.choices(visit, pending.user, &user, now).await?;
+        let choices = self.choices(context, pending.user, &user, now).await?;
         let PendingSignIn { address, proved_at, expires_at, .. } = pending;
         Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at, choices, needs_recovery }))
     }
@@ -213,17 +214,17 @@ impl SignIn {
     /// [`Refusal::NoSignIn`] if no sign-in is pending, or the factor's verification error.
     pub async fn verify_second_factor(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         answer: &FactorAnswer,
         trusts_browser: bool,
     ) -> Result<SignedIn> {
         let now = self.backend.now();
-        let (pending, user) = self.users.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        let signed_in_visit = self.users.account_visit(visit, pending.user, now);
+        let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let signed_in_context = self.users.account_context(context, pending.user, now);
         let device = self.users.new_device(pending.user);
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
-        let entry = session_entry(&signed_in_visit, email, pending.proved_at)?;
+        let entry = session_entry(&signed_in_context, email, pending.proved_at)?;
         // After a recovery code, the account page has more urgent things to say.
         let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
         let new_session = NewAccountSession {
@@ -232,9 +233,12 @@ impl SignIn {
             restored_address: restores,
             ..NewAccountSession::new(entry, pending.epoch, device)
         };
-        self.verify_factor(VerificationRequest { visit: &signed_in_visit, new_session: Some(&new_session) }, answer)
-            .await?;
-        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        self.verify_factor(
+            VerificationRequest { context: &signed_in_context, new_session: Some(&new_session) },
+            answer,
+        )
+        .await?;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
@@ -243,9 +247,9 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn cancel(&self, visit: &Visit) -> Result<Session> {
-        self.email_codes.cancel(visit, Purpose::SignIn).await?;
-        Ok(Session { pending: None, ..visit.session.clone() })
+    pub async fn cancel(&self, context: &SessionContext) -> Result<Session> {
+        self.email_codes.cancel(context, Purpose::SignIn).await?;
+        Ok(Session { pending: None, ..context.session.clone() })
     }
 
     /// Returns the factors available for step-up: the account's second factors, or email if it has none or if
@@ -254,12 +258,17 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState, needs_email: bool) -> Result<Vec<Choice>> {
+    pub async fn step_up_choices(
+        &self,
+        context: &SessionContext,
+        state: &SessionState,
+        needs_email: bool,
+    ) -> Result<Vec<Choice>> {
         let (id, user) = (state.session.user, state.user());
         if state.has_second_factor() && !needs_email {
-            return self.choices(visit, id, user, state.now).await;
+            return self.choices(context, id, user, state.now).await;
         }
-        Ok(Vec::from_iter(self.choice(visit, id, user, EMAIL, state.now).await?))
+        Ok(Vec::from_iter(self.choice(context, id, user, EMAIL, state.now).await?))
     }
 
     /// Verifies a factor for step-up authentication.
@@ -267,22 +276,28 @@ impl SignIn {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if no factor of this kind is enrolled, or the factor's verification error.
-    pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Result<Passed> {
-        self.verify_factor(visit.into(), answer).await
+    pub async fn step_up(&self, context: &SessionContext, answer: &FactorAnswer) -> Result<Passed> {
+        self.verify_factor(context.into(), answer).await
     }
 
     /// Returns the kinds of second factor that an account has, the strongest first.
-    async fn choices(&self, visit: &Visit, account: UserId, user: &User, now: Timestamp) -> Result<Vec<Choice>> {
+    async fn choices(
+        &self,
+        context: &SessionContext,
+        account: UserId,
+        user: &User,
+        now: Timestamp,
+    ) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
         for method in self.users.factors.by_strength() {
-            choices.extend(self.choice(visit, account, user, method.kind(), now).await?);
+            choices.extend(self.choice(context, account, user, method.kind(), now).await?);
         }
         Ok(choices)
     }
 
     async fn choice(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         account: UserId,
         user: &User,
         kind: FactorKind,
@@ -295,7 +310,7 @@ impl SignIn {
         let digits =
             digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
         let delivery = match method.sender() {
-            Some(sender) => Some(sender.status(&self.users, Recipient { visit, factor, account }).await?),
+            Some(sender) => Some(sender.status(&self.users, Recipient { context, factor, account }).await?),
             None => None,
         };
         let next = self.users.next_attempt_for_user(account, &kind, now).await?;
@@ -303,16 +318,20 @@ impl SignIn {
     }
 
     /// Returns whether the request comes from one of the account's trusted browsers.
-    fn trusts_browser(&self, user: &User, visit: &Visit, now: Timestamp) -> bool {
-        self.users.trusted_browsers(user, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
+    fn trusts_browser(&self, user: &User, context: &SessionContext, now: Timestamp) -> bool {
+        self.users.trusted_browsers(user, now).iter().any(|browser| context.browser.devices.contains(&browser.device))
     }
 
     /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by
     /// "End other sessions" and by an operator.
-    pub(super) async fn knows_browser(&self, visit: &Visit, address: &EmailAddress) -> Result<bool, InternalError> {
+    pub(super) async fn knows_browser(
+        &self,
+        context: &SessionContext,
+        address: &EmailAddress,
+    ) -> Result<bool, InternalError> {
         let found = self.users.index.find_by_address(address, self.backend.now()).await?;
         let account = found.and_then(|found| found.user.account);
-        Ok(account.is_some_and(|account| visit.browser.devices.iter().any(|device| account.is_known_device(*device))))
+        Ok(account.is_some_and(|account| context.browser.devices.iter().any(|device| account.is_known_device(*device))))
     }
 
     /// Returns the trusted-browser duration in days, or `None` if the feature is disabled.
@@ -344,22 +363,22 @@ impl SignIn {
     /// # Errors
     ///
     /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
-    pub async fn begin_recovery(&self, visit: &Visit, text: &str) -> Result<SendReceipt> {
+    pub async fn begin_recovery(&self, context: &SessionContext, text: &str) -> Result<SendReceipt> {
         let address = self.read_recovery_link(text).await?;
-        self.notes.put_with_ttl(visit, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
-        self.email_codes.send(visit, CodeForm::SignIn, &address.to_string()).await
+        self.notes.put_with_ttl(context, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
     }
 
     /// Returns the recovery link token stored in this session, if it is valid for the account.
     async fn presented_recovery_link(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         found: &FoundAccount,
     ) -> Result<Option<RecoveryTicket>, InternalError> {
         if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
             return Ok(None);
         }
-        let text: Option<String> = self.notes.get(visit, RECOVER).await?;
+        let text: Option<String> = self.notes.get(context, RECOVER).await?;
         let ticket =
             text.and_then(|text| self.users.links.open_ticket::<RecoveryTicket>(&recovery_ticket_key(), &text));
         Ok(ticket.filter(|ticket| ticket.user == found.id && ticket.is_valid(&found.user, self.backend.now())))
@@ -368,14 +387,14 @@ impl SignIn {
 
 /// Builds the session entry for the account record, marking the email factor as verified.
 fn session_entry(
-    signed_in_visit: &Visit,
+    signed_in_context: &SessionContext,
     email: Option<&FactorRecord>,
     proved_at: Timestamp,
 ) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
-    let origin = Some(session_origin(signed_in_visit));
+    let origin = Some(session_origin(signed_in_context));
     Ok(SessionEntry {
-        handle: signed_in_visit.session.handle,
+        handle: signed_in_context.session.handle,
         proofs: vec![Proof::new(email.id, GRADE, proved_at)],
         origin,
     })

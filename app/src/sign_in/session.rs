@@ -16,8 +16,8 @@ pub fn routes() -> Routes {
 
 /// Asks for confirmation, because any site can link here.
 async fn load_sign_out_page() -> UiResult {
-    let context = request()?;
-    let address = if context.visit.is_signed_in() { context.state().await?.address()? } else { None };
+    let request = request()?;
+    let address = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
     let address = address.map(|address| address.to_string());
     Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address /> }))
 }
@@ -60,8 +60,8 @@ async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) ->
 
 #[server(prefix = "/forms", endpoint = "session/end", protocol = HtmlForm)]
 async fn end_session() -> UiResult {
-    let context = request()?;
-    context.session.end(&context.visit).await?;
+    let request = request()?;
+    request.session.end(&request.context).await?;
     Ok(Reply::redirect(Page::SessionEnded))
 }
 

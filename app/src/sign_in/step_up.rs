@@ -6,7 +6,7 @@ use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
 use crate::ui::{PendingStepUp, RefusedForm, return_application};
-use crate::users::VisitState;
+use crate::users::SessionState;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Grade, Refusal};
@@ -24,9 +24,9 @@ pub fn routes(factors: &FactorCatalog) -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    let pending = PendingStepUp::load(&context).await?;
-    let state = context.state().await?;
+    let (request, sign_in) = context::<SignIn>()?;
+    let pending = PendingStepUp::load(&request).await?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
@@ -39,12 +39,12 @@ async fn load_page() -> UiResult {
     }
     let back = form.as_ref().map(|form| form.page).filter(|page| !page.opens_application()).unwrap_or(Page::Account);
     let step = match form {
-        Some(form) if is_confirmed && sign_in.users.check_may_manage(&context.visit, &state).is_ok() => {
+        Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
             confirmed_step(form)
         }
         form => {
             let has_unapproved_key = state.enrolled().any(|factor| factor.provenance.needs_approval);
-            let challenge = load_challenge(&context, &sign_in, &state, &kinds).await?;
+            let challenge = load_challenge(&request, &sign_in, &state, &kinds).await?;
             challenge_step(form.as_ref(), has_unapproved_key && kinds == [security_key::KIND], challenge)
         }
     };
@@ -53,23 +53,23 @@ async fn load_page() -> UiResult {
 
 /// Renders a challenge restricted to the given factor kinds. An empty `kinds` allows any factor.
 async fn load_challenge(
-    context: &RequestContext,
+    request: &RequestContext,
     sign_in: &SignIn,
-    state: &VisitState,
+    state: &SessionState,
     kinds: &[FactorKind],
 ) -> UiResult<AnyView> {
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let mut choices = sign_in.step_up_choices(&context.visit, state, kinds == [email_code::KIND]).await?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let mut choices = sign_in.step_up_choices(&request.context, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
-    Ok(Challenge::new(context, FLOW, &choices, &flash).view())
+    Ok(Challenge::new(request, FLOW, &choices, &flash).view())
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
+    let (request, sign_in) = context::<SignIn>()?;
     let result = async {
-        sign_in.step_up(&context.visit, &read_challenge_response(&code, &answer)?).await?;
-        Ok(resume(&context).await)
+        sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
+        Ok(resume(&request).await)
     };
     show_refusal_on_page(result.await, &expect_context())
 }
@@ -81,16 +81,16 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 }
 
 /// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
-async fn resume(context: &RequestContext) -> Reply {
-    let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(context).await).flatten() else {
+async fn resume(request: &RequestContext) -> Reply {
+    let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
         return continue_without_form();
     };
     if pending.form.has_all_fields && pending.form.summary.is_some() {
         pending.is_confirmed = true;
-        metrics::best_effort("intent", pending.save(context).await);
+        metrics::best_effort("intent", pending.save(request).await);
         return Reply::redirect(PAGE);
     }
-    metrics::best_effort("intent", pending.delete(context).await);
+    metrics::best_effort("intent", pending.delete(request).await);
     let RefusedForm { path, page, echoed, .. } = pending.form;
     if page.opens_application() {
         return continue_without_form();

@@ -13,9 +13,9 @@ use super::form::PageToken;
 use super::path::Page;
 use super::return_address::ReturnAddress;
 use crate::session::{ActiveSession, CurrentSession, Notes, Submissions};
-use crate::users::{Users, VisitState};
+use crate::users::{SessionState, Users};
 use postern_core::engine::{InternalError, Records, Result};
-use postern_core::model::{Timestamp, Visit};
+use postern_core::model::{SessionContext, Timestamp};
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -147,22 +147,22 @@ pub enum SessionPolicy {
 #[derive(Clone)]
 pub struct RequestContext {
     pub app: Site,
-    pub visit: Visit,
+    pub context: SessionContext,
     pub session: CurrentSession,
     /// The account as it was at the start of the request. `None` unless signed in.
-    loaded: Option<Arc<VisitState>>,
+    loaded: Option<Arc<SessionState>>,
 }
 
 impl RequestContext {
-    pub(super) fn new(app: Site, ActiveSession { visit, current, state }: ActiveSession) -> Self {
-        Self { app, visit, session: current, loaded: state }
+    pub(super) fn new(app: Site, ActiveSession { context, current, state }: ActiveSession) -> Self {
+        Self { app, context, session: current, loaded: state }
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
-    pub(crate) async fn state(&self) -> Result<Arc<VisitState>> {
+    pub(crate) async fn state(&self) -> Result<Arc<SessionState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.app.users.load_visit_state(&self.visit).await?)),
+            None => Ok(Arc::new(self.app.users.load_session_state(&self.context).await?)),
         }
     }
 
@@ -174,15 +174,15 @@ impl RequestContext {
     /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a
     /// double click, reload or language switch. In an account, only this browser sees a message that carries values.
     pub(crate) async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
-        let is_private = self.visit.is_signed_in() && message.has_values();
+        let is_private = self.context.is_signed_in() && message.has_values();
         let mut message = message.clone();
         message.nonce = is_private.then(|| self.issue_nonce(NonceCookie::Flash));
-        self.app.notes.put_with_ttl(&self.visit, FLASH_KEY, &(page, message), FLASH_TTL).await
+        self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the flash message for a page.
     pub(crate) async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
-        let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
+        let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
         let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
         Ok(message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https())))
     }
@@ -194,21 +194,21 @@ impl RequestContext {
 
     /// Clears the session's flash message.
     pub(crate) async fn clear_flash(&self) -> Result<(), InternalError> {
-        self.app.notes.delete(&self.visit, FLASH_KEY).await
+        self.app.notes.delete(&self.context, FLASH_KEY).await
     }
 
     /// Ends this session and returns the context for a new anonymous session.
     pub(crate) async fn start_over(&self) -> Result<Self> {
-        self.app.users.end_visit(&self.visit).await?;
+        self.app.users.end_session(&self.context).await?;
         self.replace_with_visitor_session().await
     }
 
     /// Switches to a new anonymous session and returns its context.
     pub(crate) async fn replace_with_visitor_session(&self) -> Result<Self> {
-        let context = Self { visit: self.session.begin().await?, loaded: None, ..self.clone() };
+        let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
         // Ensure that the reply's flash message is stored in the new session.
-        provide_context(context.clone());
-        Ok(context)
+        provide_context(request.clone());
+        Ok(request)
     }
 }
 

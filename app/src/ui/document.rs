@@ -123,7 +123,7 @@ fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVi
         features: site.features(),
         walkthrough: site.walkthrough(),
         has_role: with_context(RequestContext::has_role).unwrap_or_default(),
-        is_signed_in: with_context(|context: &RequestContext| context.visit.is_signed_in()),
+        is_signed_in: with_context(|request: &RequestContext| request.context.is_signed_in()),
         here,
         title,
         scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),

@@ -35,7 +35,7 @@ pub enum Page {
     StepUp,
     Account,
     /// Converts an anonymous session into an account.
-    SaveVisit,
+    SaveSession,
     /// Offers a passkey after a sign-in by code.
     PasskeyOffer,
     RemoveFactor,
@@ -91,7 +91,7 @@ impl Page {
             Self::SignOut => "/sign-out",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
-            Self::SaveVisit => "/account/keep",
+            Self::SaveSession => "/account/keep",
             Self::PasskeyOffer => "/account/passkey",
             Self::RemoveFactor => "/account/remove",
             Self::EndSessions => "/account/sessions",

@@ -19,28 +19,28 @@ const MAX_FORMS: u32 = 32;
 /// Returns the redirect target for a rejected form. Saves the form if step-up is required; otherwise sets an error
 /// flash message.
 pub(crate) async fn handle_refusal(
-    context: &RequestContext,
+    request: &RequestContext,
     form: RefusedForm,
     refusal: FormRefusal,
 ) -> Result<Page, InternalError> {
     let page = form.page;
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
-            PendingStepUp::begin(context, form, with).await?;
+            PendingStepUp::begin(request, form, with).await?;
             Ok(Page::StepUp)
         }
         // The signed-in session has ended; the next request shows the signed-out page.
-        FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
+        FormRefusal::Shared(Refusal::NoSession) if request.context.is_signed_in() => Ok(page),
         // The user signed out in another tab, so this session is now anonymous.
         FormRefusal::Shared(Refusal::NoSession) => {
             let flash = FlashMessage::from(Refusal::NoSession);
-            context.set_flash(Page::SignIn, &flash).await?;
+            request.set_flash(Page::SignIn, &flash).await?;
             Ok(Page::SignIn)
         }
         refusal => {
             let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
             flash.form = Some(form.path);
-            context.set_flash(page, &flash).await?;
+            request.set_flash(page, &flash).await?;
             Ok(page)
         }
     }
@@ -62,21 +62,21 @@ pub struct PendingStepUp {
 impl PendingStepUp {
     /// Saves a form for this browser, in place of its earlier one.
     async fn begin(
-        context: &RequestContext,
+        request: &RequestContext,
         form: RefusedForm,
         accepted_kinds: Vec<FactorKind>,
     ) -> Result<(), InternalError> {
-        let nonce = context.issue_nonce(NonceCookie::StepUp);
-        let has_room = context.app.notes.reserve(&context.visit, NOTE, MAX_FORMS).await?;
+        let nonce = request.issue_nonce(NonceCookie::StepUp);
+        let has_room = request.app.notes.reserve(&request.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
-        Self { form, accepted_kinds, is_confirmed: false, nonce, note }.save(context).await
+        Self { form, accepted_kinds, is_confirmed: false, nonce, note }.save(request).await
     }
 
     /// Returns the form that this browser submitted last, if it still waits.
-    pub async fn load(context: &RequestContext) -> Result<Option<Self>, InternalError> {
-        let Some(nonce) = NonceCookie::StepUp.read(context.app.is_https()) else { return Ok(None) };
+    pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
+        let Some(nonce) = NonceCookie::StepUp.read(request.app.is_https()) else { return Ok(None) };
         for note in [own_note(&nonce), NOTE.to_owned()] {
-            let found: Option<Self> = context.app.notes.get(&context.visit, note).await?;
+            let found: Option<Self> = request.app.notes.get(&request.context, note).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce == nonce) {
                 return Ok(Some(pending));
             }
@@ -85,19 +85,19 @@ impl PendingStepUp {
     }
 
     /// Deletes the form that waits for this browser if its path is `path`, so that it is not offered a second time.
-    pub(super) async fn finish(context: &RequestContext, path: &str) -> Result<(), InternalError> {
-        match Self::load(context).await? {
-            Some(pending) if pending.form.path == path => pending.delete(context).await,
+    pub(super) async fn finish(request: &RequestContext, path: &str) -> Result<(), InternalError> {
+        match Self::load(request).await? {
+            Some(pending) if pending.form.path == path => pending.delete(request).await,
             _ => Ok(()),
         }
     }
 
-    pub async fn save(&self, context: &RequestContext) -> Result<(), InternalError> {
-        context.app.notes.put(&context.visit, &self.note, self).await
+    pub async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
+        request.app.notes.put(&request.context, &self.note, self).await
     }
 
-    pub async fn delete(&self, context: &RequestContext) -> Result<(), InternalError> {
-        context.app.notes.delete(&context.visit, &self.note).await
+    pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
+        request.app.notes.delete(&request.context, &self.note).await
     }
 }
 

@@ -9,12 +9,12 @@ use super::context::RequestContext;
 use super::factor::{FactorCatalog, FactorModule, catalog};
 use super::flash::Outcome;
 use super::path::Page;
-use crate::users::VisitState;
+use crate::users::SessionState;
 use postern_core::engine::Result;
 use postern_core::model::{FactorKind, Timestamp};
 
 /// Builds the factor cards in walkthrough order. `outcome` comes from the current page's flash message.
-pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -> Vec<CardView> {
+pub fn cards(state: &SessionState, current_page: Page, outcome: Option<Outcome>) -> Vec<CardView> {
     let catalog = catalog();
     let factors = catalog.iter().filter_map(|factor| Some((factor, factor.page()?)));
     let mut has_next = false;
@@ -55,18 +55,18 @@ fn card_state(verified_at: Option<Timestamp>, has_next: &mut bool) -> FactorCard
 }
 
 /// Returns the walkthrough step after `current_page`.
-pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Page) -> Option<NextStep> {
-    components::next_step(&cards(state, current_page, None), current_page.path(), context.app.walkthrough().path())
+pub fn next_step(request: &RequestContext, state: &SessionState, current_page: Page) -> Option<NextStep> {
+    components::next_step(&cards(state, current_page, None), current_page.path(), request.app.walkthrough().path())
 }
 
 /// Returns when a factor of this kind was last used.
-pub fn last_verified_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
+pub fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp> {
     state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
 }
 
 /// Wraps a factor page's content in the sidebar layout.
 pub fn with_rail(
-    state: &VisitState,
+    state: &SessionState,
     current_page: Page,
     outcome: Option<Outcome>,
     content: AnyView,
@@ -76,7 +76,7 @@ pub fn with_rail(
 }
 
 /// Builds the session summary for the sidebar and overview page.
-pub fn session_view(state: &VisitState) -> Result<SessionView> {
+pub fn session_view(state: &SessionState) -> Result<SessionView> {
     let address = if state.account().is_some() { Some(state.address()?) } else { None };
     Ok(SessionView {
         level: state.level.number(),

@@ -7,7 +7,9 @@ use crate::backend::Backend;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::{Notice, email_code};
 use postern_core::metrics;
-use postern_core::model::{ActivityCategory, Event, EventKind, EventSource, FactorKind, Timestamp, UserId, Visit};
+use postern_core::model::{
+    ActivityCategory, Event, EventKind, EventSource, FactorKind, SessionContext, Timestamp, UserId,
+};
 use postern_core::port::LogEntry;
 
 /// Reads and writes per-user activity logs.
@@ -24,19 +26,19 @@ impl ActivityLog {
     /// Builds an activity log entry for the current user.
     pub(crate) fn event(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         kind: EventKind,
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, kind, factor: factor.clone(), source: visit.network.into() };
+        let event = Event { at: now, kind, factor: factor.clone(), source: context.network.into() };
         // Anonymous users' events share one category, so the first entry after sign-up extends the TTL of them all.
-        let (category, expires_at) = if visit.is_signed_in() {
+        let (category, expires_at) = if context.is_signed_in() {
             (kind.category(), now + self.backend.settings.activity_retention)
         } else {
-            (ActivityCategory::Account, visit.session.expires_at)
+            (ActivityCategory::Account, context.session.expires_at)
         };
-        self.entry(visit.session.user, &event, category, expires_at)
+        self.entry(context.session.user, &event, category, expires_at)
     }
 
     /// Builds an activity log entry for an event triggered outside the account's sessions.
@@ -128,27 +130,32 @@ impl AuthEvent {
 }
 
 /// Logs an authentication event with the user ID, factor kind, result and network.
-pub(crate) fn log(visit: &Visit, factor: &FactorKind, event: AuthEvent) {
-    log_outcome(visit, factor, event.as_str(), None);
+pub(crate) fn log(context: &SessionContext, factor: &FactorKind, event: AuthEvent) {
+    log_outcome(context, factor, event.as_str(), None);
 }
 
 /// Emits the log line. `problem` is the error code if the request was rejected.
-fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option<&str>) {
-    let (user, network) = (&visit.session.user, visit.network);
+fn log_outcome(context: &SessionContext, factor: &FactorKind, result: &str, problem: Option<&str>) {
+    let (user, network) = (&context.session.user, context.network);
     tracing::info!(target: "postern::auth", %user, %factor, result, problem, %network);
 }
 
 /// Logs `success` or the rejection, updates the attempt metric and passes `outcome` through. Internal errors are logged
 /// later, when the response is built.
-pub(crate) fn log_result<T>(visit: &Visit, factor: &FactorKind, success: AuthEvent, outcome: Result<T>) -> Result<T> {
+pub(crate) fn log_result<T>(
+    context: &SessionContext,
+    factor: &FactorKind,
+    success: AuthEvent,
+    outcome: Result<T>,
+) -> Result<T> {
     let result = match &outcome {
         Ok(_) => {
-            log(visit, factor, success);
+            log(context, factor, success);
             metrics::PASSED
         }
         Err(UseCaseError::Refused(refusal)) => {
             let result = metrics::refusal_label(refusal);
-            log_outcome(visit, factor, result, Some(refusal.code()));
+            log_outcome(context, factor, result, Some(refusal.code()));
             result
         }
         Err(UseCaseError::InternalError(_)) => metrics::INTERNAL_ERROR,

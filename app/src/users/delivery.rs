@@ -4,7 +4,7 @@ use async_trait::async_trait;
 
 use super::service::Users;
 use postern_core::engine::Result;
-use postern_core::model::{FactorRecord, FactorState, NextAttempt, Refusal, Timestamp, UserId, Visit};
+use postern_core::model::{FactorRecord, FactorState, NextAttempt, Refusal, SessionContext, Timestamp, UserId};
 
 /// Delivers one-time codes for sign-in and step-up.
 #[async_trait]
@@ -26,7 +26,7 @@ pub trait ChallengeSender: Send + Sync {
 #[derive(Clone, Copy)]
 pub struct Recipient<'a> {
     /// The requesting session, which is still anonymous during sign-in.
-    pub visit: &'a Visit,
+    pub context: &'a SessionContext,
     pub factor: &'a FactorRecord,
     pub(crate) account: UserId,
 }

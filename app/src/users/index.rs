@@ -23,7 +23,9 @@ use super::state::{address_of, former_addresses, has_address};
 use crate::backend::{Backend, MAX_CONCURRENT_WRITES};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{Unreadable, email_code, security_key};
-use postern_core::model::{Account, DeviceId, EmailAddress, FactorRecord, Refusal, Timestamp, User, UserId, Visit};
+use postern_core::model::{
+    Account, DeviceId, EmailAddress, FactorRecord, Refusal, SessionContext, Timestamp, User, UserId,
+};
 use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
 use postern_core::{assurance, metrics};
 
@@ -275,9 +277,9 @@ impl AccountIndex {
 
     /// Permanently reserves the account's email addresses if it has a second factor. Best effort: sign-in, email change
     /// and deletion all repeat this step.
-    pub(crate) async fn protect_addresses(&self, visit: &Visit) {
-        if visit.is_signed_in() {
-            metrics::best_effort("address reservation", self.reload_and_renew_entries(visit.session.user).await);
+    pub(crate) async fn protect_addresses(&self, context: &SessionContext) {
+        if context.is_signed_in() {
+            metrics::best_effort("address reservation", self.reload_and_renew_entries(context.session.user).await);
         }
     }
 

@@ -41,7 +41,7 @@ pub(crate) use service::TOMBSTONE_LOG_LIMITS;
 pub use service::{FACTOR_NAME_FIELD, UserServices, Users, checked_display_name, checked_name};
 pub use sessions::SignedIn;
 pub(crate) use sessions::{ApplicationAccess, NewAccountSession, restored_address, session_origin};
-pub use state::VisitState;
+pub use state::SessionState;
 pub(crate) use state::{Privileges, address_factor, address_of, check_session, has_address, set_address};
 pub(crate) use transaction::{Transaction, restore_address};
 pub use verification::{Choice, FactorAnswer, FactorMethod, Passed, VerificationRequest};

@@ -9,7 +9,7 @@ use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{Email, EventSource, Language, Timestamp, User, UserId, Visit};
+use postern_core::model::{Email, EventSource, Language, SessionContext, Timestamp, User, UserId};
 
 /// Emails to queue once the account change is committed.
 pub type Notifications = Vec<Notification>;
@@ -31,17 +31,17 @@ impl Notifier {
     pub(crate) fn prepare(
         &self,
         user: &User,
-        visit: &Visit,
+        context: &SessionContext,
         change: &AccountChange,
         now: Timestamp,
     ) -> Result<Notifications, InternalError> {
         let origin = ChangeOrigin {
-            source: visit.network.into(),
-            browser: visit.browser.name.clone(),
-            session: Some(visit.session.handle),
+            source: context.network.into(),
+            browser: context.browser.name.clone(),
+            session: Some(context.session.handle),
             at: now,
         };
-        self.render(visit.session.user, user, origin, change)
+        self.render(context.session.user, user, origin, change)
     }
 
     /// As [`Self::prepare`], for a change that an operator made.

@@ -12,7 +12,7 @@ use super::keys::{self, deletions_key};
 use super::links::Links;
 use super::notifier::Notifier;
 use super::repository::UserRepository;
-use super::state::{Privileges, VisitState, address_of, check_session, former_addresses};
+use super::state::{Privileges, SessionState, address_of, check_session, former_addresses};
 use super::transaction::{AfterCommit, Transaction};
 use super::user_names::UserNames;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
@@ -26,7 +26,7 @@ use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
     Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade,
-    Language, Refusal, SessionHandle, Timestamp, User, UserId, Visit,
+    Language, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 use postern_core::rules::limits;
@@ -143,16 +143,16 @@ impl Users {
     /// Applies `change` to the current user's record, retrying on write conflict. Expired enrolments are pruned first.
     pub(crate) async fn update<T>(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         mut change: impl FnMut(&mut User, &mut Transaction<'_>) -> Result<T>,
     ) -> Result<T> {
         let now = self.backend.now();
-        visit.session.check_live(now)?;
+        context.session.check_live(now)?;
         let check_access = |stored: Option<User>| {
-            check_session(visit, stored.as_ref(), self.backend.settings.session_timeouts, now)?;
+            check_session(context, stored.as_ref(), self.backend.settings.session_timeouts, now)?;
             Ok(stored.unwrap_or_default())
         };
-        let session = &visit.session;
+        let session = &context.session;
         let mut new_generation = None;
         let change = |user: &mut User, tx: &mut Transaction<'_>| {
             let before = Privileges::for_session(user, session.handle, tx.now);
@@ -163,7 +163,7 @@ impl Users {
         };
         let outcome = self.update_record(session.user, check_access, Some(session.expires_at), change).await?;
         if let Some(generation) = new_generation {
-            visit.elevation.record_generation(generation);
+            context.elevation.record_generation(generation);
         }
         Ok(outcome)
     }
@@ -227,9 +227,9 @@ impl Users {
     }
 
     /// Returns the audit event for something that a session does to its own account.
-    pub(crate) fn session_event(&self, action: Action, user: &User, visit: &Visit) -> AuditEvent {
-        let (id, level) = (visit.session.user, assurance::level(user, visit.session.handle).number());
-        let event = self.audit.event(action, Actor::account(ActorKind::Session, id, user), Some(visit.network));
+    pub(crate) fn session_event(&self, action: Action, user: &User, context: &SessionContext) -> AuditEvent {
+        let (id, level) = (context.session.user, assurance::level(user, context.session.handle).number());
+        let event = self.audit.event(action, Actor::account(ActorKind::Session, id, user), Some(context.network));
         AuditEvent { level: (level > 0).then_some(level), ..event.about(id, user) }
     }
 
@@ -237,11 +237,11 @@ impl Users {
     pub(super) fn activity_event(
         &self,
         user: &User,
-        visit: &Visit,
+        context: &SessionContext,
         factor: &FactorKind,
         kind: EventKind,
     ) -> Result<AuditEvent, InternalError> {
-        let mut event = self.session_event(kind.into(), user, visit);
+        let mut event = self.session_event(kind.into(), user, context);
         // The activity log uses the email factor for events that concern no factor.
         if *factor != email_code::KIND || matches!(kind, EventKind::SignedIn | EventKind::Passed) {
             event.factor = Some(factor.clone());
@@ -256,15 +256,15 @@ impl Users {
     pub(crate) async fn record(
         &self,
         user: &User,
-        visit: &Visit,
+        context: &SessionContext,
         factor: &FactorKind,
         change: &AccountChange,
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
-        let logged = self.backend.store.append(self.activity.event(visit, change.kind(), factor, now)?, now).await;
-        self.notifier.send(self.notifier.prepare(user, visit, change, now)?, now).await;
+        let logged = self.backend.store.append(self.activity.event(context, change.kind(), factor, now)?, now).await;
+        self.notifier.send(self.notifier.prepare(user, context, change, now)?, now).await;
         if user.account.is_some() {
-            let event = self.activity_event(user, visit, factor, change.kind())?;
+            let event = self.activity_event(user, context, factor, change.kind())?;
             self.audit.record(AuditEvent { detail: change.name().map(str::to_owned), ..event }).await?;
         }
         Ok(logged?)
@@ -273,19 +273,23 @@ impl Users {
     /// Conditionally writes the current user's record. Returns `None` on conflict.
     pub(crate) async fn write(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         user: &User,
         expect: Expect,
         effects: SideEffects,
         now: Timestamp,
     ) -> Result<Option<Revision>, InternalError> {
-        let key = keys::user(visit.session.user);
-        self.backend.records.write(&key, expect, user, self.expiry(visit, user, now), effects, now).await
+        let key = keys::user(context.session.user);
+        self.backend.records.write(&key, expect, user, self.expiry(context, user, now), effects, now).await
     }
 
     /// Returns the record's expiry: session end for anonymous users, the inactivity deadline for accounts.
-    pub(super) fn expiry(&self, visit: &Visit, user: &User, now: Timestamp) -> Option<Timestamp> {
-        if user.account.is_some() { self.repository.account_expiry(user, now) } else { Some(visit.session.expires_at) }
+    pub(super) fn expiry(&self, context: &SessionContext, user: &User, now: Timestamp) -> Option<Timestamp> {
+        if user.account.is_some() {
+            self.repository.account_expiry(user, now)
+        } else {
+            Some(context.session.expires_at)
+        }
     }
 
     /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
@@ -295,15 +299,15 @@ impl Users {
     /// Also fails if step-up is required, or if suspended factors use up the limit.
     pub async fn begin_enrolment(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         kind: &FactorKind,
         limit: usize,
         name: &str,
         state: impl Fn(&User) -> Result<FactorState>,
     ) -> Result<FactorRecord> {
         let id: FactorId = self.backend.entropy.id();
-        self.update(visit, |user, tx| {
-            self.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+        self.update(context, |user, tx| {
+            self.authorize(AccountAction::AddFactor, context, user, tx.now)?;
             user.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
             if user.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
                 return Err(Refusal::AlreadyEnrolled.into());
@@ -312,7 +316,7 @@ impl Users {
                 return Err(Refusal::Suspended.into());
             }
             let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, tx.now);
-            record.provenance.started_by = Some(visit.session.handle);
+            record.provenance.started_by = Some(context.session.handle);
             user.factors.push(record.clone());
             Ok(record)
         })
@@ -323,10 +327,10 @@ impl Users {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Result<()> {
-        self.update(visit, |user, _| {
+    pub async fn abandon_enrolment(&self, context: &SessionContext, kind: &FactorKind) -> Result<()> {
+        self.update(context, |user, _| {
             let is_pending_here =
-                |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
+                |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(context.session.handle);
             user.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
             Ok(())
         })
@@ -342,17 +346,17 @@ impl Users {
     ///
     /// # Errors
     /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
-    pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
+    pub async fn rename_factor(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
         let name = checked_name(name)?;
-        self.update(visit, |user, tx| {
-            self.authorize(AccountAction::Manage, visit, user, tx.now)?;
+        self.update(context, |user, tx| {
+            self.authorize(AccountAction::Manage, context, user, tx.now)?;
             let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
             if !self.is_renamable(&factor.kind) {
                 return Err(Refusal::FixedName.into());
             }
             factor.name.clone_from(&name);
             let kind = factor.kind.clone();
-            tx.record(user, visit, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+            tx.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
             Ok(name.clone())
         })
         .await
@@ -363,10 +367,10 @@ impl Users {
     /// # Errors
     /// Fails if the factor is unknown, is the account's email address or last required second factor, or if step-up is
     /// required.
-    pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Result<()> {
-        let handle = visit.session.handle;
+    pub async fn remove_factor(&self, context: &SessionContext, id: FactorId) -> Result<()> {
+        let handle = context.session.handle;
         let mut address_to_unprotect = None;
-        let removed = self.update(visit, |user, tx| {
+        let removed = self.update(context, |user, tx| {
             let factor = user.any_factor(id).filter(|factor| factor.is_visible_to(handle));
             let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
             if kind == email_code::KIND && user.account.is_some() {
@@ -374,29 +378,29 @@ impl Users {
                 return Err(Refusal::AddressOfAccount.into());
             }
             if confirmed_at.is_some() && user.account.is_some() {
-                self.authorize(AccountAction::RemoveFactor(id), visit, user, tx.now)?;
+                self.authorize(AccountAction::RemoveFactor(id), context, user, tx.now)?;
                 assurance::remove_as_owner(user, id, handle)?;
                 if self.lacks_second_factor(user) {
                     return Err(Refusal::SecondFactorNeeded.into());
                 }
                 address_to_unprotect = address_of(user)?.filter(|_| !assurance::requires_second_factor(user));
-                tx.record(user, visit, &kind, &AccountChange::FactorRemoved(name))?;
+                tx.record(user, context, &kind, &AccountChange::FactorRemoved(name))?;
             } else {
                 user.remove(id, Some(handle));
-                tx.log(user, visit, &kind, EventKind::Removed)?;
+                tx.log(user, context, &kind, EventKind::Removed)?;
             }
             // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
-            tx.effects.reset = user.find_by_kind(&kind).is_none().then(|| keys::attempts(visit.session.user, &kind));
+            tx.effects.reset = user.find_by_kind(&kind).is_none().then(|| keys::attempts(context.session.user, &kind));
             Ok(kind)
         });
         let kind = removed.await?;
         if let Some(address) = address_to_unprotect {
             metrics::best_effort(
                 "address reservation",
-                self.index.unprotect_address(&address, visit.session.user).await,
+                self.index.unprotect_address(&address, context.session.user).await,
             );
         }
-        log(visit, &kind, AuthEvent::Removed);
+        log(context, &kind, AuthEvent::Removed);
         Ok(())
     }
 
@@ -405,7 +409,7 @@ impl Users {
     pub(crate) fn authorize(
         &self,
         action: AccountAction,
-        visit: &Visit,
+        context: &SessionContext,
         user: &User,
         now: Timestamp,
     ) -> Result<Grade, Refusal> {
@@ -418,7 +422,7 @@ impl Users {
         if action != AccountAction::AddFactor && self.lacks_second_factor(user) {
             return Err(Refusal::SecondFactorNeeded);
         }
-        assurance::authorize(action, user, visit.session.handle, now)
+        assurance::authorize(action, user, context.session.handle, now)
     }
 
     /// Returns whether the portal does not let the owner do this. A role must be revoked before its account is deleted.
@@ -436,13 +440,13 @@ impl Users {
     }
 
     /// Checks that the session is authorised to add a factor.
-    pub(crate) fn check_may_add(&self, visit: &Visit, state: &VisitState) -> Result<()> {
-        Ok(self.authorize(AccountAction::AddFactor, visit, state.user(), state.now).map(drop)?)
+    pub(crate) fn check_may_add(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        Ok(self.authorize(AccountAction::AddFactor, context, state.user(), state.now).map(drop)?)
     }
 
     /// Checks that the session is authorised for [`AccountAction::Manage`].
-    pub(crate) fn check_may_manage(&self, visit: &Visit, state: &VisitState) -> Result<()> {
-        Ok(self.authorize(AccountAction::Manage, visit, state.user(), state.now).map(drop)?)
+    pub(crate) fn check_may_manage(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        Ok(self.authorize(AccountAction::Manage, context, state.user(), state.now).map(drop)?)
     }
 
     /// Deletes a user's record, attempt counters and activity logs.
@@ -466,9 +470,9 @@ impl Users {
     }
 
     /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
-    pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Result<Option<(User, Revision)>> {
-        let stored = self.repository.load(visit.session.user, now).await?;
-        check_session(visit, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
+    pub(crate) async fn load(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
+        let stored = self.repository.load(context.session.user, now).await?;
+        check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
         Ok(stored)
     }
 

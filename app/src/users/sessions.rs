@@ -6,7 +6,7 @@ use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
 use super::service::Users;
-use super::state::{VisitState, has_address, is_superseded};
+use super::state::{SessionState, has_address, is_superseded};
 use super::transaction::Transaction;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::email::AccountChange;
@@ -17,8 +17,8 @@ use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
     DeviceId, EmailAddress, EventKind, FormerAddress, Grade, Network, OpenedApplications, PendingSignIn, Proof,
-    Refusal, Session, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User, UserId,
-    Visit,
+    Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
+    TrustedBrowser, User, UserId,
 };
 use postern_core::port::{Count, Expect, SideEffects, Window};
 use postern_core::rules::level::Level;
@@ -96,7 +96,7 @@ impl Users {
     /// new. If it is not new in `state`, this does not call the store.
     pub(crate) async fn record_access(
         &self,
-        state: &mut VisitState,
+        state: &mut SessionState,
         access: ApplicationAccess<'_>,
         remember: impl Fn(&mut User) -> bool,
     ) -> Result<(), InternalError> {
@@ -129,7 +129,7 @@ impl Users {
     ///
     /// # Errors
     /// [`Refusal::TooManySessions`] if the per-network rate limit is exceeded.
-    pub async fn begin_visit(&self, network: Network) -> Result<Session> {
+    pub async fn begin_session(&self, network: Network) -> Result<Session> {
         let now = self.backend.now();
         if let Count::Over(until) =
             self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?
@@ -143,41 +143,41 @@ impl Users {
         Ok(Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
     }
 
-    /// Returns `visit` with a session that outlasts an email code and a second factor. The caller must save it.
+    /// Returns `context` with a session that outlasts an email code and a second factor. The caller must save it.
     ///
     /// A visitor's session is never extended, because its factors would be too. If it ends too soon, it begins again
     /// without them, which the sign-in would delete anyway. It keeps its handle, and so its rate limits and notes.
-    pub(crate) fn with_time_to_sign_in(&self, visit: &Visit) -> Visit {
+    pub(crate) fn with_time_to_sign_in(&self, context: &SessionContext) -> SessionContext {
         let now = self.backend.now();
         let needed_until = now + limits::EMAIL_CODE_LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
-        if visit.is_signed_in() || needed_until <= visit.session.expires_at {
-            return visit.clone();
+        if context.is_signed_in() || needed_until <= context.session.expires_at {
+            return context.clone();
         }
         let session = Session {
             user: self.backend.entropy.id(),
             started_at: now,
             expires_at: now + limits::VISITOR_SESSION_LIFETIME,
-            ..visit.session.clone()
+            ..context.session.clone()
         };
-        Visit { session, ..visit.clone() }
+        SessionContext { session, ..context.clone() }
     }
 
     /// Loads the current session and user state.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn load_visit_state(&self, visit: &Visit) -> Result<VisitState> {
+    pub async fn load_session_state(&self, context: &SessionContext) -> Result<SessionState> {
         let now = self.backend.now();
-        let user = self.load(visit, now).await?.map(|(user, _)| user).unwrap_or_default();
-        Ok(self.visit_state(visit, user, now))
+        let user = self.load(context, now).await?.map(|(user, _)| user).unwrap_or_default();
+        Ok(self.session_state(context, user, now))
     }
 
-    /// Like [`Self::load_visit_state`], but uses an already loaded record.
-    fn visit_state(&self, visit: &Visit, user: User, now: Timestamp) -> VisitState {
-        let level = level(&user, visit.session.handle);
+    /// Like [`Self::load_session_state`], but uses an already loaded record.
+    fn session_state(&self, context: &SessionContext, user: User, now: Timestamp) -> SessionState {
+        let level = level(&user, context.session.handle);
         let must_enrol = user.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&user));
-        VisitState {
-            session: visit.session.clone(),
+        SessionState {
+            session: context.session.clone(),
             now,
             level,
             must_enrol,
@@ -190,15 +190,15 @@ impl Users {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn end_visit(&self, visit: &Visit) -> Result<()> {
-        if visit.is_signed_in() {
-            self.sign_out(visit).await?;
+    pub async fn end_session(&self, context: &SessionContext) -> Result<()> {
+        if context.is_signed_in() {
+            self.sign_out(context).await?;
         } else {
             let now = self.backend.now();
-            self.purge(visit.session.user, now).await?;
-            self.purge_sessions(&[visit.session.handle], now).await;
+            self.purge(context.session.user, now).await?;
+            self.purge_sessions(&[context.session.handle], now).await;
         }
-        metrics::count_session_end(visit.session.kind);
+        metrics::count_session_end(context.session.kind);
         Ok(())
     }
 
@@ -223,81 +223,85 @@ impl Users {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn touch_session(&self, visit: &Visit) -> Result<Option<VisitState>> {
-        if !visit.is_signed_in() {
+    pub async fn touch_session(&self, context: &SessionContext) -> Result<Option<SessionState>> {
+        if !context.is_signed_in() {
             return Ok(None);
         }
         let now = self.backend.now();
-        let (mut user, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
-        let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
+        let (mut user, revision) = self.load(context, now).await?.ok_or(Refusal::NoSession)?;
+        let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == context.session.handle);
         if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
         {
             origin.seen_at = now;
-            origin.network = visit.network.to_string();
+            origin.network = context.network.to_string();
             // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
-            let written = self.write(visit, &user, Expect::Revision(revision), SideEffects::default(), now).await;
+            let written = self.write(context, &user, Expect::Revision(revision), SideEffects::default(), now).await;
             self.backend.check_last_use_write(written)?;
         }
-        Ok(Some(self.visit_state(visit, user, now)))
+        Ok(Some(self.session_state(context, user, now)))
     }
 
     /// Returns whether a verification within the last `period` has invalidated this request's session id.
-    pub(crate) async fn was_just_superseded(&self, visit: &Visit, period: Duration) -> Result<bool, InternalError> {
+    pub(crate) async fn was_just_superseded(
+        &self,
+        context: &SessionContext,
+        period: Duration,
+    ) -> Result<bool, InternalError> {
         let now = self.backend.now();
-        let user = self.repository.load_or_default(visit.session.user, now).await?;
-        let is_recent = user.last_proof_at(visit.session.handle).is_some_and(|at| now < at + period);
-        Ok(is_recent && is_superseded(visit, &user))
+        let user = self.repository.load_or_default(context.session.user, now).await?;
+        let is_recent = user.last_proof_at(context.session.handle).is_some_and(|at| now < at + period);
+        Ok(is_recent && is_superseded(context, &user))
     }
 
     /// Returns the account targeted by the pending sign-in, and the current time.
-    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Result<(User, Timestamp)> {
+    pub(crate) async fn account_of_pending_sign_in(&self, context: &SessionContext) -> Result<(User, Timestamp)> {
         let now = self.backend.now();
-        let (_, user) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        let (_, user) = self.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
         Ok((user, now))
     }
 
-    /// Returns a copy of `visit` that is signed in to the given account.
-    pub(crate) fn account_visit(&self, visit: &Visit, user: UserId, now: Timestamp) -> Visit {
+    /// Returns a copy of `context` that is signed in to the given account.
+    pub(crate) fn account_context(&self, context: &SessionContext, user: UserId, now: Timestamp) -> SessionContext {
         let session = Session {
-            handle: visit.session.handle,
+            handle: context.session.handle,
             user,
             kind: SessionKind::Account,
             started_at: now,
             expires_at: now + self.backend.settings.session_timeouts.max_lifetime,
             pending: None,
             // The handle stays, and the session may have been signed in to this account before.
-            generation: visit.generation() + 1,
+            generation: context.generation() + 1,
         };
-        Visit { session, ..visit.clone() }
+        SessionContext { session, ..context.clone() }
     }
 
-    /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`Visit`].
+    /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
     pub(crate) async fn prepare_passkey_session(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         found: &FoundAccount,
         now: Timestamp,
-    ) -> Result<(Visit, NewAccountSession)> {
+    ) -> Result<(SessionContext, NewAccountSession)> {
         self.index.renew_entries(found.id, &found.user, now).await?;
-        let signed_in_visit = self.account_visit(visit, found.id, now);
+        let signed_in_context = self.account_context(context, found.id, now);
         let entry = SessionEntry {
-            handle: signed_in_visit.session.handle,
+            handle: signed_in_context.session.handle,
             proofs: Vec::new(),
-            origin: Some(session_origin(&signed_in_visit)),
+            origin: Some(session_origin(&signed_in_context)),
         };
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
-        Ok((signed_in_visit, NewAccountSession { by_passkey: true, ..new_session }))
+        Ok((signed_in_context, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
     pub(crate) async fn pending_sign_in<'v>(
         &self,
-        visit: &'v Visit,
+        context: &'v SessionContext,
         now: Timestamp,
     ) -> Result<Option<(&'v PendingSignIn, User)>, InternalError> {
-        let pending = visit.session.pending.as_ref().filter(|pending| now < pending.expires_at);
+        let pending = context.session.pending.as_ref().filter(|pending| now < pending.expires_at);
         let Some(pending) = pending else { return Ok(None) };
         let Some((user, _)) = self.repository.load(pending.user, now).await? else { return Ok(None) };
         let epoch = user.sign_in_epoch();
@@ -321,7 +325,7 @@ impl Users {
     pub(crate) fn open_session(
         &self,
         user: &mut User,
-        signed_in_visit: &Visit,
+        signed_in_context: &SessionContext,
         new_session: &NewAccountSession,
         tx: &mut Transaction<'_>,
     ) -> Result<()> {
@@ -339,7 +343,8 @@ impl Users {
         user.add_session(new_session.entry.clone());
         for SessionEntry { handle, origin, .. } in &mut user.sessions {
             let Some(origin) = origin else { continue };
-            let is_same_browser = origin.device.is_some_and(|device| signed_in_visit.browser.devices.contains(&device));
+            let is_same_browser =
+                origin.device.is_some_and(|device| signed_in_context.browser.devices.contains(&device));
             if is_same_browser || *handle == new_session.entry.handle {
                 origin.device = Some(new_session.device);
             }
@@ -355,32 +360,32 @@ impl Users {
         let Some(account) = &mut user.account else { return Ok(()) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
-        account.trusted_browsers.renew(&signed_in_visit.browser.devices, new_session.device, now);
+        account.trusted_browsers.renew(&signed_in_context.browser.devices, new_session.device, now);
         if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
                 session: new_session.entry.handle,
                 device: new_session.device,
-                browser: signed_in_visit.browser.name.clone(),
+                browser: signed_in_context.browser.name.clone(),
                 since: now,
                 last_used: now,
                 expires_at: now + ttl,
             });
         }
-        let is_new = account.renew_device(&signed_in_visit.browser.devices, new_session.device);
-        if is_new { tx.notify(user, signed_in_visit, &AccountChange::SignedIn) } else { Ok(()) }
+        let is_new = account.renew_device(&signed_in_context.browser.devices, new_session.device);
+        if is_new { tx.notify(user, signed_in_context, &AccountChange::SignedIn) } else { Ok(()) }
     }
 
     /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
     pub(crate) async fn complete_sign_in(
         &self,
-        visit: &Visit,
-        signed_in_visit: &Visit,
+        context: &SessionContext,
+        signed_in_context: &SessionContext,
         device: DeviceId,
         now: Timestamp,
     ) -> SignedIn {
-        if visit.session.user != signed_in_visit.session.user && !visit.is_signed_in() {
+        if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
             // Most anonymous users have no record, in which case there is nothing else to purge.
-            let visitor = visit.session.user;
+            let visitor = context.session.user;
             let purged = match self.backend.store.delete(&keys::user(visitor), Expect::Anything, now).await {
                 Ok(true) => self.purge(visitor, now).await,
                 Ok(false) => Ok(()),
@@ -388,10 +393,10 @@ impl Users {
             };
             metrics::best_effort("visitor cleanup", purged);
         }
-        let others = signed_in_visit.browser.devices.iter().filter(|other| !other.has_same_account(&device));
+        let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
         SignedIn {
-            session: signed_in_visit.session.clone(),
+            session: signed_in_context.session.clone(),
             devices,
             address: None,
             is_new: false,
@@ -404,21 +409,21 @@ impl Users {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn sign_out(&self, visit: &Visit) -> Result<()> {
+    pub async fn sign_out(&self, context: &SessionContext) -> Result<()> {
         let now = self.backend.now();
-        self.update(visit, |user, tx| {
-            let device = user.session_origin(visit.session.handle).and_then(|origin| origin.device);
+        self.update(context, |user, tx| {
+            let device = user.session_origin(context.session.handle).and_then(|origin| origin.device);
             let is_left_behind = |origin: &SessionOrigin| {
                 origin.device == device && !self.backend.settings.session_timeouts.is_live(origin, now)
             };
             user.sessions.retain(|session| {
-                session.handle != visit.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
+                session.handle != context.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
             });
-            tx.log(user, visit, &EMAIL, EventKind::SignedOut)
+            tx.log(user, context, &EMAIL, EventKind::SignedOut)
         })
         .await?;
-        self.purge_sessions(&[visit.session.handle], now).await;
-        log(visit, &EMAIL, AuthEvent::SignedOut);
+        self.purge_sessions(&[context.session.handle], now).await;
+        log(context, &EMAIL, AuthEvent::SignedOut);
         Ok(())
     }
 
@@ -436,9 +441,12 @@ pub(crate) fn restored_address(pending: &PendingSignIn, user: &User, now: Timest
 }
 
 /// Returns the start time, browser and network of a session, for the account's record.
-pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
-    let (at, browser, network) =
-        (signed_in_visit.session.started_at, signed_in_visit.browser.name.clone(), signed_in_visit.network.to_string());
+pub(crate) fn session_origin(signed_in_context: &SessionContext) -> SessionOrigin {
+    let (at, browser, network) = (
+        signed_in_context.session.started_at,
+        signed_in_context.browser.name.clone(),
+        signed_in_context.network.to_string(),
+    );
     SessionOrigin {
         at,
         seen_at: at,
@@ -449,6 +457,6 @@ pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
         opened: OpenedApplications::default(),
         grants_until: None,
         device: None,
-        generation: signed_in_visit.session.generation,
+        generation: signed_in_context.session.generation,
     }
 }

@@ -6,15 +6,15 @@ pub use postern_core::factor::email_code::address_of;
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
-    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Refusal, Session, SessionEntry, SessionHandle,
-    SessionOrigin, Timestamp, User, Visit,
+    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Refusal, Session, SessionContext, SessionEntry,
+    SessionHandle, SessionOrigin, Timestamp, User,
 };
 use postern_core::rules::level::Level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// Snapshot of the current session and its user record.
 #[derive(Debug)]
-pub struct VisitState {
+pub struct SessionState {
     pub session: Session,
     /// When the snapshot was taken.
     pub now: Timestamp,
@@ -25,7 +25,7 @@ pub struct VisitState {
     pub(crate) user: User,
 }
 
-impl VisitState {
+impl SessionState {
     /// Returns enrolled factors and this session's unexpired pending enrolments, oldest first.
     pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
         self.user
@@ -121,29 +121,29 @@ impl VisitState {
 
 /// Fails with [`Refusal::NoSession`] if the session has ended, has moved to a new id or belongs to another user.
 pub fn check_session(
-    visit: &Visit,
+    context: &SessionContext,
     user: Option<&User>,
     timeouts: SessionTimeouts,
     now: Timestamp,
 ) -> Result<(), Refusal> {
-    visit.session.check_live(now)?;
+    context.session.check_live(now)?;
     let has_ended = |user: &User| {
-        let handle = visit.session.handle;
+        let handle = context.session.handle;
         let is_authenticated =
             || assurance::level(user, handle) > Level::NONE || assurance::is_recovering(user, handle, now);
         let has_timed_out = |origin: &SessionOrigin| !timeouts.is_live(origin, now) || !is_authenticated();
-        is_superseded(visit, user) || user.session_origin(handle).is_some_and(has_timed_out)
+        is_superseded(context, user) || user.session_origin(handle).is_some_and(has_timed_out)
     };
     match user {
-        None if !visit.is_signed_in() => Ok(()),
-        Some(user) if user.has_session(&visit.session) && !has_ended(user) => Ok(()),
+        None if !context.is_signed_in() => Ok(()),
+        Some(user) if user.has_session(&context.session) && !has_ended(user) => Ok(()),
         _ => Err(Refusal::NoSession),
     }
 }
 
 /// Returns whether another request has given the session more privileges since this request's session id was issued.
-pub(super) fn is_superseded(visit: &Visit, user: &User) -> bool {
-    user.session_origin(visit.session.handle).is_some_and(|origin| visit.generation() < origin.generation)
+pub(super) fn is_superseded(context: &SessionContext, user: &User) -> bool {
+    user.session_origin(context.session.handle).is_some_and(|origin| context.generation() < origin.generation)
 }
 
 /// The privileges of a session. An increase rotates the session id, which prevents session fixation.

@@ -20,8 +20,8 @@ use postern_core::engine::{
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, NextAttempt, Proof, Refusal, Secret, Timestamp, User,
-    UserId, Visit,
+    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, NextAttempt, Proof, Refusal, Secret, SessionContext,
+    Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
@@ -75,20 +75,20 @@ pub trait FactorMethod: Factor {
 #[derive(Clone, Copy)]
 pub struct VerificationRequest<'a> {
     /// The current session or, during sign-in, the prospective signed-in session.
-    pub(crate) visit: &'a Visit,
+    pub(crate) context: &'a SessionContext,
     pub(crate) new_session: Option<&'a NewAccountSession>,
 }
 
-impl<'a> From<&'a Visit> for VerificationRequest<'a> {
-    fn from(visit: &'a Visit) -> Self {
-        Self { visit, new_session: None }
+impl<'a> From<&'a SessionContext> for VerificationRequest<'a> {
+    fn from(context: &'a SessionContext) -> Self {
+        Self { context, new_session: None }
     }
 }
 
 impl<'a> VerificationRequest<'a> {
     /// Returns a request that creates an account session on success.
-    pub(crate) const fn for_sign_in(signed_in_visit: &'a Visit, opens: &'a NewAccountSession) -> Self {
-        Self { visit: signed_in_visit, new_session: Some(opens) }
+    pub(crate) const fn for_sign_in(signed_in_context: &'a SessionContext, opens: &'a NewAccountSession) -> Self {
+        Self { context: signed_in_context, new_session: Some(opens) }
     }
 
     /// Returns whether this is a passkey sign-in, which requires user verification.
@@ -99,7 +99,7 @@ impl<'a> VerificationRequest<'a> {
     /// Checks that the session or pending sign-in is still valid for this user.
     fn check(self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<(), Refusal> {
         match self.new_session {
-            None => check_session(self.visit, Some(user), timeouts, now),
+            None => check_session(self.context, Some(user), timeouts, now),
             Some(new_session) if new_session.is_valid(user) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
@@ -123,7 +123,7 @@ impl Users {
     /// Builds the verification engine's context. Used directly by factors that do extra work between counting and
     /// verifying an attempt.
     pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> UserVerification<'a> {
-        UserVerification { users: self, request, key: keys::user(request.visit.session.user) }
+        UserVerification { users: self, request, key: keys::user(request.context.session.user) }
     }
 
     /// Counts an attempt, then verifies the submission.
@@ -138,26 +138,32 @@ impl Users {
             Ok(counted) => self.verify_attempt(request, kind, submission, counted, now).await,
             Err(error) => Err(error),
         };
-        self.log_verification(request.visit, kind, outcome)
+        self.log_verification(request.context, kind, outcome)
     }
 
     /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
-    pub(crate) fn log_verification<T>(&self, visit: &Visit, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
-        if visit.is_signed_in() {
-            self.audit_failure(visit, kind, &outcome);
+    pub(crate) fn log_verification<T>(
+        &self,
+        context: &SessionContext,
+        kind: &FactorKind,
+        outcome: Result<T>,
+    ) -> Result<T> {
+        if context.is_signed_in() {
+            self.audit_failure(context, kind, &outcome);
         }
-        log_result(visit, kind, AuthEvent::Verified, outcome)
+        log_result(context, kind, AuthEvent::Verified, outcome)
     }
 
     /// Counts a failed attempt to sign in. Failures are aggregated, because anybody can cause them.
-    pub(crate) fn audit_failure<T>(&self, visit: &Visit, kind: &FactorKind, outcome: &Result<T>) {
+    pub(crate) fn audit_failure<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: &Result<T>) {
         use Refusal::{AccountDisabled, BadAssertion, Cloned, Replayed, Wrong};
         if let Err(UseCaseError::Refused(
             Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled,
         )) = outcome
         {
-            let subject = visit.is_signed_in().then(|| Subject { id: visit.session.user, user_name: String::new() });
-            let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(visit.network));
+            let subject =
+                context.is_signed_in().then(|| Subject { id: context.session.user, user_name: String::new() });
+            let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
             self.audit.aggregate(AuditEvent { subject, factor: Some(kind.clone()), ..event });
         }
     }
@@ -174,13 +180,13 @@ impl Users {
         let attempt = counted.attempt();
         match engine::verify(&self.verification(request), kind, submission, counted, now).await {
             Ok(Accepted { passed, new_generation, after_commit }) => {
-                request.visit.elevation.record(passed.elevated);
+                request.context.elevation.record(passed.elevated);
                 if let Some(generation) = new_generation {
-                    request.visit.elevation.record_generation(generation);
+                    request.context.elevation.record_generation(generation);
                 }
                 self.after_commit(after_commit, now).await;
                 if passed.confirmed_now {
-                    self.index.protect_addresses(request.visit).await;
+                    self.index.protect_addresses(request.context).await;
                 }
                 Ok(passed)
             }
@@ -188,7 +194,7 @@ impl Users {
                 if let UseCaseError::Refused(Refusal::Wrong { next, .. }) = error {
                     metrics::best_effort(
                         "failed attempts notification",
-                        self.notify_of_failures(request.visit, kind, attempt, next).await,
+                        self.notify_of_failures(request.context, kind, attempt, next).await,
                     );
                 }
                 Err(error)
@@ -199,7 +205,7 @@ impl Users {
     /// Alerts the owner when backoff begins and on lockout, since the attacker has already passed email verification.
     async fn notify_of_failures(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         kind: &FactorKind,
         attempt: u32,
         next: NextAttempt,
@@ -211,23 +217,23 @@ impl Users {
             NextAttempt::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
             _ => return Ok(()),
         };
-        let user = self.repository.load_or_default(visit.session.user, self.backend.now()).await?;
+        let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
         if user.account.is_none() {
             return Ok(());
         }
         // Attempts are counted by kind, and an account may have several security keys.
         let factors = user.factors.iter().filter(|factor| factor.kind == *kind);
         let name = factors.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
-        log(visit, kind, event);
-        self.record(&user, visit, kind, &change(name)).await
+        log(context, kind, event);
+        self.record(&user, context, kind, &change(name)).await
     }
 
     /// Returns when the current user may next try this factor kind. Does not count as an attempt.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
-    pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Result<NextAttempt> {
-        Ok(self.next_attempt_for_user(visit.session.user, kind, self.backend.now()).await?)
+    pub async fn next_attempt(&self, context: &SessionContext, kind: &FactorKind) -> Result<NextAttempt> {
+        Ok(self.next_attempt_for_user(context.session.user, kind, self.backend.now()).await?)
     }
 
     /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
@@ -286,11 +292,11 @@ impl VerificationContext for UserVerification<'_> {
     }
 
     fn policy(&self, now: Timestamp) -> Policy {
-        policy(self.request.visit, now)
+        policy(self.request.context, now)
     }
 
     fn expires_at(&self, user: &User, now: Timestamp) -> Option<Timestamp> {
-        self.users.expiry(self.request.visit, user, now)
+        self.users.expiry(self.request.context, user, now)
     }
 
     /// Lifts a lockout if another factor has been verified since. The reset is a compare-and-set on the record loaded
@@ -314,22 +320,22 @@ impl VerificationContext for UserVerification<'_> {
 
     fn admit(&self, user: &User, now: Timestamp) -> Result<Self::PriorState, Refusal> {
         self.request.check(user, self.users.backend.settings.session_timeouts, now)?;
-        let visit = self.request.visit;
-        let may_add = self.users.authorize(AccountAction::AddFactor, visit, user, now);
-        Ok((Privileges::for_session(user, visit.session.handle, now), may_add))
+        let context = self.request.context;
+        let may_add = self.users.authorize(AccountAction::AddFactor, context, user, now);
+        Ok((Privileges::for_session(user, context.session.handle, now), may_add))
     }
 
     /// Pending enrolments are eligible only in the session that started them, never at sign-in.
     fn is_eligible(&self, record: &FactorRecord) -> bool {
         match self.request.new_session {
-            None => record.is_visible_to(self.request.visit.session.handle),
+            None => record.is_visible_to(self.request.context.session.handle),
             Some(NewAccountSession { restored_address: Some(former), .. }) => assurance::can_restore(record, former),
             Some(_) => record.confirmed_at.is_some(),
         }
     }
 
     async fn on_cloned_key(&self, user: &User, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
-        Ok(self.users.record(user, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
+        Ok(self.users.record(user, self.request.context, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
     /// Logs a security key anomaly, and notifies the owner if the key became syncable. A failure here does not undo the
@@ -341,13 +347,13 @@ impl VerificationContext for UserVerification<'_> {
         notice: Notice,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let Self { users, request: VerificationRequest { visit, .. }, .. } = self;
+        let Self { users, request: VerificationRequest { context, .. }, .. } = self;
         let Verified { kind, name, .. } = verified;
-        log(visit, kind, AuthEvent::KeyNotice(notice));
+        log(context, kind, AuthEvent::KeyNotice(notice));
         match notice {
-            Notice::BecameSynced => users.record(user, visit, kind, &AccountChange::KeySynced(name.clone())).await,
+            Notice::BecameSynced => users.record(user, context, kind, &AccountChange::KeySynced(name.clone())).await,
             Notice::CounterNotIncreased => {
-                let event = users.activity.event(visit, EventKind::CountNotRisen, kind, now)?;
+                let event = users.activity.event(context, EventKind::CountNotRisen, kind, now)?;
                 Ok(users.backend.store.append(event, now).await?)
             }
         }
@@ -360,9 +366,9 @@ impl VerificationContext for UserVerification<'_> {
         verified: &Verified,
         now: Timestamp,
     ) -> Result<Committed<Self::Output>> {
-        let Self { users, request: VerificationRequest { visit, new_session: opens }, .. } = self;
+        let Self { users, request: VerificationRequest { context, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
-        let handle = visit.session.handle;
+        let handle = context.session.handle;
         let event = match opens {
             Some(new_session) if new_session.restored_address.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
@@ -379,9 +385,9 @@ impl VerificationContext for UserVerification<'_> {
         let mut tx = users.transaction(now);
         if let Some(new_session) = opens {
             if let Some(former) = &new_session.restored_address {
-                restore_address(user, former.record.id, visit, &mut tx)?;
+                restore_address(user, former.record.id, context, &mut tx)?;
             }
-            users.open_session(user, visit, new_session, &mut tx)?;
+            users.open_session(user, context, new_session, &mut tx)?;
         }
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut user.account
@@ -393,18 +399,18 @@ impl VerificationContext for UserVerification<'_> {
         user.record_proof(handle, proof);
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
-        tx.log(user, visit, kind, event)?;
+        tx.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
-            tx.notify(user, visit, &AccountChange::RecoveryCodeUsed(remaining))?;
+            tx.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
-            tx.notify(user, visit, &AccountChange::FactorAdded(name.clone()))?;
+            tx.notify(user, context, &AccountChange::FactorAdded(name.clone()))?;
         }
         let after = Privileges::for_session(user, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
         let new_generation = (passed.elevated && opens.is_none()).then(|| user.advance_generation(handle));
-        let (effects, after_commit) = tx.finish(visit.session.user)?;
+        let (effects, after_commit) = tx.finish(context.session.user)?;
         Ok(Committed { output: Accepted { passed, new_generation, after_commit }, effects })
     }
 }
@@ -421,10 +427,10 @@ fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle:
 }
 
 /// Returns the throttling policy. Anonymous users' attempt counters expire with the session.
-fn policy(visit: &Visit, now: Timestamp) -> Policy {
-    if visit.is_signed_in() {
+fn policy(context: &SessionContext, now: Timestamp) -> Policy {
+    if context.is_signed_in() {
         return limits::FACTOR;
     }
-    let session_ttl = now.until(visit.session.expires_at).max(Duration::from_secs(1));
+    let session_ttl = now.until(context.session.expires_at).max(Duration::from_secs(1));
     Policy { ttl: session_ttl.min(limits::FACTOR.ttl), ..limits::FACTOR }
 }

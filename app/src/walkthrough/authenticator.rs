@@ -12,16 +12,16 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, authenticator) = context::<DemoAuthenticator>()?;
-    let codes = authenticator.codes(&context.visit, browser_id()).await?;
-    let page = view! { <AuthenticatorPage issuer=context.app.name() codes /> };
+    let (request, authenticator) = context::<DemoAuthenticator>()?;
+    let codes = authenticator.codes(&request.context, browser_id()).await?;
+    let page = view! { <AuthenticatorPage issuer=request.app.name() codes /> };
     Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm)]
 async fn press(entry: Input) -> UiResult {
-    let (context, authenticator) = context::<DemoAuthenticator>()?;
-    let browser = authenticator.press(&context.visit, browser_id(), parse_id(&entry)?).await?;
+    let (request, authenticator) = context::<DemoAuthenticator>()?;
+    let browser = authenticator.press(&request.context, browser_id(), parse_id(&entry)?).await?;
     Ok(with_browser_id(Reply::redirect(PAGE), browser))
 }
 

@@ -34,9 +34,9 @@ impl Demo {
 
 /// Provides the contents of the demo panels as context, if the page has a session.
 async fn load_panels() -> UiResult<()> {
-    let Ok(RequestContext { visit, .. }) = request() else { return Ok(()) };
+    let Ok(RequestContext { context, .. }) = request() else { return Ok(()) };
     let (outbox, authenticator) = (expect_context::<DemoOutbox>(), expect_context::<DemoAuthenticator>());
-    provide_context(DemoEmails(outbox.emails(visit.session.handle).await?.into()));
-    provide_context(DemoCodes(authenticator.codes_for_form(&visit, browser_id()).await?.into()));
+    provide_context(DemoEmails(outbox.emails(context.session.handle).await?.into()));
+    provide_context(DemoCodes(authenticator.codes_for_form(&context, browser_id()).await?.into()));
     Ok(())
 }

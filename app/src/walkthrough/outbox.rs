@@ -10,9 +10,9 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, outbox) = context::<DemoOutbox>()?;
-    let emails = outbox.emails(context.visit.session.handle).await?;
-    let page = view! { <OutboxPage emails base_url=format!("{}/", context.app.origin) /> };
+    let (request, outbox) = context::<DemoOutbox>()?;
+    let emails = outbox.emails(request.context.session.handle).await?;
+    let page = view! { <OutboxPage emails base_url=format!("{}/", request.app.origin) /> };
     Ok(Reply::page(t!("demo-outbox-title"), &["local-time.js"], page))
 }
 

@@ -19,31 +19,31 @@ pub fn routes(availability: Availability) -> Routes {
 }
 
 async fn load_front_page() -> UiResult {
-    let context = request()?;
-    if context.app.walkthrough_is_home {
+    let request = request()?;
+    if request.app.walkthrough_is_home {
         return load_walkthrough(t!("home-title")).await;
     }
-    let is_signed_in = context.visit.is_signed_in();
-    let has_walkthrough = context.app.features().walkthrough.check(is_signed_in).is_ok();
-    let page = view! { <FrontPage portal=context.app.name() is_signed_in has_walkthrough /> };
+    let is_signed_in = request.context.is_signed_in();
+    let has_walkthrough = request.app.features().walkthrough.check(is_signed_in).is_ok();
+    let page = view! { <FrontPage portal=request.app.name() is_signed_in has_walkthrough /> };
     Ok(Reply::page(t!("home-title"), SCRIPTS, page))
 }
 
 async fn load_walkthrough(title: String) -> UiResult {
-    let context = request()?;
-    let state = context.state().await?;
+    let request = request()?;
+    let state = request.state().await?;
     let can_save = state.address()?.is_some() && state.account().is_none();
     let (cards, session) = (cards(&state, Page::Walkthrough, None), session_view(&state)?);
-    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save is_demo=context.app.demo /> }))
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save is_demo=request.app.demo /> }))
 }
 
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
 async fn start_over() -> UiResult {
-    let (context, users) = context::<Users>()?;
-    context.session.begin().await?;
-    users.end_visit(&context.visit).await?;
-    Ok(Reply::redirect(context.app.walkthrough()))
+    let (request, users) = context::<Users>()?;
+    request.session.begin().await?;
+    users.end_session(&request.context).await?;
+    Ok(Reply::redirect(request.app.walkthrough()))
 }
 
 #[component]
@@ -103,7 +103,7 @@ fn WalkthroughPage(
 fn save_link(kind: Kind) -> AnyView {
     view! {
         <p class="keep-these">
-            <ButtonLink label=t!("walkthrough-keep") href=Page::SaveVisit.path() kind=kind />
+            <ButtonLink label=t!("walkthrough-keep") href=Page::SaveSession.path() kind=kind />
             <span class="quiet">{t!("walkthrough-keep-text")}</span>
         </p>
     }

@@ -14,7 +14,7 @@ use postern_app::email::CodeForm;
 use postern_app::factors;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::{Setting, State};
-use postern_core::model::{Browser, BrowserName, Code, Network, Secret, Timestamp, Visit};
+use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::testing::InlinePool;
@@ -79,30 +79,30 @@ impl Postern {
     pub async fn with_account(self) -> Self {
         let (services, store) = self.services().await;
         let now = SystemClock.now();
-        let session = services.users.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = services.users.begin_session(Network::LOCAL).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
         };
-        let mut visit = Visit::new(session, Network::LOCAL, browser);
-        services.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("an email");
+        let mut context = SessionContext::new(session, Network::LOCAL, browser);
+        services.email_codes.send(&context, CodeForm::SignIn, ADA).await.expect("an email");
         let until = now + Duration::from_mins(1);
         let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");
         store.finish(job.id).await.expect("a store");
         let email = services.emails.open_job(&job).await.expect("an email").expect("a rendered email");
         let code = email.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
         let SignInOutcome::SignedIn(signed_in) =
-            services.sign_in.verify_email_code(&visit, &code).await.expect("sign-in succeeds")
+            services.sign_in.verify_email_code(&context, &code).await.expect("sign-in succeeds")
         else {
             panic!("unexpected second-factor step")
         };
-        visit.session = signed_in.session;
-        let enrolment = services.totp.begin_enrolment(&visit, Setting::default(), None).await.expect("an enrolment");
+        context.session = signed_in.session;
+        let enrolment = services.totp.begin_enrolment(&context, Setting::default(), None).await.expect("an enrolment");
         let secret = BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
         let app = State::new(Setting::default(), Secret::new(secret), String::new());
         let code = |digits: &str| digits.parse::<Code>().expect("a code");
         let valid_code = app.code_at(SystemClock.now());
-        services.totp.verify(&visit, &code(valid_code.expose())).await.expect("a valid code");
+        services.totp.verify(&context, &code(valid_code.expose())).await.expect("a valid code");
         let nearby_codes = (-120..=120).step_by(30).map(|secs: i64| {
             let at = Timestamp::from_millis(now.as_millis() + secs * 1_000);
             app.code_at(at).expose().clone()
@@ -111,7 +111,7 @@ impl Postern {
         let wrong_code =
             (0..20).map(|n| format!("{n:06}")).find(|code| !nearby_codes.contains(code)).expect("a wrong code");
         for _ in 0..5 {
-            services.totp.verify(&visit, &code(&wrong_code)).await.expect_err("wrong");
+            services.totp.verify(&context, &code(&wrong_code)).await.expect_err("wrong");
         }
         services.users.indexer.flush().await.expect("a store");
         drop((services, store));

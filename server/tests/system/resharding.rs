@@ -64,18 +64,18 @@ async fn sessions_work_during_and_after_the_migration_of_one() {
     let first_id = browsers[0].session_id().to_owned();
     let keys = nodes.each_ref().map(|node| node.cli(&["keys", "*"])).join("\n");
     let session_key = keys.lines().find(|key| !key.is_empty() && !key.contains(':')).expect("a session");
-    let mut visit = async || {
+    let mut context = async || {
         for browser in &mut browsers {
             browser.api_get("/session").await.expect(200);
         }
         assert_eq!(browsers[0].session_id(), first_id);
         browsers[0].get("/readyz").await.expect(200);
     };
-    visit().await;
+    context().await;
     let migration = Migration::begin(&nodes, session_key);
-    visit().await;
+    context().await;
     migration.finish();
-    visit().await;
+    context().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

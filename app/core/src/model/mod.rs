@@ -10,6 +10,7 @@ mod changes;
 mod client;
 mod client_options;
 mod code;
+mod context;
 mod email;
 mod event;
 mod factor;
@@ -25,7 +26,6 @@ mod trusted_browser;
 pub mod typed_text;
 mod user;
 mod user_name;
-mod visit;
 
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
@@ -39,6 +39,7 @@ pub use client::{
 };
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
+pub use context::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
@@ -53,4 +54,3 @@ pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};
 pub use user_name::{InvalidUserName, UserName};
-pub use visit::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

@@ -24,19 +24,19 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    let state = context.state().await?;
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
     let current = state.account_address()?.to_string();
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let pending = accounts.email_codes.pending(&context.visit, Purpose::ChangeAddress).await?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let pending = accounts.email_codes.pending(&request.context, Purpose::ChangeAddress).await?;
     let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
     Ok(Reply::page(t!("change-address-title"), &["local-time.js", "countdown.js", "submit-code.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]
 async fn send_code(address: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    let sent = accounts.begin_address_change(&context.visit, address.required()?).await;
+    let (request, accounts) = context::<Accounts>()?;
+    let sent = accounts.begin_address_change(&request.context, address.required()?).await;
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
@@ -47,8 +47,8 @@ async fn summarize_send_code(form: SendCode) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "account/address/check", protocol = HtmlForm)]
 async fn verify_code(code: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    let changed = accounts.finish_address_change(&context.visit, &code.code()?).await;
+    let (request, accounts) = context::<Accounts>()?;
+    let changed = accounts.finish_address_change(&request.context, &code.code()?).await;
     changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
 }
 
@@ -58,15 +58,15 @@ async fn summarize_verify_code(_: VerifyCode) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "account/address/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    accounts.email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.email_codes.resend(&request.context, CodeForm::ChangeAddress).await?;
     Ok(Reply::done(Outcome::CodeResent, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/another", protocol = HtmlForm)]
 async fn cancel_code() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    accounts.email_codes.cancel(&context.visit, Purpose::ChangeAddress).await?;
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.email_codes.cancel(&request.context, Purpose::ChangeAddress).await?;
     Ok(Reply::redirect(PAGE))
 }
 

@@ -18,22 +18,22 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let context = request()?;
-    let state = context.state().await?;
+    let request = request()?;
+    let state = request.state().await?;
     let address = state.account_address()?.to_string();
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
     Ok(Reply::page(t!("delete-account-title"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
 async fn delete(address: Input, release: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    if let Err(error) = accounts.delete(&context.visit, address.required()?, release.is_checked()).await {
+    let (request, accounts) = context::<Accounts>()?;
+    if let Err(error) = accounts.delete(&request.context, address.required()?, release.is_checked()).await {
         return redirect_if_factor_missing(error);
     }
-    context.replace_with_visitor_session().await?;
-    let forget_address = address_cookie::removal(context.app.is_https()).to_string();
+    request.replace_with_visitor_session().await?;
+    let forget_address = address_cookie::removal(request.app.is_https()).to_string();
     Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn).header(http::header::SET_COOKIE, forget_address))
 }
 

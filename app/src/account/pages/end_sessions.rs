@@ -20,8 +20,8 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
 async fn end_others() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    accounts.end_other_sessions(&context.visit).await?;
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.end_other_sessions(&request.context).await?;
     Ok(AccountOutcome::OtherSessionsEnded.redirect())
 }
 

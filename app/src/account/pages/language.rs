@@ -19,9 +19,9 @@ async fn choose_language(language: String, page: String) -> UiResult {
     let (accounts, site) = (expect_context::<Accounts>(), site());
     let language = language.parse().map_err(|_| UiError::BadRequest)?;
     // Set the cookie even if the account update is rejected because the session has ended.
-    if let Some(visit) = current_session().await?.visit()
-        && visit.is_signed_in()
-        && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&visit, language).await
+    if let Some(context) = current_session().await?.context()
+        && context.is_signed_in()
+        && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&context, language).await
     {
         return Ok(error_reply(&error, &site, "/"));
     }

@@ -11,4 +11,4 @@ pub(super) mod remove_factor;
 pub(super) mod report;
 #[cfg(test)]
 pub(super) mod samples;
-pub(super) mod save_visit;
+pub(super) mod save_session;

@@ -4,7 +4,7 @@ use super::flash::AccountOutcome;
 use crate::account::service::Accounts;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
-use crate::users::VisitState;
+use crate::users::SessionState;
 use postern_core::assurance;
 use postern_core::factor::is_second_factor;
 use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
@@ -20,11 +20,11 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let context = request()?;
-    let state = context.state().await?;
+    let request = request()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     // The factor ID comes from the query string (links) or from a flash message (form redirects).
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
     let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
         return Ok(Reply::redirect(Page::Account));
     };
@@ -43,11 +43,11 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
 async fn remove_factor(factor: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    let state = context.state().await?;
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    accounts.users.remove_factor(&context.visit, record.id).await?;
+    accounts.users.remove_factor(&request.context, record.id).await?;
     Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
 }
 
@@ -57,7 +57,7 @@ async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
     Ok(ActionSummary::new(t!("step-up-intro-remove-factor"), label).destructive())
 }
 
-fn find_removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
+fn find_removable(state: &SessionState, id: FactorId) -> Option<&FactorRecord> {
     state.enrolled().filter(|record| is_second_factor(record)).chain(state.suspended()).find(|record| record.id == id)
 }
 

@@ -33,52 +33,52 @@ pub enum Stage {
 }
 
 async fn load_page() -> UiResult {
-    let (context, reports) = context::<Reports>()?;
+    let (request, reports) = context::<Reports>()?;
     let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
-        match reports.preview(&context.visit, &ticket).await {
+        match reports.preview(&request.context, &ticket).await {
             Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
             details => (ticket, Stage::Confirm(details?)),
         }
-    } else if let Some(refusal) = context.flash(PAGE).await?.unwrap_or_default().refusal() {
+    } else if let Some(refusal) = request.flash(PAGE).await?.unwrap_or_default().refusal() {
         (String::new(), stage_for_error(refusal))
     } else {
-        let result = expect_context::<Notes>().get(&context.visit, RESULT_SESSION_KEY).await?;
+        let result = expect_context::<Notes>().get(&request.context, RESULT_SESSION_KEY).await?;
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
         None
     } else {
-        match reports.address_restore_requirement(&context.visit, &ticket).await {
+        match reports.address_restore_requirement(&request.context, &ticket).await {
             Err(UseCaseError::Refused(_)) => None,
             requirement => requirement?,
         }
     };
-    let page = view! { <ReportPage stage ticket restore support=context.app.support.clone() /> };
+    let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
     Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
 async fn report(ticket: Input) -> UiResult {
-    let (mut context, reports) = context::<Reports>()?;
-    let result = (ticket.text(), reports.report(&context.visit, ticket.text()).await?);
+    let (mut request, reports) = context::<Reports>()?;
+    let result = (ticket.text(), reports.report(&request.context, ticket.text()).await?);
     // Reporting the change may have revoked the current session too.
-    if reports.users.load_visit_state(&context.visit).await.is_err() {
-        context = context.replace_with_visitor_session().await?;
+    if reports.users.load_session_state(&request.context).await.is_err() {
+        request = request.replace_with_visitor_session().await?;
     }
-    metrics::best_effort("report", expect_context::<Notes>().put(&context.visit, RESULT_SESSION_KEY, &result).await);
+    metrics::best_effort("report", expect_context::<Notes>().put(&request.context, RESULT_SESSION_KEY, &result).await);
     Ok(Reply::redirect(PAGE))
 }
 
 /// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
 #[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm)]
 async fn restore_address(ticket: Input) -> UiResult {
-    let (context, reports) = context::<Reports>()?;
-    reports.address_restore_requirement(&context.visit, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
-    let context = context.start_over().await?;
-    match reports.begin_address_restore(&context.visit, ticket.text()).await? {
-        Some(session) => context.session.update(&session).await?,
+    let (request, reports) = context::<Reports>()?;
+    reports.address_restore_requirement(&request.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
+    let request = request.start_over().await?;
+    match reports.begin_address_restore(&request.context, ticket.text()).await? {
+        Some(session) => request.session.update(&session).await?,
         None => return Ok(Reply::done(Outcome::AddressRestored, Page::SignIn)),
     }
     Ok(Reply::redirect(Page::SignIn))

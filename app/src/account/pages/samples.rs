@@ -7,8 +7,8 @@ use super::flash::AccountOutcome;
 use super::overview::{AccountPage, CodesLeft, EnrolmentRequiredPage, FactorItem, Overview};
 use super::remove_factor::RemoveFactorPage;
 use super::report::{ReportPage, Stage};
-use super::save_visit::SaveVisitPage;
-use crate::account::from_visit::ClaimableFactor;
+use super::save_session::SaveSessionPage;
+use crate::account::from_session::ClaimableFactor;
 use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
@@ -35,7 +35,7 @@ pub(crate) fn samples(samples: &mut Samples) {
     overview(samples);
     confirmations(samples);
     change_address(samples);
-    save_visit(samples);
+    save_session(samples);
     report(samples);
 }
 
@@ -269,7 +269,7 @@ fn change_address(samples: &mut Samples) {
     }
 }
 
-fn save_visit(samples: &mut Samples) {
+fn save_session(samples: &mut Samples) {
     let factor = |id, kind, name, verified: Option<i64>| ClaimableFactor {
         record: record(id, kind, name),
         verified_at: verified.map(ago),
@@ -295,7 +295,7 @@ fn save_visit(samples: &mut Samples) {
     ] {
         let (factors, flash) = (factors.to_vec(), refusal.map(FlashMessage::from).unwrap_or_default());
         let page =
-            || view! { <SaveVisitPage factors flash catalog=built_in(1) support back=Page::Overview now=at() /> };
+            || view! { <SaveSessionPage factors flash catalog=built_in(1) support back=Page::Overview now=at() /> };
         samples.add(format!("keep-{name}"), "/keep", page);
     }
 }

@@ -6,7 +6,7 @@ use axum::routing::get;
 use http::request::Parts;
 
 use super::components::{SCRIPTS, events, filter_form, next_page, page, select, text_field, url};
-use super::{Frame, authorize, authorize_visit, done, load};
+use super::{Frame, authorize, authorize_session, done, load};
 use crate::admin::api::{ExportQuery, export_response};
 use crate::admin::{AdminRefusal, AdminService, AuditQuery, Authorizer, Result, UseCaseError};
 use crate::audit::{Action, AuditRecord};
@@ -46,7 +46,7 @@ async fn export(
         Err(NoSession::Missing | NoSession::SignedOut) => return page(),
         Err(NoSession::Failed(error)) => return error_reply(&error, &site, EXPORT).into_response(),
     };
-    let admin = authorize_visit(&authorizer, &session.visit, session.state.as_deref()).await;
+    let admin = authorize_session(&authorizer, &session.context, session.state.as_deref()).await;
     match async { export_response(&admin?, &query, format).await }.await {
         Ok(response) => response,
         Err(UseCaseError::Refused(_)) => page(),

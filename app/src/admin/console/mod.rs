@@ -13,7 +13,7 @@ mod overview;
 pub mod samples;
 
 use http::StatusCode;
-use postern_core::model::{Permission, Refusal, Timestamp, Visit};
+use postern_core::model::{Permission, Refusal, SessionContext, Timestamp};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
 use super::access::{Authorizer, has_confirmed_key};
@@ -23,7 +23,7 @@ use super::views::AccountView;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use crate::ui::{ErrorPage, RefusedForm, handle_refusal, sign_in_first};
-use crate::users::VisitState;
+use crate::users::SessionState;
 
 /// The session note that makes a session the demo's administrator.
 const DEMO_NOTE: &str = "/admin/demo";
@@ -74,11 +74,15 @@ impl Frame {
 }
 
 /// Authorises a session by its role or, in the demo, by its note.
-async fn authorize_visit(authorizer: &Authorizer, visit: &Visit, state: Option<&VisitState>) -> Result<AdminService> {
-    let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(visit, state));
+async fn authorize_session(
+    authorizer: &Authorizer,
+    context: &SessionContext,
+    state: Option<&SessionState>,
+) -> Result<AdminService> {
+    let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(context, state));
     if by_role.is_err()
-        && let Some(demo) = authorizer.for_demo(visit.network)
-        && authorizer.notes().get::<bool>(visit, DEMO_NOTE).await?.is_some()
+        && let Some(demo) = authorizer.for_demo(context.network)
+        && authorizer.notes().get::<bool>(context, DEMO_NOTE).await?.is_some()
     {
         return Ok(demo);
     }
@@ -87,16 +91,16 @@ async fn authorize_visit(authorizer: &Authorizer, visit: &Visit, state: Option<&
 
 /// Returns the use cases with the permissions of the current request.
 async fn authorize() -> Result<AdminService> {
-    let (context, authorizer) = context::<Authorizer>()?;
-    let state = if context.visit.is_signed_in() { Some(context.state().await?) } else { None };
-    authorize_visit(&authorizer, &context.visit, state.as_deref()).await
+    let (request, authorizer) = context::<Authorizer>()?;
+    let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
+    authorize_session(&authorizer, &request.context, state.as_deref()).await
 }
 
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
 async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminService, Frame) -> F) -> UiResult {
-    let (context, site) = (request()?, site());
+    let (request, site) = (request()?, site());
     let reply = async {
-        let (admin, flash) = (authorize().await?, context.flash(page).await?.unwrap_or_default());
+        let (admin, flash) = (authorize().await?, request.flash(page).await?.unwrap_or_default());
         let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
         load(admin, Frame { page, permissions, flash, now: site.now() }).await
     };
@@ -105,7 +109,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
         Err(UseCaseError::Refused(refusal @ AdminRefusal::Shared(Refusal::StepUp { .. }))) => {
             let form = RefusedForm::for_page(page, Vec::new());
-            Ok(Reply::redirect(handle_refusal(&context, form, refusal.into()).await?))
+            Ok(Reply::redirect(handle_refusal(&request, form, refusal.into()).await?))
         }
         Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
             Ok(sign_in_first(&site, page))
@@ -114,12 +118,12 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminServi
             Ok(ErrorPage::NotFound.reply(StatusCode::NOT_FOUND, &site, page.path()))
         }
         Err(UseCaseError::Refused(_)) => {
-            let state = context.state().await?;
+            let state = request.state().await?;
             let needs_key = state.user().role().is_some() && !has_confirmed_key(state.user());
             let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
             let keys = needs_key.then(|| keys.collect());
             let status =
-                if site.demo && !context.visit.is_signed_in() { StatusCode::OK } else { StatusCode::FORBIDDEN };
+                if site.demo && !request.context.is_signed_in() { StatusCode::OK } else { StatusCode::FORBIDDEN };
             Ok(Reply::page(t!("admin-title"), &[], view! { <NoAccessPage keys is_demo=site.demo /> }).status(status))
         }
     }
@@ -147,8 +151,8 @@ fn describe_account(account: &AccountView) -> String {
 /// written, so a store that began as a demo keeps no way in.
 #[server(prefix = "/forms", endpoint = "admin/demo", protocol = HtmlForm)]
 async fn enter_demo() -> UiResult {
-    let (context, authorizer) = context::<Authorizer>()?;
-    authorizer.notes().put_with_ttl(&context.visit, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await?;
+    let (request, authorizer) = context::<Authorizer>()?;
+    authorizer.notes().put_with_ttl(&request.context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await?;
     Ok(Reply::redirect(Page::Admin))
 }
 

@@ -47,10 +47,10 @@ fn notes(clients: &Clients) -> Notes {
 }
 
 async fn load_page() -> UiResult {
-    let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
-    let (visit, state) = (&context.visit, context.state().await?);
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let selected: Option<ClientId> = notes(&clients).get(visit, SELECTED_CLIENT).await?;
+    let ((request, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
+    let (context, state) = (&request.context, request.state().await?);
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let selected: Option<ClientId> = notes(&clients).get(context, SELECTED_CLIENT).await?;
     let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
@@ -61,10 +61,10 @@ async fn load_page() -> UiResult {
         let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();
         return Ok(if is_refusal { Reply::flash(flash, Page::Clients) } else { Reply::redirect(Page::Clients) });
     };
-    let step = if visit.is_signed_in() || clients.check_may_disable(visit, &state).is_ok() {
+    let step = if context.is_signed_in() || clients.check_may_disable(context, &state).is_ok() {
         Step::Confirm
     } else {
-        let code = codes.pending(visit, Purpose::Prove).await?;
+        let code = codes.pending(context, Purpose::Prove).await?;
         match code.filter(|code| code.to == owner && selected == Some(client.id)) {
             Some(code) => Step::EnterCode(SentCodeView::new(&code, Some(&flash), state.now)),
             None => Step::SendCode(owner.to_string()),
@@ -75,12 +75,12 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm)]
 async fn disable(client: Input) -> UiResult {
-    let (context, clients) = context::<Clients>()?;
-    match clients.disable_owned(&context.visit, client.text()).await {
+    let (request, clients) = context::<Clients>()?;
+    match clients.disable_owned(&request.context, client.text()).await {
         Err(UseCaseError::Refused(ClientRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
     }
-    notes(&clients).delete(&context.visit, SELECTED_CLIENT).await?;
+    notes(&clients).delete(&request.context, SELECTED_CLIENT).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 
@@ -93,10 +93,10 @@ async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm)]
 async fn send_code(client: Input) -> UiResult {
-    let (context, clients, owner) = owner_context().await?;
+    let (request, clients, owner) = owner_context().await?;
     let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
-    notes(&clients).put(&context.visit, SELECTED_CLIENT, &id).await?;
-    expect_context::<EmailCodes>().send(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
+    notes(&clients).put(&request.context, SELECTED_CLIENT, &id).await?;
+    expect_context::<EmailCodes>().send(&request.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok(Reply::redirect(PAGE))
 }
 
@@ -157,8 +157,8 @@ async fn load_disable_by_secret_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm)]
 async fn disable_by_secret(key: Input, secret: Input) -> UiResult {
-    let (context, clients) = context::<Clients>()?;
-    clients.disable_by_secret(context.visit.network, key.required()?, secret.required()?).await?;
+    let (request, clients) = context::<Clients>()?;
+    clients.disable_by_secret(request.context.network, key.required()?, secret.required()?).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 

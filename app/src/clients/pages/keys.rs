@@ -46,20 +46,20 @@ pub struct KeyList {
 }
 
 async fn load_page() -> UiResult {
-    let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
-    let state = context.state().await?;
+    let ((request, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
+    let state = request.state().await?;
     if state.must_enrol {
         // The account page explains that a second factor is required first.
         return Ok(Reply::redirect(Page::Account));
     }
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;
     let (now, is_account) = (state.now, state.account().is_some());
     let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
     let stage = if !is_account && changes_address {
         Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording))
     } else if !is_account
-        && let Some(code) = codes.pending(&context.visit, Purpose::Prove).await?
+        && let Some(code) = codes.pending(&request.context, Purpose::Prove).await?
         && owner.as_ref() != Some(&code.to)
     {
         Stage::EnterCode(SentCodeView::new(&code, Some(&flash), now))
@@ -69,7 +69,7 @@ async fn load_page() -> UiResult {
     } else {
         match state.address()? {
             Some(address) => {
-                let href = ReturnAddress::new(&context.app, Destination::Page(PAGE))?.append_to(Page::SignIn.path());
+                let href = ReturnAddress::new(&request.app, Destination::Page(PAGE))?.append_to(Page::SignIn.path());
                 Stage::SignIn { address, href }
             }
             None => Stage::EnterAddress(AddressForm::default()),
@@ -80,9 +80,9 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm)]
 async fn request_key() -> UiResult {
-    let (context, clients, owner) = owner_context().await?;
+    let (request, clients, owner) = owner_context().await?;
     clients.check_gateway_key("")?;
-    clients.request_key(context.visit.network, &owner.to_string(), Some(context.visit.session.handle)).await?;
+    clients.request_key(request.context.network, &owner.to_string(), Some(request.context.session.handle)).await?;
     Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))
 }
 
@@ -177,7 +177,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
     // Highlight the most likely next action, if any, with the primary button style.
     let should_activate_next = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
-    let request = (!needs_gateway).then(|| {
+    let form = (!needs_gateway).then(|| {
         let kind = filled_if(keys.is_empty() && !should_activate_next);
         view! { <ButtonForm once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
     });
@@ -196,7 +196,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
             <div class="key-step">
                 <h2>{t!("clients-ask")}</h2>
                 <p class="quiet">{if needs_gateway { t!("clients-ask-elsewhere") } else { t!("clients-ask-text") }}</p>
-                <div class="actions">{request}{(!is_account).then(OtherAddress)}</div>
+                <div class="actions">{form}{(!is_account).then(OtherAddress)}</div>
             </div>
             <div class="aside key-step">
                 <h2>{t!("clients-activate")}</h2>

@@ -20,10 +20,10 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
 async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
-    let (context, clients) = context::<Clients>()?;
+    let (request, clients) = context::<Clients>()?;
     let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
     let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
-    let rotation = clients.rotate(context.visit.network, old, new).await?;
+    let rotation = clients.rotate(request.context.network, old, new).await?;
     Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
 }
 

@@ -27,9 +27,9 @@ impl KeyOutcome {
 
 /// Like [`context`], but also returns the API key owner's verified email address.
 pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)> {
-    let (context, clients) = context::<Clients>()?;
-    let owner = clients.owner(&*context.state().await?).await?;
-    Ok((context, clients, owner))
+    let (request, clients) = context::<Clients>()?;
+    let owner = clients.owner(&*request.state().await?).await?;
+    Ok((request, clients, owner))
 }
 
 pub fn none_if_refused<T>(result: Result<T>) -> Result<Option<T>> {

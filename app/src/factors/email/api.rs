@@ -52,10 +52,10 @@ struct OtpSent {
 )]
 async fn send(
     State(codes): State<EmailCodes>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
-    let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
+    let sent = codes.send(&context, CodeForm::ConfirmAddress, &email).await?;
     let now = codes.backend.now();
     let SendReceipt { to, expires_at, resend_at, .. } = sent;
     let body = OtpSent {
@@ -84,10 +84,10 @@ async fn send(
 )]
 async fn verify(
     State(codes): State<EmailCodes>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = codes.verify(&visit, &otp.code()?).await;
+    let verified = codes.verify(&context, &otp.code()?).await;
     // After the resend cooldown, a code with no attempts left is reported as missing.
     if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
     {

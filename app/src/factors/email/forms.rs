@@ -25,34 +25,34 @@ pub fn code_forms(scope: &str, page: Page, form: CodeForm) -> Routes {
 
 #[server(prefix = "/forms", endpoint = "{scope}/send", protocol = HtmlForm)]
 pub async fn send_code(address: Input) -> UiResult {
-    let (context, codes) = context::<EmailCodes>()?;
+    let (request, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();
-    codes.send(&context.visit, form, address.required()?).await?;
+    codes.send(&request.context, form, address.required()?).await?;
     Ok(Reply::redirect(page))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/resend", protocol = HtmlForm)]
 pub async fn resend_code() -> UiResult {
-    let (context, codes) = context::<EmailCodes>()?;
+    let (request, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();
-    codes.resend(&context.visit, form).await?;
+    codes.resend(&request.context, form).await?;
     Ok(Reply::done(Outcome::CodeResent, page))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/check", protocol = HtmlForm)]
 pub async fn verify_code(code: Input) -> UiResult {
-    let (context, codes) = context::<EmailCodes>()?;
+    let (request, codes) = context::<EmailCodes>()?;
     let FormTarget(page, _) = expect_context();
-    codes.verify(&context.visit, &code.code()?).await?;
+    codes.verify(&request.context, &code.code()?).await?;
     Ok(Reply::done(Outcome::AddressVerified, page))
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/another", protocol = HtmlForm)]
 pub async fn use_another_address() -> UiResult {
-    let (context, codes) = context::<EmailCodes>()?;
+    let (request, codes) = context::<EmailCodes>()?;
     let FormTarget(page, form) = expect_context();
-    codes.cancel(&context.visit, form.purpose()).await?;
-    if context.visit.is_signed_in() {
+    codes.cancel(&request.context, form.purpose()).await?;
+    if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::ChangeAddress));
     }
     Ok(Reply::done(Outcome::AnotherAddress, page))

@@ -34,7 +34,7 @@ impl FactorMethod for EmailFactor {
             return Err(Refusal::NotEnrolled.into());
         }
         let code = answer.parse().map_err(|_| Refusal::NotACode)?;
-        EmailCodes::new(users.clone()).verify(request.visit, &code).await
+        EmailCodes::new(users.clone()).verify(request.context, &code).await
     }
 }
 
@@ -42,11 +42,11 @@ impl FactorMethod for EmailFactor {
 impl ChallengeSender for EmailFactor {
     async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
         let address = State::read(&to.factor.state)?.address.to_string();
-        EmailCodes::new(users.clone()).send(to.visit, CodeForm::StepUp, &address).await.map(drop)
+        EmailCodes::new(users.clone()).send(to.context, CodeForm::StepUp, &address).await.map(drop)
     }
 
     async fn status(&self, users: &Users, to: Recipient<'_>) -> Result<Delivery> {
-        Ok(match EmailCodes::new(users.clone()).pending(to.visit, Purpose::Prove).await? {
+        Ok(match EmailCodes::new(users.clone()).pending(to.context, Purpose::Prove).await? {
             Some(SentCode { to, digits, expires_at, resend_at, next_attempt: next }) => {
                 Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at, resend_at, next_attempt: next })
             }

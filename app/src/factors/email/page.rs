@@ -18,12 +18,12 @@ pub(super) fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, codes) = context::<EmailCodes>()?;
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let state = context.state().await?;
-    let pending = codes.pending(&context.visit, Purpose::Prove).await?;
+    let (request, codes) = context::<EmailCodes>()?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let state = request.state().await?;
+    let pending = codes.pending(&request.context, Purpose::Prove).await?;
     let verified = state.address()?.zip(state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at));
-    let (next, done, now) = (next_step(&context, &state, PAGE), flash.outcome(), state.now);
+    let (next, done, now) = (next_step(&request, &state, PAGE), flash.outcome(), state.now);
     let content = view! { <EmailCodePage pending verified flash next now /> };
     Ok(Reply::page(t!("email-code-title"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }

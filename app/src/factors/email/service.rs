@@ -9,8 +9,8 @@ use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, 
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionHandle,
-    Timestamp, Visit,
+    Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
+    SessionHandle, Timestamp,
 };
 use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, SideEffects, Window, Write};
 use postern_core::rules::limits;
@@ -56,22 +56,22 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Fails if the address is invalid, a rate limit is hit, or a signed-in user tries to verify another address.
-    pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Result<SendReceipt> {
-        let outcome = self.try_send(visit, form, address).await;
-        log_result(visit, &KIND, AuthEvent::CodeRequested, outcome)
+    pub async fn send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
+        let outcome = self.try_send(context, form, address).await;
+        log_result(context, &KIND, AuthEvent::CodeRequested, outcome)
     }
 
-    async fn try_send(&self, visit: &Visit, form: CodeForm, address: &str) -> Result<SendReceipt> {
+    async fn try_send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let purpose = form.purpose();
         let to: EmailAddress = address.parse().map_err(Refusal::from)?;
         let now = self.backend.now();
-        visit.session.check_live(now)?;
-        self.check_may_request_code(visit, form, &to, now).await?;
-        let is_for_known_addresses_only = match self.apply_rate_limits(visit, purpose, &to, now).await {
+        context.session.check_live(now)?;
+        self.check_may_request_code(context, form, &to, now).await?;
+        let is_for_known_addresses_only = match self.apply_rate_limits(context, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
             })) if purpose == Purpose::SignIn && self.expects_known_addresses().await? => {
-                self.emails.count_known_address_send(&to, visit.network, now).await.map(|()| true)
+                self.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
         }?;
@@ -79,13 +79,13 @@ impl EmailCodes {
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
         let (handle, expires_at) =
-            (visit.session.handle, visit.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
+            (context.session.handle, context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
         let key = keys::email_code(handle, purpose);
         let ciphertext = self.backend.records.seal(&key, &pending)?;
         // The record outlives the code, so that the page can say that the code has expired.
-        let write = Write::new(key, Expect::Anything, ciphertext, Some(visit.session.expires_at));
+        let write = Write::new(key, Expect::Anything, ciphertext, Some(context.session.expires_at));
         let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
         let write = write.effects(effects);
         let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
@@ -139,24 +139,24 @@ impl EmailCodes {
     ///
     /// # Errors
     /// [`Refusal::NoPendingCode`] if there is no such address; otherwise as [`Self::send`].
-    pub async fn resend(&self, visit: &Visit, form: CodeForm) -> Result<SendReceipt> {
-        let address = match self.pending(visit, form.purpose()).await? {
+    pub async fn resend(&self, context: &SessionContext, form: CodeForm) -> Result<SendReceipt> {
+        let address = match self.pending(context, form.purpose()).await? {
             Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
-                self.users.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoPendingCode)?
+                self.users.load_session_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
             }
             None => return Err(Refusal::NoPendingCode.into()),
         };
-        self.send(visit, form, &address.to_string()).await
+        self.send(context, form, &address.to_string()).await
     }
 
     /// Returns the session's pending code for `purpose`, even if it has expired.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is corrupt.
-    pub async fn pending(&self, visit: &Visit, purpose: Purpose) -> Result<Option<EmailCode>> {
+    pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
-        let handle = visit.session.handle;
+        let handle = context.session.handle;
         let pending = self.backend.records.load::<PendingEmailCode>(&keys::email_code(handle, purpose), now).await?;
         let Some((pending, _)) = pending else { return Ok(None) };
         let failures =
@@ -172,9 +172,9 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn cancel(&self, visit: &Visit, purpose: Purpose) -> Result<()> {
+    pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
         let now = self.backend.now();
-        self.backend.store.delete(&keys::email_code(visit.session.handle, purpose), Expect::Anything, now).await?;
+        self.backend.store.delete(&keys::email_code(context.session.handle, purpose), Expect::Anything, now).await?;
         Ok(())
     }
 
@@ -182,18 +182,23 @@ impl EmailCodes {
     ///
     /// # Errors
     /// Fails if the code is wrong, expired or out of attempts, or was not sent to the account's address.
-    pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
-        let outcome = match self.consume(visit, Purpose::Prove, code).await {
-            Ok(address) => self.record_verified_address(visit, address).await,
+    pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
+        let outcome = match self.consume(context, Purpose::Prove, code).await {
+            Ok(address) => self.record_verified_address(context, address).await,
             Err(error) => Err(error),
         };
-        log_result(visit, &KIND, AuthEvent::Verified, outcome)
+        log_result(context, &KIND, AuthEvent::Verified, outcome)
     }
 
     /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
     /// is refunded if an internal error prevented verifying or consuming it.
-    pub(crate) async fn consume(&self, visit: &Visit, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
-        let (now, handle) = (self.backend.now(), visit.session.handle);
+    pub(crate) async fn consume(
+        &self,
+        context: &SessionContext,
+        purpose: Purpose,
+        code: &Code,
+    ) -> Result<EmailAddress> {
+        let (now, handle) = (self.backend.now(), context.session.handle);
         let (key, attempts_key) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
         let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
         let Attempt::Allowed(failures) = attempt else {
@@ -247,10 +252,10 @@ impl EmailCodes {
         Ok(pending.address)
     }
 
-    async fn record_verified_address(&self, visit: &Visit, address: EmailAddress) -> Result<Passed> {
-        let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
+    async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
+        let (handle, new_id) = (context.session.handle, self.backend.entropy.id::<FactorId>());
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 let before = Privileges::for_session(user, handle, tx.now);
                 if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
@@ -260,7 +265,7 @@ impl EmailCodes {
                 let after = Privileges::for_session(user, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                tx.log(user, visit, &KIND, event)?;
+                tx.log(user, context, &KIND, event)?;
                 Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
             })
             .await
@@ -269,7 +274,7 @@ impl EmailCodes {
     /// Checks that the form's feature is open to a visitor, or that a signed-in user verifies their own address.
     async fn check_may_request_code(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         form: CodeForm,
         to: &EmailAddress,
         now: Timestamp,
@@ -277,29 +282,29 @@ impl EmailCodes {
         let features = self.backend.settings.features;
         match form {
             CodeForm::SignIn | CodeForm::ChangeAddress => return Ok(()),
-            _ if visit.is_signed_in() => {}
+            _ if context.is_signed_in() => {}
             CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
             CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.clients.check(false)?),
         }
-        let (user, _) = self.users.load(visit, now).await?.ok_or(Refusal::NoSession)?;
+        let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NoSession)?;
         if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
     /// Applies the rate limits for sending a code email.
     async fn apply_rate_limits(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         purpose: Purpose,
         to: &EmailAddress,
         now: Timestamp,
     ) -> Result<()> {
-        let sends_key = keys::email_code_sends(visit.session.handle);
+        let sends_key = keys::email_code_sends(context.session.handle);
         if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
         }
-        let device = match visit.browser.devices.as_slice() {
+        let device = match context.browser.devices.as_slice() {
             [] => None,
-            devices if purpose == Purpose::SignIn || visit.is_signed_in() => {
+            devices if purpose == Purpose::SignIn || context.is_signed_in() => {
                 self.users.index.known_device(to, devices, now).await?
             }
             _ => None,
@@ -307,7 +312,7 @@ impl EmailCodes {
         match device {
             // Known browsers have a separate rate limit, so that an attacker cannot exhaust it.
             Some(device) => self.emails.count_device_send(to, device, now).await,
-            None => self.emails.count_send(to, visit.network, now).await,
+            None => self.emails.count_send(to, context.network, now).await,
         }
     }
 

@@ -1,7 +1,7 @@
 //! `/api/v1/hotp`: hardware tokens (HOTP).
 
 use postern_core::factor::hotp::Setting;
-use postern_core::model::Visit;
+use postern_core::model::SessionContext;
 
 use super::service::HotpService;
 use crate::api::prelude::*;
@@ -71,13 +71,13 @@ struct HotpEnrolmentResponse {
 )]
 async fn begin(
     State(service): State<HotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
     let BeginHotp { algorithm, digits, initial_count, resync_threshold, account, secret } = request;
     reject_secret(secret)?;
     let setting = Setting::validate(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
-    let enrolment = service.begin_enrolment(&visit, setting, account.as_deref()).await?;
+    let enrolment = service.begin_enrolment(&context, setting, account.as_deref()).await?;
     let body = HotpEnrolmentResponse {
         enrolment: EnrolmentResponse::from(&enrolment.provisioning),
         counter: enrolment.setting.initial_count,
@@ -104,10 +104,10 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<HotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> HotpResult {
-    respond(service.verify(&visit, &otp.code()?).await, &service, &visit).await
+    respond(service.verify(&context, &otp.code()?).await, &service, &context).await
 }
 
 /// Two consecutive codes.
@@ -140,10 +140,10 @@ struct TwoOtps {
 )]
 async fn resync(
     State(service): State<HotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
-    respond(service.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &service, &visit).await
+    respond(service.resync(&context, &code(&otp)?, &code(&next_otp)?).await, &service, &context).await
 }
 
 /// The result of a verification, and the counter.
@@ -161,9 +161,9 @@ struct Status {
 type HotpResult = ApiResult<Json<Status>>;
 
 /// Responds with 200 for correct and wrong codes alike, with the next expected counter.
-async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit) -> HotpResult {
+async fn respond(verified: Result<Passed>, service: &HotpService, context: &SessionContext) -> HotpResult {
     let status = is_correct(verified)?;
-    Ok(Json(Status { status, counter: service.counter(visit).await? }))
+    Ok(Json(Status { status, counter: service.counter(context).await? }))
 }
 
 /// Remove the hardware token
@@ -179,8 +179,8 @@ async fn respond(verified: Result<Passed>, service: &HotpService, visit: &Visit)
 )]
 async fn remove(
     State(service): State<HotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<StatusCode> {
-    service.remove(&visit).await?;
+    service.remove(&context).await?;
     Ok(StatusCode::NO_CONTENT)
 }

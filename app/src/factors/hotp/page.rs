@@ -50,17 +50,17 @@ async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
 pub(super) async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
-    let (context, service) = context::<HotpService>()?;
+    let (request, service) = context::<HotpService>()?;
     let (digits, counter) = (digits.number("digits")?, counter.number(INITIAL_COUNT)?);
     let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
-    service.begin_enrolment(&context.visit, setting, None).await?;
+    service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::Hotp))
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm)]
 async fn resync(code: Input, next_code: Input) -> UiResult {
-    let (context, service) = context::<HotpService>()?;
-    let passed = service.resync(&context.visit, &code.code()?, &next_code.code()?).await?;
+    let (request, service) = context::<HotpService>()?;
+    let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
     after_verification(passed, Outcome::FactorResynced).await
 }
 

@@ -6,7 +6,7 @@ use postern_core::engine::Result;
 use postern_core::factor::Submission;
 use postern_core::factor::hotp::{KIND, Setting, State};
 use postern_core::factor::otpauth::Provisioning;
-use postern_core::model::{Code, FactorKind, FactorState, Refusal, Secret, Visit};
+use postern_core::model::{Code, FactorKind, FactorState, Refusal, Secret, SessionContext};
 
 pub type HotpService = OathService<Setting>;
 pub type HotpEnrolment = Enrolment<Setting>;
@@ -40,8 +40,8 @@ impl HotpService {
     /// # Errors
     ///
     /// Same as [`verify`](Self::verify).
-    pub async fn resync(&self, visit: &Visit, code: &Code, next: &Code) -> Result<Passed> {
-        self.users.verify(visit.into(), &KIND, &Submission::Pair(code, next)).await
+    pub async fn resync(&self, context: &SessionContext, code: &Code, next: &Code) -> Result<Passed> {
+        self.users.verify(context.into(), &KIND, &Submission::Pair(code, next)).await
     }
 
     /// Returns the next expected counter.
@@ -49,8 +49,8 @@ impl HotpService {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if there is no token.
-    pub async fn counter(&self, visit: &Visit) -> Result<u64> {
-        let state = self.users.load_visit_state(visit).await?;
+    pub async fn counter(&self, context: &SessionContext) -> Result<u64> {
+        let state = self.users.load_session_state(context).await?;
         let record = state.factor_by_kind(&KIND).ok_or(Refusal::NotEnrolled)?;
         Ok(State::read(&record.state)?.counter)
     }

@@ -93,18 +93,18 @@ impl PageState {
 }
 
 async fn load_page<S: OathPage>() -> UiResult {
-    let (context, service) = context::<OathService<S>>()?;
-    let flash = context.flash(S::PAGE).await?.unwrap_or_default();
-    let (state, outcome) = (context.state().await?, flash.outcome());
+    let (request, service) = context::<OathService<S>>()?;
+    let flash = request.flash(S::PAGE).await?.unwrap_or_default();
+    let (state, outcome) = (request.state().await?, flash.outcome());
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {
         explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
-        next_attempt: service.users.next_attempt(&context.visit, &S::KIND).await?,
+        next_attempt: service.users.next_attempt(&request.context, &S::KIND).await?,
         kind: S::KIND,
         flash,
         now: state.now,
         is_account: state.account().is_some(),
-        next_step: crate::ui::next_step(&context, &state, S::PAGE),
+        next_step: crate::ui::next_step(&request, &state, S::PAGE),
     };
     let content = S::view(service.status(&state)?, page);
     Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::with_rail(&state, S::PAGE, outcome, content)?))
@@ -113,11 +113,11 @@ async fn load_page<S: OathPage>() -> UiResult {
 /// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
 #[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
 pub(super) async fn check(code: Input, answer: Input) -> UiResult {
-    let (context, FormScope { kind, users, .. }) = context()?;
+    let (request, FormScope { kind, users, .. }) = context()?;
     let code = answer.or(&code).code()?;
-    let passed = users.verify((&context.visit).into(), &kind, &Submission::Code(&code)).await?;
+    let passed = users.verify((&request.context).into(), &kind, &Submission::Code(&code)).await?;
     let other_is_pending = !passed.confirmed_now
-        && context
+        && request
             .state()
             .await?
             .factors()
@@ -127,18 +127,18 @@ pub(super) async fn check(code: Input, answer: Input) -> UiResult {
 
 /// Responds to a correct code. `outcome` applies unless the code confirmed an enrolment.
 pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
-    let (context, scope) = context::<FormScope>()?;
+    let (request, scope) = context::<FormScope>()?;
     if !passed.confirmed_now {
         return Ok(Reply::done(outcome, scope.page));
     }
-    let reply = if context.visit.is_signed_in() {
-        after_setup(&context, &scope.users, passed.factor).await?
+    let reply = if request.context.is_signed_in() {
+        after_setup(&request, &scope.users, passed.factor).await?
     } else {
         Reply::done(Outcome::FactorConfirmed, scope.page)
     };
     let Some(demo) = use_context::<DemoAuthenticator>() else { return Ok(reply) };
     // The enrolment is complete and the reply may contain recovery codes, so a failure is only logged.
-    let added = demo.add(&context.visit, browser_id(), passed.factor).await;
+    let added = demo.add(&request.context, browser_id(), passed.factor).await;
     Ok(match metrics::best_effort("demo authenticator", added) {
         Some(browser) => with_browser_id(reply, browser),
         None => reply,
@@ -147,22 +147,22 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "{kind}/start-over", protocol = HtmlForm)]
 pub(super) async fn start_over() -> UiResult {
-    let (context, scope) = context::<FormScope>()?;
-    scope.users.abandon_enrolment(&context.visit, &scope.kind).await?;
+    let (request, scope) = context::<FormScope>()?;
+    scope.users.abandon_enrolment(&request.context, &scope.kind).await?;
     Ok(Reply::redirect(scope.page))
 }
 
 #[server(prefix = "/forms", endpoint = "{kind}/rename", protocol = HtmlForm)]
 pub(super) async fn rename(name: Input) -> UiResult {
-    let (context, scope) = context::<FormScope>()?;
-    let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
-    scope.users.rename_factor(&context.visit, factor, name.text()).await?;
+    let (request, scope) = context::<FormScope>()?;
+    let factor = request.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
+    scope.users.rename_factor(&request.context, factor, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, scope.page))
 }
 
 async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
-    let (context, scope) = context::<FormScope>()?;
-    let state = context.state().await?;
+    let (request, scope) = context::<FormScope>()?;
+    let state = request.state().await?;
     let factor = state.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?;
     Ok(ActionSummary::rename_factor(&factor.name, form.name.text()))
 }
@@ -170,11 +170,11 @@ async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
 /// Removes the factor. Signed-in users are redirected to a confirmation page instead.
 #[server(prefix = "/forms", endpoint = "{kind}/remove", protocol = HtmlForm)]
 pub(super) async fn remove() -> UiResult {
-    let (context, scope) = context::<FormScope>()?;
-    let factor = context.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
-    if context.visit.is_signed_in() {
+    let (request, scope) = context::<FormScope>()?;
+    let factor = request.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
+    if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::RemoveFactor).with("factor", factor.to_string()));
     }
-    scope.users.remove_factor(&context.visit, factor).await?;
+    scope.users.remove_factor(&request.context, factor).await?;
     Ok(Reply::done(Outcome::Removed, scope.page))
 }

@@ -4,14 +4,14 @@ use std::marker::PhantomData;
 
 use data_encoding::HEXUPPER;
 
-use crate::users::{Passed, Users, VisitState, checked_name};
+use crate::users::{Passed, SessionState, Users, checked_name};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::otpauth::{Provisioning, checked_label_name};
 use postern_core::factor::{Submission, email_code, hotp, totp};
 use postern_core::model::{
-    Code, FactorId, FactorKind, FactorRecord, FactorState, Refusal, Secret, Timestamp, User, Visit,
+    Code, FactorId, FactorKind, FactorRecord, FactorState, Refusal, Secret, SessionContext, Timestamp, User,
 };
 use postern_core::rules::limits;
 
@@ -90,8 +90,13 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Fails if the label is invalid, the session may not add factors, or the user is already enrolled.
-    pub async fn begin_enrolment(&self, visit: &Visit, setting: S, account: Option<&str>) -> Result<Enrolment<S>> {
-        self.begin_named_enrolment(visit, setting, account, None).await
+    pub async fn begin_enrolment(
+        &self,
+        context: &SessionContext,
+        setting: S,
+        account: Option<&str>,
+    ) -> Result<Enrolment<S>> {
+        self.begin_named_enrolment(context, setting, account, None).await
     }
 
     /// Like [`Self::begin_enrolment`], but a `name` allows up to [`OathSetting::MAX_FACTORS`] factors per account.
@@ -101,12 +106,12 @@ impl<S: OathSetting> OathService<S> {
     /// Fails like [`Self::begin_enrolment`], or if `name` is invalid.
     pub async fn begin_named_enrolment(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         setting: S,
         account: Option<&str>,
         name: Option<&str>,
     ) -> Result<Enrolment<S>> {
-        let limit = if visit.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
+        let limit = if context.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
         let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend.entropy.fill(bytes));
@@ -114,7 +119,7 @@ impl<S: OathSetting> OathService<S> {
             let account = account.clone().map_or_else(|| self.default_label(user, &name), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
-        self.read(&self.users.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
+        self.read(&self.users.begin_enrolment(context, &S::KIND, limit, &name, state).await?)
     }
 
     /// Verifies a code. The first correct one confirms the enrolment.
@@ -122,8 +127,8 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
-    pub async fn verify(&self, visit: &Visit, code: &Code) -> Result<Passed> {
-        self.users.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
+    pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
+        self.users.verify(context.into(), &S::KIND, &Submission::Code(code)).await
     }
 
     /// Removes the factor that was added last, confirmed or not.
@@ -131,10 +136,10 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Fails if no factor is enrolled or the session needs a step-up.
-    pub async fn remove(&self, visit: &Visit) -> Result<()> {
-        let state = self.users.load_visit_state(visit).await?;
+    pub async fn remove(&self, context: &SessionContext) -> Result<()> {
+        let state = self.users.load_session_state(context).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
-        self.users.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
+        self.users.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
 
     /// Returns the session's pending enrolment, or else the confirmed factors. An enrolment is hidden while it needs a
@@ -143,7 +148,7 @@ impl<S: OathSetting> OathService<S> {
     /// # Errors
     ///
     /// Fails if a stored factor cannot be decoded.
-    pub fn status(&self, state: &VisitState) -> Result<Status<S>> {
+    pub fn status(&self, state: &SessionState) -> Result<Status<S>> {
         let mut confirmed = Vec::new();
         let may_add = state.account().is_none()
             || assurance::authorize(AccountAction::AddFactor, state.user(), state.session.handle, state.now).is_ok();

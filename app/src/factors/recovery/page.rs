@@ -18,15 +18,15 @@ pub fn routes(users: &Users) -> Routes {
 
 #[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
 async fn generate_codes() -> UiResult {
-    let (context, service) = context::<RecoveryCodeService>()?;
-    show_new_codes(&context, &service, None).await
+    let (request, service) = context::<RecoveryCodeService>()?;
+    show_new_codes(&request, &service, None).await
 }
 
 /// Activates the new recovery codes once the user confirms having saved them.
 #[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm)]
 async fn activate_codes(set: Input) -> UiResult {
-    let (context, service) = context::<RecoveryCodeService>()?;
-    service.activate(&context.visit, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
+    let (request, service) = context::<RecoveryCodeService>()?;
+    service.activate(&request.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::Account))
 }
 
@@ -35,15 +35,15 @@ fn summary(label: String) -> ActionSummary {
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or redirects to the account page.
-pub(crate) async fn after_setup(context: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
+pub(crate) async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
-    let state = users.load_visit_state(&context.visit).await?;
+    let state = users.load_session_state(&request.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
-    metrics::best_effort("message", context.set_flash(Page::Account, &flash).await);
+    metrics::best_effort("message", request.set_flash(Page::Account, &flash).await);
     if state.recovery_codes_left()?.is_none() {
         // Best effort: the factor stays enrolled, and recovery codes can be generated later from the account page.
-        match show_new_codes(context, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
+        match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}
@@ -52,9 +52,9 @@ pub(crate) async fn after_setup(context: &RequestContext, users: &Users, factor:
     Ok(Reply::redirect(Page::Account))
 }
 
-async fn show_new_codes(context: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
-    let set = service.generate(&context.visit).await?;
-    let address = context.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
+async fn show_new_codes(request: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
+    let set = service.generate(&request.context).await?;
+    let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
     let page = view! { <RecoveryCodesPage set portal=site().name() origin=&site().origin address added /> };
     Ok(Reply::page(t!("recovery-codes-title"), &["copy.js", "save.js"], page))
 }

@@ -9,7 +9,7 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
-use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
+use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, SessionContext, Timestamp};
 use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
@@ -43,15 +43,15 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
-    pub async fn generate(&self, visit: &Visit) -> Result<NewRecoveryCodes> {
-        let state = self.users.load_visit_state(visit).await?;
+    pub async fn generate(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+        let state = self.users.load_session_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Check early to avoid needless hashing. The transaction checks again.
-        self.users.authorize(AccountAction::Manage, visit, state.user(), state.now)?;
+        self.users.authorize(AccountAction::Manage, context, state.user(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
-        self.check_regeneration_rate_limit(visit, state.now).await?;
+        self.check_regeneration_rate_limit(context, state.now).await?;
         let (entropy, now) = (Arc::clone(&self.users.backend.entropy), state.now);
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
@@ -59,10 +59,10 @@ impl RecoveryCodeService {
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.users.backend.blocking_pool.execute(work_order(visit, WorkPriority::Creation), work).await??;
+            self.users.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
         let set_id: FactorId = self.users.backend.entropy.id();
-        let pending_set = self.users.update(visit, |user, tx| {
-            let grade = self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
+        let pending_set = self.users.update(context, |user, tx| {
+            let grade = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -71,17 +71,17 @@ impl RecoveryCodeService {
             }
             if let Some(record) = user.find_by_kind_mut(&KIND) {
                 let mut current = State::read(&record.state)?;
-                let next = NextSet { id: set_id, shown_to: visit.session.handle, set: state.clone() };
+                let next = NextSet { id: set_id, shown_to: context.session.handle, set: state.clone() };
                 current.next = Some(Box::new(next));
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
-            assurance::add_factor(user, record(set_id, &state, tx.now), grade, visit.session.handle, tx.now);
-            tx.record(user, visit, &KIND, &AccountChange::CodesRenewed)?;
+            assurance::add_factor(user, record(set_id, &state, tx.now), grade, context.session.handle, tx.now);
+            tx.record(user, context, &KIND, &AccountChange::CodesRenewed)?;
             Ok(None)
         });
         let pending_set = pending_set.await?;
-        log(visit, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
+        log(context, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
         Ok(NewRecoveryCodes { codes, created_at: now, pending_set })
     }
 
@@ -90,28 +90,28 @@ impl RecoveryCodeService {
     /// # Errors
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
-    pub async fn activate(&self, visit: &Visit, set: FactorId) -> Result<()> {
+    pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
-                    let matches = next.id == set && next.shown_to == visit.session.handle;
+                    let matches = next.id == set && next.shown_to == context.session.handle;
                     matches && tx.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, tx.now);
-                let grade = self.users.authorize(AccountAction::Manage, visit, user, tx.now)?;
-                assurance::add_factor(user, renewed, grade, visit.session.handle, tx.now);
-                tx.record(user, visit, &KIND, &AccountChange::CodesRenewed)
+                let grade = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+                assurance::add_factor(user, renewed, grade, context.session.handle, tx.now);
+                tx.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
-        log(visit, &KIND, AuthEvent::CodesRenewed);
+        log(context, &KIND, AuthEvent::CodesRenewed);
         Ok(())
     }
 
-    async fn check_regeneration_rate_limit(&self, visit: &Visit, now: Timestamp) -> Result<()> {
-        let key = keys::recovery_renewals(visit.session.user);
+    async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
+        let key = keys::recovery_renewals(context.session.user);
         match self.users.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
@@ -121,33 +121,34 @@ impl RecoveryCodeService {
     /// Counts the attempt, then hashes, verifies and consumes a recovery code.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        self.users.log_verification(request.visit, &KIND, outcome)
+        self.users.log_verification(request.context, &KIND, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let now = self.users.backend.now();
         // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
-        let permit = self.users.backend.blocking_pool.reserve(work_order(request.visit, WorkPriority::Verification))?;
-        let context = self.users.verification(request);
-        let attempt = engine::count_attempt(&context, &KIND, now).await?;
+        let permit =
+            self.users.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
+        let verification = self.users.verification(request);
+        let attempt = engine::count_attempt(&verification, &KIND, now).await?;
         let hashing = async {
-            let user = attempt.user(&context)?;
+            let user = attempt.user(&verification)?;
             let record = user.as_ref().and_then(|user| user.find_by_kind(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
             let unhashed = state.hash_input(code);
             Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
         };
-        let hashed = engine::refund_if_unverified(&context, &KIND, &attempt, hashing.await, now).await?;
+        let hashed = engine::refund_if_unverified(&verification, &KIND, &attempt, hashing.await, now).await?;
         let Some(hashed) = hashed else {
-            return engine::reject_not_enrolled(&context, &KIND).await;
+            return engine::reject_not_enrolled(&verification, &KIND).await;
         };
         self.users.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
 }
 
 /// Returns the blocking pool's scheduling parameters for this user's hashing job.
-fn work_order(visit: &Visit, priority: WorkPriority) -> WorkOrder {
-    WorkOrder::new(priority, visit.network).for_subject(format!("user {}", visit.session.user))
+fn work_order(context: &SessionContext, priority: WorkPriority) -> WorkOrder {
+    WorkOrder::new(priority, context.network).for_subject(format!("user {}", context.session.user))
 }
 
 fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {

@@ -60,13 +60,13 @@ struct BeginTotp {
 )]
 async fn begin(
     State(service): State<TotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
     reject_secret(request.secret)?;
     let setting = Setting::validate(request.algorithm.as_deref(), request.digits, request.interval)?;
     let enrolment =
-        service.begin_named_enrolment(&visit, setting, request.account.as_deref(), request.name.as_deref()).await?;
+        service.begin_named_enrolment(&context, setting, request.account.as_deref(), request.name.as_deref()).await?;
     Ok((StatusCode::CREATED, Json(EnrolmentResponse::from(&enrolment.provisioning))))
 }
 
@@ -89,10 +89,10 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<TotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = service.verify(&visit, &otp.code()?).await;
+    let verified = service.verify(&context, &otp.code()?).await;
     Ok(Json(Status { status: is_correct(verified)? }))
 }
 
@@ -109,8 +109,8 @@ async fn verify(
 )]
 async fn remove(
     State(service): State<TotpService>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<StatusCode> {
-    service.remove(&visit).await?;
+    service.remove(&context).await?;
     Ok(StatusCode::NO_CONTENT)
 }

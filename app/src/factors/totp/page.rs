@@ -50,9 +50,9 @@ impl OathPage for Setting {
 /// Starts a TOTP enrolment. `app` is the name for an additional authenticator app.
 #[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
 pub(super) async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
-    let (context, service) = context::<TotpService>()?;
+    let (request, service) = context::<TotpService>()?;
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
-    service.begin_named_enrolment(&context.visit, setting, None, app.optional()).await?;
+    service.begin_named_enrolment(&request.context, setting, None, app.optional()).await?;
     Ok(Reply::redirect(Page::Totp))
 }
 

@@ -42,10 +42,10 @@ struct BeginRegistration {
 )]
 async fn begin_registration(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(BeginRegistration { name }): Json<BeginRegistration>,
 ) -> ApiResult<impl IntoResponse> {
-    let options = keys.begin_registration(&visit, name.as_deref()).await?;
+    let options = keys.begin_registration(&context, name.as_deref()).await?;
     Ok(Json(options))
 }
 
@@ -79,10 +79,10 @@ struct KeySummary {
 )]
 async fn finish_registration(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(response): Json<RegistrationResponse>,
 ) -> ApiResult<impl IntoResponse> {
-    let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &response, None).await?;
+    let KeyAdded { id, name, .. } = keys.finish_registration(&context, &response, None).await?;
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
 }
 
@@ -102,9 +102,9 @@ async fn finish_registration(
 )]
 async fn begin_authentication(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
-    Ok(Json(keys.begin_authentication(&visit).await?))
+    Ok(Json(keys.begin_authentication(&context).await?))
 }
 
 /// The verified key.
@@ -138,10 +138,10 @@ pub struct Verified {
 )]
 async fn finish_authentication(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(response): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
-    let passed = keys.finish_authentication(&visit, &response).await?;
+    let passed = keys.finish_authentication(&context, &response).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
 
@@ -173,12 +173,12 @@ struct Rename {
 )]
 async fn rename(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Path(id): Path<String>,
     Json(Rename { name }): Json<Rename>,
 ) -> ApiResult<impl IntoResponse> {
     let id = parse_id(&id)?;
-    let name = keys.rename(&visit, id, &name).await?;
+    let name = keys.rename(&context, id, &name).await?;
     Ok(Json(KeySummary { id: id.to_string(), name }))
 }
 
@@ -196,10 +196,10 @@ async fn rename(
 )]
 async fn remove(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Path(id): Path<String>,
 ) -> ApiResult<StatusCode> {
-    keys.remove(&visit, parse_id(&id)?).await?;
+    keys.remove(&context, parse_id(&id)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -235,9 +235,9 @@ struct VaultKey {
 )]
 async fn list_vault_keys(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
-    let keys = keys.vault_keys(&visit).await?.into_iter().map(|key| VaultKey {
+    let keys = keys.vault_keys(&context).await?.into_iter().map(|key| VaultKey {
         credential_id: Bytes(key.credential_id),
         transports: key.transports,
         wrapped_vault_id: key.wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec())),
@@ -281,11 +281,11 @@ struct StoreVaultId {
 )]
 async fn store_vault_id(
     State(keys): State<SecurityKeys>,
-    ActiveSession { visit, .. }: ActiveSession,
+    ActiveSession { context, .. }: ActiveSession,
     Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();
     let wrapped = wrapped.map_err(|_| Problem::invalid("wrapped_vault_id", "64 bytes long"))?;
-    keys.store_vault_id(&visit, &credential_id.0, wrapped).await?;
+    keys.store_vault_id(&context, &credential_id.0, wrapped).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -29,15 +29,15 @@ pub(super) fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (context, service) = context::<SecurityKeys>()?;
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let state = context.state().await?;
-    let next_attempt = expect_context::<Users>().next_attempt(&context.visit, &KIND).await?;
+    let (request, service) = context::<SecurityKeys>()?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let state = request.state().await?;
+    let next_attempt = expect_context::<Users>().next_attempt(&request.context, &KIND).await?;
     let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.outcome());
     let note = flash_note(&flash, &keys, next_attempt, state.now);
-    let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
-    let is_account = context.visit.is_signed_in();
-    let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
+    let (next, max_keys) = (next_step(&request, &state, PAGE), limits::max_keys(request.context.is_signed_in()));
+    let is_account = request.context.is_signed_in();
+    let (origin, overview) = (request.app.origin.clone(), request.app.walkthrough());
     let can_skip = keys.is_empty() && !is_account;
     let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
     let fingerprints: BTreeMap<_, _> = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
@@ -51,31 +51,31 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
 async fn register(name: Input, answer: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
+    let (request, keys) = context::<SecurityKeys>()?;
     let users = expect_context::<Users>();
     let name = checked_name(name.text())?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    users.check_may_add(&context.visit, &*context.state().await?)?;
+    users.check_may_add(&request.context, &*request.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
-    if context.visit.is_signed_in() {
-        return after_setup(&context, &users, key.id).await;
+    let key = keys.finish_registration(&request.context, &answer, Some(&name)).await?;
+    if request.context.is_signed_in() {
+        return after_setup(&request, &users, key.id).await;
     }
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm)]
 async fn authenticate(answer: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
+    let (request, keys) = context::<SecurityKeys>()?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
-    keys.finish_authentication(&context.visit, &answer).await?;
+    keys.finish_authentication(&request.context, &answer).await?;
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm)]
 async fn rename(key: Input, name: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
-    keys.rename(&context.visit, parse_id(key.text())?, name.text()).await?;
+    let (request, keys) = context::<SecurityKeys>()?;
+    keys.rename(&request.context, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
 }
 
@@ -86,12 +86,12 @@ async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]
 async fn remove(key: Input) -> UiResult {
-    let (context, keys) = context::<SecurityKeys>()?;
+    let (request, keys) = context::<SecurityKeys>()?;
     let id = parse_id(key.text())?;
-    if context.visit.is_signed_in() {
+    if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::RemoveFactor).with("factor", id.to_string()));
     }
-    keys.remove(&context.visit, id).await?;
+    keys.remove(&request.context, id).await?;
     Ok(Reply::done(Outcome::Removed, PAGE))
 }
 

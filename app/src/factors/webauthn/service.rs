@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::backend::Backend;
 use crate::email::AccountChange;
 use crate::users::{
-    AuthEvent, FoundAccount, Passed, Privileges, SignedIn, UniqueKey, Users, VerificationRequest, VisitState,
+    AuthEvent, FoundAccount, Passed, Privileges, SessionState, SignedIn, UniqueKey, Users, VerificationRequest,
     checked_name, log_result,
 };
 use postern_core::assurance::{self, AccountAction};
@@ -20,7 +20,9 @@ use postern_core::factor::security_key::{
     RegistrationCeremony, RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity,
     WrappedVaultId, all_credentials,
 };
-use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Proof, Refusal, Timestamp, User, UserId, Visit};
+use postern_core::model::{
+    FactorId, FactorRecord, KeyResponseError, Proof, Refusal, SessionContext, Timestamp, User, UserId,
+};
 use postern_core::rules::limits;
 
 /// A registered security key with its decoded state.
@@ -73,25 +75,29 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Fails if the name is invalid, a step-up is needed, or there are too many security keys or challenges.
-    pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Result<CreationChallengeResponse> {
+    pub async fn begin_registration(
+        &self,
+        context: &SessionContext,
+        name: Option<&str>,
+    ) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
-        let state = self.users.load_visit_state(visit).await?;
-        self.users.authorize(AccountAction::AddFactor, visit, state.user(), state.now)?;
+        let state = self.users.load_session_state(context).await?;
+        self.users.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = all_credentials(state.user())?;
-        if keys.len() >= limits::max_keys(visit.is_signed_in()) {
+        if keys.len() >= limits::max_keys(context.is_signed_in()) {
             return Err(Refusal::TooManyKeys.into());
         }
         let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
         let entity = UserEntity {
-            handle: self.user_handle(visit.session.user),
+            handle: self.user_handle(context.session.user),
             name: user_name.clone(),
             display_name: user_name,
         };
         let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), entity, &keys)?;
         let hash = ceremony.challenge_hash();
         let registration = NamedRegistration { ceremony, name };
-        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
         ceremony::store(&self.backend.records, scope, &hash, &registration, state.now).await?;
         Ok(options)
     }
@@ -107,33 +113,38 @@ impl SecurityKeys {
     /// Fails if the response or name is invalid, a step-up is needed, or the key is a duplicate or over the limit.
     pub async fn finish_registration(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         response: &RegistrationResponse,
         name: Option<&str>,
     ) -> Result<KeyAdded> {
-        let outcome = self.register(visit, response, name).await;
-        log_result(visit, &KIND, AuthEvent::Enrolled, outcome)
+        let outcome = self.register(context, response, name).await;
+        log_result(context, &KIND, AuthEvent::Enrolled, outcome)
     }
 
-    async fn register(&self, visit: &Visit, response: &RegistrationResponse, name: Option<&str>) -> Result<KeyAdded> {
+    async fn register(
+        &self,
+        context: &SessionContext,
+        response: &RegistrationResponse,
+        name: Option<&str>,
+    ) -> Result<KeyAdded> {
         // Validate the name before consuming the challenge, so that fixing it does not require touching the key again.
         let name = name.map(checked_name).transpose()?;
         let now = self.backend.now();
         let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
-        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
         let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let NamedRegistration { ceremony, name: initial_name } =
             stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
-        if visit.is_signed_in() {
-            self.users.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.user, now).await?;
+        if context.is_signed_in() {
+            self.users.index.reserve(UniqueKey::Credential(&state.credential_id), context.session.user, now).await?;
         }
         let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(initial_name));
-        let added = self.users.update(visit, |user, tx| {
-            let authorized_by = self.users.authorize(AccountAction::AddFactor, visit, user, tx.now)?;
+        let added = self.users.update(context, |user, tx| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, tx.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
-            let handle = visit.session.handle;
+            let handle = context.session.handle;
             let before = Privileges::for_session(user, handle, tx.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
             let grade = assurance::add_factor(user, key, authorized_by, handle, tx.now);
@@ -141,11 +152,11 @@ impl SecurityKeys {
                 user.record_proof(handle, Proof::new(id, grade, tx.now));
             }
             let elevated = Privileges::for_session(user, handle, tx.now).exceed(before);
-            tx.record(user, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
+            tx.record(user, context, &KIND, &AccountChange::FactorAdded(name.clone()))?;
             Ok(KeyAdded { id, name, elevated })
         });
         let added = added.await?;
-        self.users.index.protect_addresses(visit).await;
+        self.users.index.protect_addresses(context).await;
         Ok(added)
     }
 
@@ -153,31 +164,31 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
-    pub async fn begin_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
-        self.create_challenge(visit, self.users.load_visit_state(visit).await?.user()).await
+    pub async fn begin_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        self.create_challenge(context, self.users.load_session_state(context).await?.user()).await
     }
 
     /// Starts a security key authentication for the pending sign-in.
     ///
     /// # Errors
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
-    pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
-        let (user, _) = self.users.account_of_pending_sign_in(visit).await?;
-        self.create_challenge(visit, &user).await
+    pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        let (user, _) = self.users.account_of_pending_sign_in(context).await?;
+        self.create_challenge(context, &user).await
     }
 
-    async fn create_challenge(&self, visit: &Visit, user: &User) -> Result<RequestChallengeResponse> {
+    async fn create_challenge(&self, context: &SessionContext, user: &User) -> Result<RequestChallengeResponse> {
         let keys = security_key::usable_credentials(user)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
         let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &keys)?;
-        self.store_authentication(visit, &ceremony).await?;
+        self.store_authentication(context, &ceremony).await?;
         Ok(options)
     }
 
-    async fn store_authentication(&self, visit: &Visit, ceremony: &AuthenticationCeremony) -> Result<()> {
-        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+    async fn store_authentication(&self, context: &SessionContext, ceremony: &AuthenticationCeremony) -> Result<()> {
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
         ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
     }
 
@@ -185,8 +196,12 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Fails if the assertion is invalid, the key appears cloned, or a backoff or lockout is active.
-    pub async fn finish_authentication(&self, visit: &Visit, response: &AuthenticationResponse) -> Result<Passed> {
-        self.verify_key(visit.into(), response).await
+    pub async fn finish_authentication(
+        &self,
+        context: &SessionContext,
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
+        self.verify_key(context.into(), response).await
     }
 
     pub(super) async fn verify_key(
@@ -195,7 +210,7 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let outcome = self.authenticate(request, response).await;
-        self.users.log_verification(request.visit, &KIND, outcome)
+        self.users.log_verification(request.context, &KIND, outcome)
     }
 
     async fn authenticate(
@@ -203,10 +218,10 @@ impl SecurityKeys {
         request: VerificationRequest<'_>,
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
-        let (visit, now) = (request.visit, self.backend.now());
+        let (context, now) = (request.context, self.backend.now());
         let bad_assertion = Refusal::BadAssertion;
         let hash = response.challenge_hash().map_err(bad_assertion)?;
-        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
             ceremony::begin_key_attempt(&self.users.verification(request), scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
@@ -221,9 +236,9 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// [`Refusal::TooManyChallenges`] if the session has reached its limit.
-    pub async fn begin_passkey_sign_in(&self, visit: &Visit) -> Result<RequestChallengeResponse> {
+    pub async fn begin_passkey_sign_in(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
         let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
-        self.store_authentication(visit, &ceremony).await?;
+        self.store_authentication(context, &ceremony).await?;
         Ok(options)
     }
 
@@ -234,16 +249,16 @@ impl SecurityKeys {
     /// cloned.
     pub async fn sign_in_with_passkey(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         response: &AuthenticationResponse,
     ) -> Result<(FactorId, SignedIn)> {
-        let outcome = self.verify_passkey(visit, response).await;
-        self.users.audit_failure(visit, &KIND, &outcome);
+        let outcome = self.verify_passkey(context, response).await;
+        self.users.audit_failure(context, &KIND, &outcome);
         match outcome {
-            Ok((account_visit, factor, signed_in)) => {
-                log_result(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
+            Ok((account_context, factor, signed_in)) => {
+                log_result(&account_context, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
             }
-            Err(error) => log_result(visit, &KIND, AuthEvent::Verified, Err(error)),
+            Err(error) => log_result(context, &KIND, AuthEvent::Verified, Err(error)),
         }
     }
 
@@ -251,13 +266,13 @@ impl SecurityKeys {
     /// verified.
     async fn verify_passkey(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         response: &AuthenticationResponse,
-    ) -> Result<(Visit, FactorId, SignedIn)> {
+    ) -> Result<(SessionContext, FactorId, SignedIn)> {
         let (bad_assertion, now) = (Refusal::BadAssertion, self.backend.now());
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
-        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let assertion = security_key::verify_assertion(
             &ceremony.ok_or(bad_assertion(KeyResponseError::NoCeremony))?,
@@ -271,12 +286,12 @@ impl SecurityKeys {
         if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
-        let (account_visit, new_session) = self.users.prepare_passkey_session(visit, &found, now).await?;
-        let request = VerificationRequest::for_sign_in(&account_visit, &new_session);
+        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
+        let request = VerificationRequest::for_sign_in(&account_context, &new_session);
         let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
         let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.users.complete_sign_in(visit, &account_visit, new_session.device, now).await;
-        Ok((account_visit, passed.factor, signed_in))
+        let signed_in = self.users.complete_sign_in(context, &account_context, new_session.device, now).await;
+        Ok((account_context, passed.factor, signed_in))
     }
 
     /// Looks up an assertion's credential and account, and checks the user handle (WebAuthn §7.2, step 6).
@@ -295,23 +310,23 @@ impl SecurityKeys {
     }
 
     /// Returns the account's security keys. Empty for anonymous users, whose keys expire with the session.
-    pub(super) async fn vault_keys(&self, visit: &Visit) -> Result<Vec<State>> {
-        if !visit.is_signed_in() {
+    pub(super) async fn vault_keys(&self, context: &SessionContext) -> Result<Vec<State>> {
+        if !context.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(security_key::usable_credentials(self.users.load_visit_state(visit).await?.user())?)
+        Ok(security_key::usable_credentials(self.users.load_session_state(context).await?.user())?)
     }
 
     /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
     /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account.
     pub(super) async fn store_vault_id(
         &self,
-        visit: &Visit,
+        context: &SessionContext,
         credential_id: &[u8],
         wrapped: WrappedVaultId,
     ) -> Result<()> {
         self.users
-            .update(visit, |user, _| {
+            .update(context, |user, _| {
                 let is_account = user.account.is_some();
                 for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
                     let state = State::read(&factor.state)?;
@@ -329,30 +344,30 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
-    pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Result<String> {
-        let state = self.users.load_visit_state(visit).await?;
+    pub async fn rename(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
+        let state = self.users.load_session_state(context).await?;
         // Check this first, so that non-renamable factors report `FixedName` rather than `NotEnrolled`.
         if state.factors().any(|factor| factor.id == id && !self.users.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         ensure_key_exists(&state, id)?;
-        self.users.rename_factor(visit, id, name).await
+        self.users.rename_factor(context, id, name).await
     }
 
     /// Removes a security key.
     ///
     /// # Errors
     /// Fails if the security key is unknown or a step-up is needed.
-    pub async fn remove(&self, visit: &Visit, id: FactorId) -> Result<()> {
-        ensure_key_exists(&self.users.load_visit_state(visit).await?, id)?;
-        self.users.remove_factor(visit, id).await
+    pub async fn remove(&self, context: &SessionContext, id: FactorId) -> Result<()> {
+        ensure_key_exists(&self.users.load_session_state(context).await?, id)?;
+        self.users.remove_factor(context, id).await
     }
 
     /// Returns the user's security keys, oldest first.
     ///
     /// # Errors
     /// Fails if a stored key is corrupt.
-    pub fn list(&self, state: &VisitState) -> Result<Vec<Key>> {
+    pub fn list(&self, state: &SessionState) -> Result<Vec<Key>> {
         Ok(decode_keys(state.factors())?)
     }
 
@@ -365,7 +380,7 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Fails if a stored factor is corrupt.
-    pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
+    pub fn passkey_details(&self, state: &SessionState) -> Result<Option<PasskeyDetails>, InternalError> {
         let Some(account) = state.account() else { return Ok(None) };
         let Some(address) = state.address()? else { return Ok(None) };
         Ok(Some(PasskeyDetails {
@@ -382,7 +397,7 @@ impl SecurityKeys {
 }
 
 /// Fails with [`Refusal::NotEnrolled`] if the factor does not exist or is not a security key.
-fn ensure_key_exists(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
+fn ensure_key_exists(state: &SessionState, id: FactorId) -> Result<(), Refusal> {
     let exists = state.factors().any(|factor| factor.id == id && factor.kind == KIND);
     if exists { Ok(()) } else { Err(Refusal::NotEnrolled) }
 }

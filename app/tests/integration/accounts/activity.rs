@@ -9,7 +9,7 @@ use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, plai
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 async fn activity(ada: &Visitor) -> Vec<(EventKind, FactorKind)> {
-    let events = ada.app.portal.accounts.activity(&ada.visit).await.done();
+    let events = ada.app.portal.accounts.activity(&ada.context).await.done();
     assert!(events.is_sorted_by(|newer, older| newer.at >= older.at));
     events.into_iter().map(|event| (event.kind, event.factor)).collect()
 }
@@ -20,18 +20,18 @@ async fn activity_lists_all_events_newest_first() {
     let first = email_account(&app).await;
     app.advance(MILLISECOND);
     let phone = first.enrol_totp().await;
-    let codes = plain_codes(&app.portal.recovery_codes.generate(&first.visit).await.done());
+    let codes = plain_codes(&app.portal.recovery_codes.generate(&first.context).await.done());
     app.advance(MILLISECOND);
     let id = first.factor(&app::KIND).await.expect("an app");
-    app.portal.users.rename_factor(&first.visit, id, "Phone").await.done();
+    app.portal.users.rename_factor(&first.context, id, "Phone").await.done();
     app.advance(MILLISECOND);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
-    app.portal.accounts.end_session(&ada.visit, first.visit.session.handle).await.done();
+    app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
+    app.portal.accounts.end_session(&ada.context, first.context.session.handle).await.done();
     app.advance(MILLISECOND);
     app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await;
     app.advance(MILLISECOND);
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
     ada.change_address(BOB).await;
     app.advance(MILLISECOND);
     ada.remove(&app::KIND).await.done();
@@ -58,10 +58,10 @@ async fn event_records_time_and_network() {
     let ada = email_account(&app).await;
     app.advance(MINUTE);
     let remote = ada.with_ip("2001:db8::7");
-    app.portal.accounts.export(&remote.visit).await.done();
-    let events = app.portal.accounts.activity(&ada.visit).await.done();
+    app.portal.accounts.export(&remote.context).await.done();
+    let events = app.portal.accounts.activity(&ada.context).await.done();
     assert_eq!((events[0].at, events[0].source.to_string().as_str()), (app.now(), "2001:db8::/64"));
-    assert_eq!((events[1].at, &events[1].source.to_string()), (app.now() - MINUTE, &ada.visit.network.to_string()));
+    assert_eq!((events[1].at, &events[1].source.to_string()), (app.now() - MINUTE, &ada.context.network.to_string()));
 }
 
 #[tokio::test]
@@ -77,18 +77,18 @@ async fn events_past_retention_are_hidden() {
     assert_eq!(activity(&ada).await.last(), Some(&created));
     app.advance(MILLISECOND);
     assert_eq!(activity(&ada).await, vec![(EventKind::SignedIn, email_code::KIND); 2]);
-    assert_eq!(app.portal.accounts.export(&ada.visit).await.done().activity.len(), 3);
+    assert_eq!(app.portal.accounts.export(&ada.context).await.done().activity.len(), 3);
 }
 
 #[tokio::test]
 async fn activity_of_other_account_is_not_visible() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
     assert_eq!(activity(&bob).await.len(), 1);
     let mut mixed = bob.clone();
-    mixed.visit.session.user = ada.visit.session.user;
-    assert_eq!(app.portal.accounts.activity(&mixed.visit).await.refusal(), Refusal::NoSession);
+    mixed.context.session.user = ada.context.session.user;
+    assert_eq!(app.portal.accounts.activity(&mixed.context).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]
@@ -96,7 +96,7 @@ async fn account_created_from_visitor_session_keeps_its_activity_log() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    let ada = visitor.with_session(app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done());
+    let ada = visitor.with_session(app.portal.accounts.create_from_session(&visitor.context, &[]).await.done());
     app.advance(HOUR);
     let ada = ada.new_session().await.sign_in(ADA).await;
     let kinds: Vec<_> = activity(&ada).await.into_iter().map(|(kind, _)| kind).collect();
@@ -109,8 +109,8 @@ async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let (ada, _) = with_totp(&app).await;
     let id = ada.factor(&app::KIND).await.expect("an app");
     for number in 0..200 {
-        app.portal.users.rename_factor(&ada.visit, id, &number.to_string()).await.done();
-        app.portal.accounts.export(&ada.visit).await.done();
+        app.portal.users.rename_factor(&ada.context, id, &number.to_string()).await.done();
+        app.portal.accounts.export(&ada.context).await.done();
     }
     let events = activity(&ada).await;
     assert_eq!(events.len(), 52, "{events:?}");
@@ -126,9 +126,9 @@ async fn unreadable_event_is_skipped() {
     let ada = email_account(&app).await;
     let before = activity(&ada).await;
     // Simulates an entry written by a newer version.
-    let log = Key::new(ada.visit.session.user, ActivityCategory::Account.name());
+    let log = Key::new(ada.context.session.user, ActivityCategory::Account.name());
     let entry = LogEntry { log, value: b"something else".to_vec(), capacity: 10, expires_at: None };
     app.store.append(entry, app.now()).await.expect("a store");
     assert_eq!(activity(&ada).await, before);
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
 }

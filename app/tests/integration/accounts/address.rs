@@ -13,20 +13,20 @@ async fn address_conflict_is_revealed_only_after_correct_code() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
     let wrong = code(&ada.wrong_emailed_code().await);
     assert!(matches!(
-        app.portal.accounts.finish_address_change(&ada.visit, &wrong).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.context, &wrong).await.refusal(),
         Refusal::Wrong { .. }
     ));
     let correct_code = code(&ada.emailed_code().await);
     assert_eq!(
-        app.portal.accounts.finish_address_change(&ada.visit, &correct_code).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.context, &correct_code).await.refusal(),
         Refusal::AddressTaken
     );
     for (owner, address) in [(ada, ADA), (bob, BOB)] {
         assert!(owner.has_valid_session().await);
-        assert_eq!(app.visitor().await.sign_in(address).await.visit.session.user, owner.visit.session.user);
+        assert_eq!(app.visitor().await.sign_in(address).await.context.session.user, owner.context.session.user);
     }
 }
 
@@ -37,17 +37,17 @@ async fn concurrent_changes_to_same_address_have_one_winner() {
     app.advance(MINUTE);
     let mut attempts = Vec::new();
     for account in &accounts {
-        app.portal.accounts.begin_address_change(&account.visit, NEW).await.done();
+        app.portal.accounts.begin_address_change(&account.context, NEW).await.done();
         attempts.push((account.clone(), code(&account.emailed_code().await)));
     }
     let results = concurrently(attempts.into_iter().map(|(account, digits)| async move {
-        account.app.portal.accounts.finish_address_change(&account.visit, &digits).await.is_ok()
+        account.app.portal.accounts.finish_address_change(&account.context, &digits).await.is_ok()
     }))
     .await;
     assert_eq!(results.iter().filter(|succeeded| **succeeded).count(), 1, "{results:?}");
     let returning = app.visitor().await.sign_in(NEW).await;
     let owner = &accounts[usize::from(results[1])];
-    assert_eq!(returning.visit.session.user, owner.visit.session.user);
+    assert_eq!(returning.context.session.user, owner.context.session.user);
 }
 
 #[tokio::test]
@@ -55,16 +55,16 @@ async fn address_change_code_is_not_consumed_when_step_up_is_required() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance_to_just_before(STEP_UP_WINDOW);
-    app.portal.accounts.begin_address_change(&ada.visit, NEW).await.done();
+    app.portal.accounts.begin_address_change(&ada.context, NEW).await.done();
     let digits = code(&ada.emailed_code().await);
     app.advance(MILLISECOND * 2);
     assert_eq!(
-        app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.context, &digits).await.refusal(),
         Refusal::StepUp { with: vec![EMAIL] }
     );
     app.advance(MINUTE);
     ada.verify_address(ADA).await;
-    app.portal.accounts.finish_address_change(&ada.visit, &digits).await.done();
+    app.portal.accounts.finish_address_change(&ada.context, &digits).await.done();
 }
 
 #[tokio::test]

@@ -53,10 +53,10 @@ pub const CALENDAR: AppPasswordRequest<'_> =
 
 impl Visitor {
     pub async fn try_create_password(&self, access: AppPasswordRequest<'_>, hosts: &[&str]) -> Result<String> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await?;
+        let state = self.app.portal.users.load_session_state(&self.context).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = AppPasswordRequest { hosts: &hosts, ..access };
-        Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
+        Ok(gate(&self.app).create_app_password(&self.context, &state, access).await?.expose().clone())
     }
 
     async fn create_password(&self, hosts: &[&str]) -> String {
@@ -64,7 +64,7 @@ impl Visitor {
     }
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
     }
 }
@@ -87,14 +87,14 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     let calls = async |address: &str| {
         let before = app.store.calls();
         let identity = send(&app, address, &password).await.expect("allowed");
-        assert_eq!((identity.user, identity.level), (ada.visit.session.user.to_string(), 1));
+        assert_eq!((identity.user, identity.level), (ada.context.session.user.to_string(), 1));
         app.store.calls() - before
     };
     // The first access to each application is audited.
     assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [4, 3]);
     app.advance(MINUTE);
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
     // The password is not valid for other hosts.
@@ -130,7 +130,7 @@ async fn app_password_is_limited_to_hosts_the_session_can_access() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let offered = async || {
-        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
         gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
     };
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
@@ -194,14 +194,16 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
     assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
     let id = ada.app_passwords().await[0];
     app.advance(STEP_UP_WINDOW + MINUTE);
-    assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
+    assert_eq!(app.portal.accounts.remove_app_password(&ada.context, id).await.refusal(), step_up);
     ada.submit_current_totp(&phone).await.done();
-    let emails =
-        app.notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    let emails = app
+        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.context, id).await.done() })
+        .await;
     assert!(emails[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
-    let emails =
-        app.notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    let emails = app
+        .notifications_sent_by(async { app.portal.accounts.remove_app_password(&ada.context, id).await.done() })
+        .await;
     assert!(emails.is_empty(), "it was removed already");
 }
 
@@ -240,8 +242,8 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
         let address = ADA;
         match change {
             "sign-out everywhere" => {
-                app.portal.accounts.end_other_sessions(&ada.visit).await.done();
-                app.portal.users.sign_out(&ada.visit).await.done();
+                app.portal.accounts.end_other_sessions(&ada.context).await.done();
+                app.portal.users.sign_out(&ada.context).await.done();
             }
             "address" => ada.change_address("ada@example.net").await,
             "factor removed" => ada.remove(&app::KIND).await.done(),
@@ -249,13 +251,13 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
                 // The "This wasn't me" link also revokes app passwords that are more than an hour old.
                 let ticket = ticket(&app).await;
                 app.advance(HOUR * 2);
-                let report = app.portal.reports.report(&app.visitor().await.visit, &ticket).await.done();
+                let report = app.portal.reports.report(&app.visitor().await.context, &ticket).await.done();
                 assert_eq!(report.app_passwords, 1);
                 let emails = app.notifications().await.pop().expect("an email");
                 assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());
             }
             "reset by an operator" => app.portal.admin.reset_factors(&address).await.done(),
-            _ => app.portal.accounts.delete(&ada.visit, ADA, true).await.done(),
+            _ => app.portal.accounts.delete(&ada.context, ADA, true).await.done(),
         }
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");
     }
@@ -300,7 +302,7 @@ async fn app_password_use_prevents_account_expiry() {
         assert!(send(&app, WIKI, &password).await.is_ok());
     }
     let returning = app.visitor().await.sign_in(ADA).await;
-    assert_eq!(returning.visit.session.user, ada.visit.session.user);
+    assert_eq!(returning.context.session.user, ada.context.session.user);
 }
 
 #[tokio::test]

@@ -63,16 +63,16 @@ impl Client {
 
     /// Requests an authorization code with offline access.
     pub async fn authorize(self, browser: &Visitor) -> Option<String> {
-        let (oidc, visit) = (&browser.app.portal.oidc, &browser.visit);
+        let (oidc, context) = (&browser.app.portal.oidc, &browser.context);
         let query = Parameters::from_iter([
             ("client_id", self.id),
             ("redirect_uri", REDIRECT_URI),
             ("response_type", "code"),
             ("scope", "openid offline_access"),
         ]);
-        let (application, callback) = oidc.find_callback(&query, visit.network).await.expect("an application");
+        let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
         let request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
-        Some(accepted(oidc.authorize(visit, &application, &request, browser.app.now()).await)?.expose().clone())
+        Some(accepted(oidc.authorize(context, &application, &request, browser.app.now()).await)?.expose().clone())
     }
 
     pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {

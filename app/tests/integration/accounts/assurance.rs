@@ -30,7 +30,7 @@ impl TestApp {
 impl Visitor {
     /// Redeems a recovery link with the emailed code.
     pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
-        self.app.portal.sign_in.begin_recovery(&self.visit, ticket).await?;
+        self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;
         match self.submit_sign_in_code(&self.emailed_code().await).await? {
             SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
             SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
@@ -38,7 +38,7 @@ impl Visitor {
     }
 
     pub async fn fingerprint(&self, id: FactorId) -> String {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
     }
 }
@@ -53,12 +53,12 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
-        assert_eq!(portal.users.remove_factor(&eve.visit, owner_key_id).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.approve_key(&eve.visit, &fingerprint).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.begin_address_change(&eve.visit, BOB).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.delete(&eve.visit, ADA, true).await.refusal(), needs_key);
+        assert_eq!(portal.users.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.approve_key(&eve.context, &fingerprint).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.begin_address_change(&eve.context, BOB).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.delete(&eve.context, ADA, true).await.refusal(), needs_key);
     }
-    app.portal.accounts.approve_key(&ada.visit, &fingerprint.to_lowercase()).await.done();
+    app.portal.accounts.approve_key(&ada.context, &fingerprint.to_lowercase()).await.done();
     assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -67,10 +67,10 @@ async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let app = TestApp::open().await;
     let (ada, other) = (email_account(&app).await, email_account(&app).await);
     let phone = ada.start_totp().await;
-    let state = app.portal.users.load_visit_state(&other.visit).await.done();
+    let state = app.portal.users.load_session_state(&other.context).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
     assert_eq!(other.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    app.portal.users.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
+    app.portal.users.abandon_enrolment(&other.context, &app_kind::KIND).await.done();
     ada.submit_current_totp(&phone).await.done();
     ada.remove(&app_kind::KIND).await.done();
     assert!(!other.has_valid_session().await, "the first factor ended it for good");
@@ -90,7 +90,7 @@ async fn browser_trust_stays_revoked_after_new_factor_is_removed() {
     let (_, phone) = with_totp(&app).await;
     let pending = app.visitor().await.begin_sign_in(ADA).await;
     let ada = pending.with_session(
-        app.portal.sign_in.verify_second_factor(&pending.visit, &totp(&phone.code(app.now())), true).await.done(),
+        app.portal.sign_in.verify_second_factor(&pending.context, &totp(&phone.code(app.now())), true).await.done(),
     );
     ada.enrol_hotp().await;
     ada.remove(&hotp::KIND).await.done();
@@ -135,14 +135,14 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
     report_latest(&app).await;
     let ada = app.visitor().await;
     let ada = ada.with_session(ada.redeem(&link).await.done());
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
-    assert_eq!(app.portal.accounts.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
+    assert_eq!(app.portal.accounts.export(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
     let emails = app.notifications_sent_by(ada.register(&mut Authenticator::new(2))).await;
     assert!(link_token_in(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
     assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::LinkExpired);
-    assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&ada.context, &earlier_link).await.refusal(), Refusal::LinkExpired);
     assert!(app.emails().await.iter().all(|email| !email.text.expose().contains(&link)));
 }
 
@@ -186,17 +186,17 @@ async fn former_address_stays_reserved_until_its_owner_releases_it() {
     let (ada, phone) = with_totp(&app).await;
     ada.change_address(BOB).await;
     assert!(matches!(
-        app.portal.accounts.release_former_address(&ada.visit, ADA).await.refusal(),
+        app.portal.accounts.release_former_address(&ada.context, ADA).await.refusal(),
         Refusal::AddressReplaced { .. }
     ));
     app.advance(HOUR * 24 * 7);
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     let eve = app.visitor().await.sign_in("eve@example.net").await;
     assert_eq!(
-        app.portal.accounts.release_former_address(&eve.visit, ADA).await.refusal(),
+        app.portal.accounts.release_former_address(&eve.context, ADA).await.refusal(),
         Refusal::AddressNotReserved
     );
     let ada = app.visitor().await.sign_in_with(BOB, &totp(&phone.code(app.now()))).await;
-    app.portal.accounts.release_former_address(&ada.visit, ADA).await.done();
+    app.portal.accounts.release_former_address(&ada.context, ADA).await.done();
     email_account(&app).await;
 }

@@ -122,7 +122,7 @@ async fn failures_and_floods_of_own_changes_are_aggregated() {
     );
 
     for number in 0..150 {
-        app.portal.accounts.set_display_name(&ada.visit, &format!("Ada {number}")).await.done();
+        app.portal.accounts.set_display_name(&ada.context, &format!("Ada {number}")).await.done();
     }
     let renames = events(&app, &action("account.renamed")).await;
     assert!(renames.len() <= 101, "{}", renames.len());
@@ -203,7 +203,7 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let app = TestApp::open().await;
     let (ada, _) = crate::accounts::setup::with_totp(&app).await;
     let key = ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
-    app.portal.users.rename_factor(&ada.visit, key, "a;=1+1;").await.done();
+    app.portal.users.rename_factor(&ada.context, key, "a;=1+1;").await.done();
     let batches = app.portal.admin.export_audit_log(&about(ADA), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");

@@ -9,7 +9,7 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 async fn rename_repeatedly(ada: &Visitor, times: u32) {
     let id = ada.factor(&app::KIND).await.expect("an app");
     for n in 0..times {
-        ada.app.portal.users.rename_factor(&ada.visit, id, &format!("Phone {n}")).await.done();
+        ada.app.portal.users.rename_factor(&ada.context, id, &format!("Phone {n}")).await.done();
     }
 }
 
@@ -26,7 +26,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     assert_eq!(emails.len(), 3);
     let later = app
         .notifications_sent_by(async {
-            app.portal.accounts.export(&ada.visit).await.done();
+            app.portal.accounts.export(&ada.context).await.done();
             app.advance(STEP_UP_WINDOW);
         })
         .await;
@@ -36,11 +36,11 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     let text = digests[0].text.expose();
     assert_eq!(digests[0].to.to_string(), ADA);
     let renamed = "A factor of your account was renamed: 47 times";
-    for part in [renamed, "ticket=", &ada.visit.network.to_string()] {
+    for part in [renamed, "ticket=", &ada.context.network.to_string()] {
         assert!(text.contains(part), "{part} in {text}");
     }
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.context, link).await.done();
     assert!(!ada.has_valid_session().await, "the link in it works");
 }
 
@@ -53,7 +53,7 @@ async fn digest_is_sent_after_store_failure_at_any_call() {
         let id = ada.factor(&app::KIND).await.expect("an app");
         app.store.fail_after(calls);
         // The rename may or may not succeed, depending on which store call fails.
-        let _ = app.portal.users.rename_factor(&ada.visit, id, "Broken phone").await;
+        let _ = app.portal.users.rename_factor(&ada.context, id, "Broken phone").await;
         app.store.set_down(false);
         let later = app
             .notifications_sent_by(async {
@@ -75,7 +75,7 @@ async fn digest_combines_all_event_kinds_across_instances() {
             rename_repeatedly(&ada, 5).await;
             rename_repeatedly(&ada.via(&other), 5).await;
             for _ in 0..4 {
-                app.portal.accounts.export(&ada.visit).await.done();
+                app.portal.accounts.export(&ada.context).await.done();
             }
         })
         .await;
@@ -107,14 +107,14 @@ async fn digest_combines_all_event_kinds_across_instances() {
 async fn using_not_me_link_100_times_sends_at_most_four_emails() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
     let email = app.notifications().await.pop().expect("an email");
     let link = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1.to_owned();
     let emails = app
         .notifications_sent_by(async {
             for _ in 0..100 {
                 // Errors are ignored here; `reports.rs` tests that the link is single-use.
-                let _ = app.portal.reports.report(&app.visitor().await.visit, &link).await;
+                let _ = app.portal.reports.report(&app.visitor().await.context, &link).await;
             }
             app.advance(STEP_UP_WINDOW);
         })
@@ -127,7 +127,7 @@ async fn address_change_notification_bypasses_rate_limit() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     for _ in 0..20 {
-        app.portal.accounts.export(&ada.visit).await.done();
+        app.portal.accounts.export(&ada.context).await.done();
     }
     let emails = app.notifications_sent_by(ada.change_address(BOB)).await;
     let to: Vec<_> = with_subject(&emails, "The email address of your account was changed")

@@ -16,7 +16,7 @@ use crate::harness::{ResultExt, TestApp, masters};
 /// Returns a portal with Ada's account and copies of it under these ids. The copies are not in the directory yet.
 async fn with_copies(ids: impl Iterator<Item = [u8; 16]>) -> TestApp {
     let app = TestApp::open().await;
-    let key = Key::new(email_account(&app).await.visit.session.user, "holder");
+    let key = Key::new(email_account(&app).await.context.session.user, "holder");
     app.portal.users.indexer.catch_up().await.expect("a store");
     let (sealer, entropy) = (Sealer::new(&masters(&[1])).expect("a master key"), SeededEntropy::new(7));
     let stored = app.store.load(&key, app.now()).await.expect("a store").expect("an account");

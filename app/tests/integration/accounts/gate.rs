@@ -40,7 +40,7 @@ fn target(url: &str) -> Target {
 
 /// Issues a forward auth cookie for the URL and returns its value.
 async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
-    let state = session.app.portal.users.load_visit_state(&session.visit).await.done();
+    let state = session.app.portal.users.load_session_state(&session.context).await.done();
     match gate.issue_pass(&target(url), &Method::get(), &state) {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
@@ -124,7 +124,7 @@ async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
     let identity = check(&gate, CODE_HOST_URL, &[&stolen, &newer, &stolen]).await.expect("allowed");
     assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
     assert_eq!(identity.email, ADA.to_lowercase(), "the address is normalised");
-    assert_eq!(identity.user, ada.visit.session.user.to_string());
+    assert_eq!(identity.user, ada.context.session.user.to_string());
 }
 
 #[tokio::test]
@@ -148,7 +148,7 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
     let other_session = ada.new_session().await.sign_in_with_totp(&phone).await;
-    app.portal.accounts.end_other_sessions(&other_session.visit).await.done();
+    app.portal.accounts.end_other_sessions(&other_session.context).await.done();
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }
 
@@ -157,7 +157,7 @@ async fn account_without_a_required_second_factor_is_rejected() {
     let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state);
     assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }

@@ -34,7 +34,7 @@ async fn import(app: &TestApp, file: &str, password: &str) -> admin::Result<Toke
 }
 
 async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<String> {
-    user.app.portal.hardware_tokens.confirm(&user.visit, serial, &code(first), &code(second)).await
+    user.app.portal.hardware_tokens.confirm(&user.context, serial, &code(first), &code(second)).await
 }
 
 #[tokio::test]
@@ -136,7 +136,7 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
     import(&app, PLAIN, "").await.done();
     app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
-    app.portal.sign_in.step_up(&ada.visit, &hotp(&hotp_code(5))).await.done();
+    app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
     assert_eq!(import(&app, PLAIN, "").await.done().already_known, 1);
     app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
     assert_eq!(app.portal.admin.account(&ADA).await.done().factors, []);
@@ -157,8 +157,8 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     import(&app, PLAIN, "").await.done();
     app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
-    app.portal.sign_in.step_up(&ada.visit, &hotp(&hotp_code(5))).await.done();
-    app.portal.accounts.delete(&ada.visit, ADA, false).await.done();
+    app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
+    app.portal.accounts.delete(&ada.context, ADA, false).await.done();
     app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
@@ -171,7 +171,7 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
     import(&app, &format!("serial,seed,type,digits,period\nTK0001,{SEED},totp,6,60"), "").await.done();
     app.portal.admin.assign_token("TK0001", Some(&ADA)).await.done();
     confirm(&ada, "TK0001", &totp_code(&app, 6), &totp_code(&app, 7)).await.done();
-    let step_up = async |steps| app.portal.sign_in.step_up(&ada.visit, &totp(&totp_code(&app, steps))).await;
+    let step_up = async |steps| app.portal.sign_in.step_up(&ada.context, &totp(&totp_code(&app, steps))).await;
     for steps in [7, 8, 9] {
         app.advance(MINUTE);
         step_up(steps).await.done();

@@ -38,7 +38,8 @@ async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
     let (_, phone) = with_totp(&app).await;
     app.advance(MINUTE);
     let pending = app.visitor().await.begin_sign_in(ADA).await;
-    let signed_in = app.portal.sign_in.verify_second_factor(&pending.visit, &totp(&phone.code(app.now())), true).await;
+    let signed_in =
+        app.portal.sign_in.verify_second_factor(&pending.context, &totp(&phone.code(app.now())), true).await;
     let trusted = pending.with_session(signed_in.done());
     app.advance(MINUTE);
     let pending = app.visitor().await.begin_sign_in(ADA).await;
@@ -83,8 +84,8 @@ async fn operator_can_forbid_address_changes_and_deletion() {
         TestApp::with(Settings { allow_address_change: false, allow_deletion: false, ..Settings::default() }).await;
     let (ada, accounts) = (email_account(&app).await, &app.portal.accounts);
     app.advance(MINUTE);
-    assert_eq!(accounts.begin_address_change(&ada.visit, BOB).await.refusal(), Refusal::OperatorOnly);
-    assert_eq!(accounts.delete(&ada.visit, ADA, false).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.begin_address_change(&ada.context, BOB).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::OperatorOnly);
 }
 
 #[tokio::test]

@@ -29,7 +29,7 @@ async fn known_browser_bypasses_per_address_email_limit() {
     let stranger = app.visitor().await.request_sign_in(ADA).await;
     assert!(matches!(stranger.refusal(), Refusal::TooManySends { .. }));
     let returning = ada.new_session().await.sign_in(ADA).await;
-    assert_eq!(returning.visit.session.user, ada.visit.session.user);
+    assert_eq!(returning.context.session.user, ada.context.session.user);
 }
 
 #[tokio::test]
@@ -38,14 +38,14 @@ async fn known_browser_bypasses_per_network_email_limit() {
     let ada = email_account(&app).await;
     for number in 0..20 {
         let mut neighbour = app.visitor().await;
-        neighbour.visit.network = ada.visit.network;
+        neighbour.context.network = ada.context.network;
         neighbour.request_sign_in(&format!("neighbour{number}@example.org")).await.ok();
     }
     let mut returning = ada.new_session().await;
-    returning.visit.network = ada.visit.network;
+    returning.context.network = ada.context.network;
     returning.sign_in(ADA).await;
     returning = app.visitor().await;
-    returning.visit.network = ada.visit.network;
+    returning.context.network = ada.context.network;
     assert!(matches!(returning.request_sign_in(ADA).await.refusal(), Refusal::TooManySends { .. }));
 }
 
@@ -87,7 +87,7 @@ async fn foreign_or_unknown_device_id_does_not_bypass_limit() {
     let result = bob.new_session().await.request_sign_in(ADA).await;
     assert!(matches!(result.refusal(), Refusal::TooManySends { .. }));
     let mut attacker = app.visitor().await;
-    attacker.visit.browser.devices = vec![DeviceId::from([7; 16])];
+    attacker.context.browser.devices = vec![DeviceId::from([7; 16])];
     assert!(matches!(attacker.request_sign_in(ADA).await.refusal(), Refusal::TooManySends { .. }));
 }
 

@@ -12,7 +12,7 @@ mod deletion;
 mod deletion_races;
 mod digest;
 mod directory;
-mod from_visit;
+mod from_session;
 mod gate;
 mod hardware_tokens;
 mod invitations;

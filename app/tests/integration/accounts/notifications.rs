@@ -28,7 +28,7 @@ async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = R
 }
 
 fn assert_mentions(ada: &Visitor, email: &Email, parts: &[&str]) {
-    let (when, network) = (ada.app.now().human_readable(), ada.visit.network.to_string());
+    let (when, network) = (ada.app.now().human_readable(), ada.context.network.to_string());
     for part in parts.iter().copied().chain([when.as_str(), network.as_str(), "Firefox on Linux"]) {
         let has_part = |text: &str| text.contains(part);
         let content = [email.subject.expose(), email.text.expose(), email.html.expose()];
@@ -37,7 +37,7 @@ fn assert_mentions(ada: &Visitor, email: &Email, parts: &[&str]) {
 }
 
 fn with_firefox(mut ada: Visitor) -> Visitor {
-    ada.visit.browser.name = BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) };
+    ada.context.browser.name = BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) };
     ada
 }
 
@@ -66,13 +66,13 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let id = ada.factor(&app::KIND).await.expect("an app");
     assert_notifies(
         &ada,
-        portal.users.rename_factor(&ada.visit, id, "Old phone"),
+        portal.users.rename_factor(&ada.context, id, "Old phone"),
         &["A factor of your account was renamed", "Old phone"],
     )
     .await;
     assert_notifies(
         &ada,
-        portal.users.remove_factor(&ada.visit, id),
+        portal.users.remove_factor(&ada.context, id),
         &["A factor was removed from your account", "Old phone"],
     )
     .await;
@@ -98,11 +98,11 @@ async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
     let emails = app
         .notifications_sent_by(async {
             ada.start_hotp().await;
-            app.portal.users.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
+            app.portal.users.abandon_enrolment(&ada.context, &postern_core::factor::hotp::KIND).await.done();
             ada.start_hotp().await;
-            app.portal.hotp.remove(&ada.visit).await.done();
+            app.portal.hotp.remove(&ada.context).await.done();
             ada.submit_current_totp(&phone).await.done();
-            app.portal.users.sign_out(&ada.visit).await.done();
+            app.portal.users.sign_out(&ada.context).await.done();
         })
         .await;
     assert!(emails.is_empty(), "{emails:?}");
@@ -116,19 +116,21 @@ async fn session_revocation_export_and_deletion_notify_owner() {
     let portal = &app.portal;
     assert_notifies(
         &ada,
-        portal.accounts.end_session(&ada.visit, other.visit.session.handle),
+        portal.accounts.end_session(&ada.context, other.context.session.handle),
         &["Sessions of your account were ended"],
     )
     .await;
     assert!(
-        app.notifications_sent_by(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty()
+        app.notifications_sent_by(portal.accounts.end_session(&ada.context, other.context.session.handle))
+            .await
+            .is_empty()
     );
     email_account(&app).await;
-    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"])
+    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.context), &["Sessions of your account were ended"])
         .await;
-    assert_notifies(&ada, portal.accounts.export(&ada.visit), &["The data of your account was exported"]).await;
+    assert_notifies(&ada, portal.accounts.export(&ada.context), &["The data of your account was exported"]).await;
     let deletion_notifications =
-        assert_notifies(&ada, portal.accounts.delete(&ada.visit, ADA, true), &["Your account was deleted"]).await;
+        assert_notifies(&ada, portal.accounts.delete(&ada.context, ADA, true), &["Your account was deleted"]).await;
     assert!(!deletion_notifications.text.expose().contains("ticket="), "no report link");
 }
 
@@ -146,7 +148,7 @@ async fn address_change_notifies_both_addresses() {
     // The "This wasn't me" link sent to the old email address works.
     let text = emails[0].text.expose();
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.context, link).await.done();
     assert!(!ada.has_valid_session().await);
 }
 
@@ -179,7 +181,7 @@ async fn browser_is_known_only_after_completed_sign_in_to_same_account() {
 async fn ending_other_sessions_forgets_other_browsers() {
     let app = TestApp::open().await;
     let (ada, other) = (email_account(&app).await, email_account(&app).await);
-    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+    app.portal.accounts.end_other_sessions(&ada.context).await.done();
     assert_eq!(app.notifications_sent_by(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
     assert!(app.notifications_sent_by(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
 }
@@ -204,7 +206,7 @@ async fn notification_of_new_recovery_codes_omits_the_codes() {
     let (ada, _) = with_totp(&app).await;
     let ada = with_firefox(ada);
     let before = app.notifications().await.len();
-    let codes = plain_codes(&app.portal.recovery_codes.generate(&ada.visit).await.done());
+    let codes = plain_codes(&app.portal.recovery_codes.generate(&ada.context).await.done());
     let emails = app.notifications().await.split_off(before);
     assert_eq!(emails.len(), 1);
     assert_mentions(&ada, &emails[0], &["You have new recovery codes"]);
@@ -240,7 +242,7 @@ async fn notifications_contain_no_codes() {
     ada.change_address(BOB).await;
     app.advance(MINUTE);
     let step_up = totp(&phone.code(app.now()));
-    app.portal.sign_in.step_up(&ada.visit, &step_up).await.done();
+    app.portal.sign_in.step_up(&ada.context, &step_up).await.done();
     for email in app.notifications().await {
         let text = email.text.expose();
         let digits = |word: &&str| word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
@@ -264,11 +266,11 @@ async fn visitors_get_no_notifications() {
 async fn notifications_use_account_language() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.portal.accounts.set_language(&ada.visit, Language::German).await.done();
+    app.portal.accounts.set_language(&ada.context, Language::German).await.done();
     let emails = app
         .notifications_sent_by(async {
             for _ in 0..5 {
-                app.portal.accounts.export(&ada.visit).await.done();
+                app.portal.accounts.export(&ada.context).await.done();
             }
             app.portal.admin.end_all_sessions(&ADA).await.done();
             app.advance(STEP_UP_WINDOW);

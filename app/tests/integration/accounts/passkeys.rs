@@ -22,7 +22,7 @@ impl Visitor {
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
     ) -> AuthenticationResponse {
-        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
         assert_eq!(options["publicKey"]["userVerification"], "required");
@@ -30,7 +30,12 @@ impl Visitor {
     }
 
     pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<SignedIn> {
-        self.app.portal.security_keys.sign_in_with_passkey(&self.visit, assertion).await.map(|(_, signed_in)| signed_in)
+        self.app
+            .portal
+            .security_keys
+            .sign_in_with_passkey(&self.context, assertion)
+            .await
+            .map(|(_, signed_in)| signed_in)
     }
 
     pub async fn sign_in_with_passkey(&self, key: &mut Authenticator) -> Self {
@@ -39,7 +44,7 @@ impl Visitor {
     }
 
     pub async fn passkeys(&self) -> PasskeyDetails {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
     }
 }
@@ -56,14 +61,14 @@ async fn passkey_sign_in_grants_level_3_and_allows_account_changes() {
     let ada = app.visitor().await.sign_in_with_passkey(&mut key).await;
     assert!(ada.has_valid_session().await);
     assert_eq!(ada.level().await, 3);
-    app.portal.recovery_codes.generate(&ada.visit).await.done();
+    app.portal.recovery_codes.generate(&ada.context).await.done();
     app.advance(STEP_UP_WINDOW + MILLISECOND);
-    assert!(matches!(app.portal.recovery_codes.generate(&ada.visit).await.refusal(), Refusal::StepUp { .. }));
+    assert!(matches!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::StepUp { .. }));
 
     // Step-up needs only user presence, and the session keeps its level.
     key.verifies_user = false;
     ada.step_up_with(&mut key).await;
-    app.portal.recovery_codes.generate(&ada.visit).await.done();
+    app.portal.recovery_codes.generate(&ada.context).await.done();
     assert_eq!(ada.level().await, 3);
 }
 
@@ -86,7 +91,7 @@ async fn passkey_requires_user_verification_and_matching_user_handle() {
     let mut unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
     let assertion = eve.passkey_assertion(&mut unknown, |_| {}).await;
     assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UnknownKey));
-    assert!(!eve.visit.is_signed_in());
+    assert!(!eve.context.is_signed_in());
 }
 
 #[tokio::test]

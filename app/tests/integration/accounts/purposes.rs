@@ -37,11 +37,11 @@ async fn address_change_code_is_rejected_for_other_purposes() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
     let digits = ada.emailed_code().await;
     assert_eq!(ada.submit_email_code(&digits).await.refusal(), Refusal::NoPendingCode);
     assert_eq!(ada.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);
-    app.portal.accounts.finish_address_change(&ada.visit, &code(&digits)).await.done();
+    app.portal.accounts.finish_address_change(&ada.context, &code(&digits)).await.done();
 }
 
 #[tokio::test]
@@ -68,7 +68,7 @@ async fn totp_code_used_at_sign_in_is_rejected_at_all_entry_points() {
     let pending_browser = app.visitor().await;
     let pending_browser = pending_browser.begin_sign_in(ADA).await;
     let browser = app.visitor().await.sign_in_with(ADA, &totp(&digits)).await;
-    assert!(is_replayed(app.portal.sign_in.step_up(&browser.visit, &totp(&digits)).await));
+    assert!(is_replayed(app.portal.sign_in.step_up(&browser.context, &totp(&digits)).await));
     assert!(is_replayed(ada.submit_totp(&digits).await));
     assert!(is_replayed(pending_browser.submit_factor(&totp(&digits)).await));
     let restarted = app.second_instance().await;
@@ -80,7 +80,7 @@ async fn totp_code_used_at_step_up_is_rejected_at_sign_in() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let digits = totp(&phone.code(app.now()));
-    app.portal.sign_in.step_up(&ada.visit, &digits).await.done();
+    app.portal.sign_in.step_up(&ada.context, &digits).await.done();
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
     assert!(is_replayed(visitor.submit_factor(&digits).await));
@@ -105,7 +105,7 @@ async fn hotp_code_used_at_sign_in_cannot_be_reused() {
     let hotp_code = token.press();
     app.visitor().await.sign_in_with(ADA, &hotp(&hotp_code)).await;
     assert!(ada.submit_hotp(&hotp_code).await.is_err());
-    assert!(app.portal.sign_in.step_up(&ada.visit, &hotp(&hotp_code)).await.is_err());
+    assert!(app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code)).await.is_err());
     ada.submit_hotp(&token.press()).await.done();
 }
 
@@ -114,7 +114,7 @@ async fn recovery_code_used_at_sign_in_is_rejected_afterwards() {
     let app = TestApp::open().await;
     let (ada, _, codes) = with_recovery_codes(&app).await;
     app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await;
-    assert!(is_replayed(app.portal.sign_in.step_up(&ada.visit, &recovery(&codes[0])).await));
+    assert!(is_replayed(app.portal.sign_in.step_up(&ada.context, &recovery(&codes[0])).await));
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
     assert!(is_replayed(visitor.submit_factor(&recovery(&codes[0])).await));

@@ -18,7 +18,7 @@ use crate::accounts::setup::{
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
-    let state = ada.app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = ada.app.portal.users.load_session_state(&ada.context).await.done();
     state.recovery_codes_left().expect("a readable set")
 }
 
@@ -26,10 +26,10 @@ async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
 async fn recovery_codes_require_second_factor() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    assert_eq!(app.portal.recovery_codes.generate(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
+    assert_eq!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
     let visitor = app.visitor().await;
     visitor.enrol_totp().await;
-    assert_eq!(app.portal.recovery_codes.generate(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.recovery_codes.generate(&visitor.context).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]
@@ -38,11 +38,11 @@ async fn recovery_code_is_single_use_and_lowers_remaining_count() {
     let (ada, _, codes) = with_recovery_codes(&app).await;
     assert_eq!((codes.len(), codes_left(&ada).await), (10, Some((10, 10))));
     let input = codes[0].to_ascii_uppercase().replace('-', " ");
-    app.portal.sign_in.step_up(&ada.visit, &recovery(&input)).await.done();
+    app.portal.sign_in.step_up(&ada.context, &recovery(&input)).await.done();
     assert_eq!(codes_left(&ada).await, Some((9, 10)));
-    let again = app.portal.sign_in.step_up(&ada.visit, &recovery(&codes[0])).await.refusal();
+    let again = app.portal.sign_in.step_up(&ada.context, &recovery(&codes[0])).await.refusal();
     assert!(matches!(again, Refusal::Replayed { fresh_at: None, .. }));
-    app.portal.sign_in.step_up(&ada.visit, &recovery(&codes[9])).await.done();
+    app.portal.sign_in.step_up(&ada.context, &recovery(&codes[9])).await.done();
     assert_eq!(codes_left(&ada).await, Some((8, 10)));
 }
 
@@ -51,8 +51,8 @@ async fn old_codes_stay_valid_until_new_set_is_activated() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_recovery_codes(&app).await;
     let emails = app.notifications_sent_by(async {
-        let new = plain_codes(&app.portal.recovery_codes.generate(&ada.visit).await.done());
-        let step_up = async |code: &String| app.portal.sign_in.step_up(&ada.visit, &recovery(code)).await;
+        let new = plain_codes(&app.portal.recovery_codes.generate(&ada.context).await.done());
+        let step_up = async |code: &String| app.portal.sign_in.step_up(&ada.context, &recovery(code)).await;
         assert!(matches!(step_up(&new[0]).await.refusal(), Refusal::Wrong { .. }));
         step_up(&old[0]).await.done();
     });
@@ -65,23 +65,23 @@ async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_
     let app = TestApp::open().await;
     let (ada, phone, old) = with_recovery_codes(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
-    let (portal, renew) = (&app.portal, async || app.portal.recovery_codes.generate(&ada.visit).await.done());
+    let (portal, renew) = (&app.portal, async || app.portal.recovery_codes.generate(&ada.context).await.done());
     let (first, second) =
         (renew().await.pending_set.expect("a pending set"), renew().await.pending_set.expect("a pending set"));
-    for (visit, set) in [(&other.visit, second), (&ada.visit, first)] {
-        assert_eq!(portal.recovery_codes.activate(visit, set).await.refusal(), Refusal::NotConfirmed);
+    for (context, set) in [(&other.context, second), (&ada.context, first)] {
+        assert_eq!(portal.recovery_codes.activate(context, set).await.refusal(), Refusal::NotConfirmed);
     }
     let emails =
-        app.notifications_sent_by(async { portal.recovery_codes.activate(&ada.visit, second).await.done() }).await;
+        app.notifications_sent_by(async { portal.recovery_codes.activate(&ada.context, second).await.done() }).await;
     assert_eq!(emails.len(), 1);
-    assert_eq!(portal.recovery_codes.activate(&ada.visit, second).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(portal.recovery_codes.activate(&ada.context, second).await.refusal(), Refusal::NotConfirmed);
     let late = renew().await;
     for _ in 0..2 {
         app.advance(MINUTE * 30);
         assert!(ada.has_valid_session().await);
     }
     let set = late.pending_set.expect("a pending set");
-    assert_eq!(portal.recovery_codes.activate(&ada.visit, set).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(portal.recovery_codes.activate(&ada.context, set).await.refusal(), Refusal::NotConfirmed);
     assert_eq!((codes_left(&ada).await, old.len()), (Some((10, 10)), 10));
 }
 
@@ -89,8 +89,8 @@ async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_
 async fn activating_new_recovery_codes_invalidates_old_codes() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_recovery_codes(&app).await;
-    let generated = app.portal.recovery_codes.generate(&ada.visit).await.done();
-    app.portal.recovery_codes.activate(&ada.visit, generated.pending_set.expect("a pending set")).await.done();
+    let generated = app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.portal.recovery_codes.activate(&ada.context, generated.pending_set.expect("a pending set")).await.done();
     let new = plain_codes(&generated);
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
@@ -155,7 +155,7 @@ async fn recovery_code_unlocks_locked_totp_factor() {
     assert_eq!(ada.submit_factor(&correct_code).await.refusal(), Refusal::Blocked);
     let ada = ada.with_session(ada.submit_factor(&recovery(&codes[0])).await.done());
     app.advance(MINUTE);
-    app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
+    app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
     app.advance(MINUTE);
     app.visitor().await.sign_in_with_totp(&phone).await;
 }
@@ -168,17 +168,17 @@ async fn app_requiring_mfa() -> TestApp {
 async fn account_without_required_second_factor_can_only_enrol() {
     let app = app_requiring_mfa().await;
     let ada = email_account(&app).await;
-    let (portal, visit) = (&app.portal, &ada.visit);
-    assert!(portal.users.load_visit_state(visit).await.done().must_enrol);
+    let (portal, context) = (&app.portal, &ada.context);
+    assert!(portal.users.load_session_state(context).await.done().must_enrol);
     let needed = Refusal::SecondFactorNeeded;
-    assert_eq!(portal.accounts.export(visit).await.refusal(), needed);
-    assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), needed);
-    assert_eq!(portal.accounts.begin_address_change(visit, BOB).await.refusal(), needed);
-    assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), needed);
-    assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), needed);
+    assert_eq!(portal.accounts.export(context).await.refusal(), needed);
+    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), needed);
+    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), needed);
+    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), needed);
+    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), needed);
     ada.enrol_totp().await;
-    assert!(!portal.users.load_visit_state(visit).await.done().must_enrol);
-    portal.accounts.export(visit).await.done();
+    assert!(!portal.users.load_session_state(context).await.done().must_enrol);
+    portal.accounts.export(context).await.done();
 }
 
 #[tokio::test]
@@ -225,7 +225,7 @@ async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
         let ada = ada.begin_sign_in(ADA).await;
         for _ in 0..10 {
             let fault =
-                busy.sign_in.verify_second_factor(&ada.visit, &recovery(&codes[0]), false).await.internal_error();
+                busy.sign_in.verify_second_factor(&ada.context, &recovery(&codes[0]), false).await.internal_error();
             assert!(matches!(fault, InternalError::Work(rejected) if rejected == error), "{fault:?}");
         }
         assert_eq!(queue.refused(), 10);
@@ -237,14 +237,14 @@ async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
 async fn eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
     let app = TestApp::open().await;
     let (ada, _, _) = with_recovery_codes(&app).await;
-    let renew = async || app.portal.recovery_codes.generate(&ada.visit).await;
+    let renew = async || app.portal.recovery_codes.generate(&ada.context).await;
     // The initial set of codes counts towards the limit of ten per hour.
     for _ in 1..10 {
         renew().await.done();
     }
     let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
     let busy = with_queue(&app, queue.clone()).await;
-    let refusal = busy.recovery_codes.generate(&ada.visit).await.refusal();
+    let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
     assert_eq!(refusal, Refusal::TooManyRenewals { until: app.now() + HOUR });
     assert_eq!(queue.refused(), 0);
 }

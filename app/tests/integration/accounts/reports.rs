@@ -15,7 +15,7 @@ use super::setup::{
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code, concurrently};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
-    app.portal.reports.report(&app.visitor().await.visit, link).await.done()
+    app.portal.reports.report(&app.visitor().await.context, link).await.done()
 }
 
 pub async fn report_latest(app: &TestApp) -> ReportEffects {
@@ -25,15 +25,15 @@ pub async fn report_latest(app: &TestApp) -> ReportEffects {
 /// Returns an account whose TOTP factor predates its latest "This wasn't me" link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
     let (ada, phone) = with_totp(app).await;
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
     (ada, phone)
 }
 
 /// Starts reverting an email change. The returned browser must still verify a factor that predates the change.
 async fn begin_restore(app: &TestApp, link: &str) -> Result<Visitor> {
     let mut browser = app.visitor().await;
-    browser.visit.session =
-        app.portal.reports.begin_address_restore(&browser.visit, link).await?.expect("a pending sign-in");
+    browser.context.session =
+        app.portal.reports.begin_address_restore(&browser.context, link).await?.expect("a pending sign-in");
     Ok(browser)
 }
 
@@ -47,7 +47,7 @@ async fn not_me_link_cancels_pending_sign_ins() {
     report(&app, &ticket(&app).await).await;
     let correct_code = totp(&phone.code(app.now()));
     assert_eq!(thief.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.sign_in.pending(&thief.visit).await.done().is_none());
+    assert!(app.portal.sign_in.pending(&thief.context).await.done().is_none());
     // The rejected attempt did not consume the code.
     app.visitor().await.sign_in_with(ADA, &correct_code).await;
 }
@@ -58,7 +58,7 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
     let (ada, phone) = with_totp(&app).await;
     let thief = app.visitor().await;
     let thief = thief.begin_sign_in(ADA).await;
-    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+    app.portal.accounts.end_other_sessions(&ada.context).await.done();
     let correct_code = totp(&phone.code(app.now()));
     assert_eq!(thief.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
     assert!(ada.has_valid_session().await);
@@ -71,7 +71,7 @@ async fn ending_one_session_keeps_pending_sign_ins() {
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let pending_browser = app.visitor().await;
     let pending_browser = pending_browser.begin_sign_in(ADA).await;
-    app.portal.accounts.end_session(&ada.visit, other.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&ada.context, other.context.session.handle).await.done();
     pending_browser.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 
@@ -106,10 +106,10 @@ async fn not_me_link_preview_shows_event_kind_time_and_network() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let reader = app.visitor().await;
-    let preview = app.portal.reports.preview(&reader.visit, &ticket(&app).await).await.done();
+    let preview = app.portal.reports.preview(&reader.context, &ticket(&app).await).await.done();
     assert_eq!(
         (preview.kind, preview.at, preview.network),
-        (EventKind::AccountMade, app.now(), ada.visit.network.to_string())
+        (EventKind::AccountMade, app.now(), ada.context.network.to_string())
     );
 }
 
@@ -119,7 +119,7 @@ async fn not_me_link_revokes_all_sessions_and_known_browsers() {
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     report_latest(&app).await;
     assert!(!first.has_valid_session().await && !second.has_valid_session().await);
-    assert_eq!(app.portal.users.load_visit_state(&first.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.users.load_session_state(&first.context).await.refusal(), Refusal::NoSession);
     let emails = app.notifications_sent_by(async { first.new_session().await.sign_in(ADA).await }).await;
     assert_eq!(emails.len(), 1, "the browser is a new one again");
 }
@@ -142,13 +142,13 @@ async fn not_me_link_cancels_pending_email_change() {
     app.advance(HOUR);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(MINUTE);
-    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
     let digits = code(&ada.emailed_code().await);
-    app.portal.reports.report(&app.visitor().await.visit, &link).await.done();
-    assert_eq!(app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(), Refusal::NoSession);
+    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    assert_eq!(app.portal.accounts.finish_address_change(&ada.context, &digits).await.refusal(), Refusal::NoSession);
     let mut returning = app.visitor().await.sign_in_with_totp(&phone).await;
-    returning.visit.session.handle = ada.visit.session.handle;
-    assert!(app.portal.accounts.finish_address_change(&returning.visit, &digits).await.is_err());
+    returning.context.session.handle = ada.context.session.handle;
+    assert!(app.portal.accounts.finish_address_change(&returning.context, &digits).await.is_err());
 }
 
 #[tokio::test]
@@ -158,16 +158,16 @@ async fn not_me_link_is_single_use() {
     let link = ticket(&app).await;
     app.advance(HOUR);
     let reader = app.visitor().await;
-    app.portal.reports.report(&reader.visit, &link).await.done();
+    app.portal.reports.report(&reader.context, &link).await.done();
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     for _ in 0..5 {
-        assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::LinkUsed);
-        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::LinkUsed);
+        assert_eq!(app.portal.reports.preview(&reader.context, &link).await.refusal(), Refusal::LinkUsed);
+        assert_eq!(app.portal.reports.report(&reader.context, &link).await.refusal(), Refusal::LinkUsed);
         app.advance(MINUTE);
     }
     assert!(ada.has_valid_session().await);
     // The later sign-in notification contains a new, unused link.
-    app.portal.reports.report(&reader.visit, &ticket(&app).await).await.done();
+    app.portal.reports.report(&reader.context, &ticket(&app).await).await.done();
     assert!(!ada.has_valid_session().await);
 }
 
@@ -178,10 +178,10 @@ async fn not_me_link_expires_after_seven_days() {
     let link = ticket(&app).await;
     app.advance_to_just_before(HOUR * 24 * 7);
     let reader = app.visitor().await;
-    app.portal.reports.preview(&reader.visit, &link).await.done();
+    app.portal.reports.preview(&reader.context, &link).await.done();
     app.advance(MILLISECOND);
-    assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::LinkExpired);
-    assert_eq!(app.portal.reports.report(&app.visitor().await.visit, &link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.preview(&reader.context, &link).await.refusal(), Refusal::LinkExpired);
+    assert_eq!(app.portal.reports.report(&app.visitor().await.context, &link).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -201,7 +201,7 @@ async fn forged_not_me_link_is_rejected() {
     tampered.push(ticket(&other_app).await);
     for link in tampered {
         assert_eq!(
-            app.portal.reports.report(&reader.visit, &link).await.refusal(),
+            app.portal.reports.report(&reader.context, &link).await.refusal(),
             Refusal::LinkExpired,
             "{link:.300}"
         );
@@ -214,8 +214,8 @@ async fn not_me_link_for_deleted_account_is_rejected() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
-    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
-    assert_eq!(app.portal.reports.report(&ada.visit, &link).await.refusal(), Refusal::LinkExpired);
+    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
+    assert_eq!(app.portal.reports.report(&ada.context, &link).await.refusal(), Refusal::LinkExpired);
 }
 
 #[tokio::test]
@@ -227,7 +227,7 @@ async fn using_not_me_link_sends_email_and_logs_event() {
     assert!(emails[0].subject.expose().contains("Everyone was signed out of your account"));
     let ada = app.visitor().await.sign_in(ADA).await;
     assert!(
-        app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.kind == EventKind::Disowned)
+        app.portal.accounts.activity(&ada.context).await.done().iter().any(|event| event.kind == EventKind::Disowned)
     );
 }
 
@@ -238,7 +238,7 @@ async fn suspending_the_only_second_factor_does_not_allow_email_only_sign_in() {
     assert!(report_latest(&app).await.needs_recovery);
     assert!(app.notifications().await.last().expect("an email").text.expose().contains("recovery link"));
     let reader = app.visitor().await.begin_sign_in(ADA).await;
-    assert!(app.portal.sign_in.pending(&reader.visit).await.done().expect("pending").needs_recovery);
+    assert!(app.portal.sign_in.pending(&reader.context).await.done().expect("pending").needs_recovery);
     assert_eq!(reader.submit_factor(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
 }
 
@@ -254,9 +254,9 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     assert_eq!(eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(), Refusal::Suspended);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     assert!(ada.passkeys().await.removed.is_empty(), "password managers must not delete it");
-    assert_eq!(app.portal.users.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
+    assert_eq!(app.portal.users.remove_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
-    app.portal.accounts.keep_factor(&ada.visit, id).await.done();
+    app.portal.accounts.keep_factor(&ada.context, id).await.done();
     assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -269,7 +269,7 @@ async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists()
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     let fingerprint = ada.fingerprint(ada.register(&mut Authenticator::new(2)).await).await;
     app.portal.admin.approve_key(&ADA, &fingerprint).await.done();
-    let refusal = app.portal.accounts.keep_factor(&ada.visit, id).await.refusal();
+    let refusal = app.portal.accounts.keep_factor(&ada.context, id).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
 }
 
@@ -279,7 +279,7 @@ async fn not_me_link_for_added_factor_stays_valid_after_later_event_is_reported(
     let (intruder, _) = with_totp(&app).await;
     intruder.enrol_hotp().await;
     let link = ticket(&app).await;
-    app.portal.accounts.export(&intruder.visit).await.done();
+    app.portal.accounts.export(&intruder.context).await.done();
     assert_eq!(report_latest(&app).await.suspended.len(), 0);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
 }
@@ -314,7 +314,7 @@ async fn reverting_email_change_requires_older_factor_and_invalidates_later_link
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
         assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::LinkExpired);
-        assert!(app.portal.reports.report(&ada.visit, &link).await.is_err());
+        assert!(app.portal.reports.report(&ada.context, &link).await.is_err());
     }
 }
 
@@ -340,8 +340,8 @@ async fn email_change_is_revertible_without_verification_only_if_account_never_h
         }
         let (ada, link) = (app.visitor().await, link_token_sent_to(&app, ADA).await);
         report(&app, &link).await;
-        assert_eq!(app.portal.reports.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
-        let is_restored = app.portal.reports.begin_address_restore(&ada.visit, &link).await.is_ok();
+        assert_eq!(app.portal.reports.address_restore_requirement(&ada.context, &link).await.done(), Some(requirement));
+        let is_restored = app.portal.reports.begin_address_restore(&ada.context, &link).await.is_ok();
         assert_eq!([is_restored, ada.try_sign_in(ADA).await.is_ok()], [requirement == RestoreRequirement::Link; 2]);
     }
 }
@@ -381,7 +381,7 @@ async fn not_me_link_issued_during_recovery_cannot_suspend_new_factor() {
         reader.submit_factor(&totp(&lost_phone.wrong_code(app.now()))).await.refusal();
     }
     let link = ticket(&app).await;
-    app.portal.reports.preview(&reader.visit, &link).await.done();
+    app.portal.reports.preview(&reader.context, &link).await.done();
     ada.enrol_hotp().await;
-    assert!(app.portal.reports.report(&reader.visit, &link).await.done().suspended.is_empty());
+    assert!(app.portal.reports.report(&reader.context, &link).await.done().suspended.is_empty());
 }

@@ -12,9 +12,9 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
     pub async fn as_operator(&self) -> Result<AdminService, AdminRefusal> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await;
+        let state = self.app.portal.users.load_session_state(&self.context).await;
         let state = state.map_err(|_| AdminRefusal::Shared(Refusal::NoSession))?;
-        Authorizer::new(&self.app.portal.admin).for_session(&self.visit, &state)
+        Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
     }
 }
 
@@ -75,7 +75,7 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
     assert_eq!(links.len(), 1, "only the sign-in can be reported");
 
-    let effects = app.portal.reports.report(&app.visitor().await.visit, &links[0]).await.done();
+    let effects = app.portal.reports.report(&app.visitor().await.context, &links[0]).await.done();
     assert_eq!(effects.suspended, [""; 0]);
     assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_operator().await.is_ok());
 }
@@ -179,7 +179,7 @@ async fn ending_sessions_revokes_admin_tokens() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Administrator).await;
     let token = create_token(&ada).await;
-    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+    app.portal.accounts.end_other_sessions(&ada.context).await.done();
     assert!(with_token(&app, &token).await.is_none());
 
     let token = create_token(&ada).await;

@@ -13,25 +13,25 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 /// Asserts that every use case that needs a session returns `NoSession`.
 async fn assert_no_session(session: &Visitor) {
     assert!(!session.has_valid_session().await);
-    let (portal, visit) = (&session.app.portal, &session.visit);
+    let (portal, context) = (&session.app.portal, &session.context);
     let no_session = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
-    assert_eq!(portal.users.load_visit_state(visit).await.refusal(), no_session);
-    assert_eq!(portal.accounts.activity(visit).await.refusal(), no_session);
-    assert_eq!(portal.users.sign_out(visit).await.refusal(), no_session);
-    assert_eq!(portal.accounts.end_session(visit, SessionHandle::from([1; 16])).await.refusal(), no_session);
-    assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), no_session);
-    assert_eq!(portal.email_codes.send(visit, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
-    assert_eq!(portal.accounts.begin_address_change(visit, BOB).await.refusal(), no_session);
-    assert_eq!(portal.accounts.export(visit).await.refusal(), no_session);
-    assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), no_session);
-    assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), no_session);
-    assert_eq!(portal.totp.begin_enrolment(visit, Setting::default(), None).await.refusal(), no_session);
-    assert_eq!(portal.hotp.begin_enrolment(visit, hotp::Setting::default(), None).await.refusal(), no_session);
-    assert_eq!(portal.security_keys.begin_registration(visit, None).await.refusal(), no_session);
-    assert_eq!(portal.security_keys.begin_authentication(visit).await.refusal(), no_session);
-    assert_eq!(portal.users.rename_factor(visit, id, "Mine").await.refusal(), no_session);
-    assert_eq!(portal.users.remove_factor(visit, id).await.refusal(), no_session);
+    assert_eq!(portal.users.load_session_state(context).await.refusal(), no_session);
+    assert_eq!(portal.accounts.activity(context).await.refusal(), no_session);
+    assert_eq!(portal.users.sign_out(context).await.refusal(), no_session);
+    assert_eq!(portal.accounts.end_session(context, SessionHandle::from([1; 16])).await.refusal(), no_session);
+    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), no_session);
+    assert_eq!(portal.email_codes.send(context, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
+    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), no_session);
+    assert_eq!(portal.accounts.export(context).await.refusal(), no_session);
+    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), no_session);
+    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), no_session);
+    assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), no_session);
+    assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), no_session);
+    assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), no_session);
+    assert_eq!(portal.security_keys.begin_authentication(context).await.refusal(), no_session);
+    assert_eq!(portal.users.rename_factor(context, id, "Mine").await.refusal(), no_session);
+    assert_eq!(portal.users.remove_factor(context, id).await.refusal(), no_session);
 }
 
 #[tokio::test]
@@ -48,7 +48,7 @@ async fn session_expires_after_60_idle_minutes() {
 async fn last_seen_time_updates_at_most_once_per_minute() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let last_seen = async || app.portal.users.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
+    let last_seen = async || app.portal.users.load_session_state(&ada.context).await.done().sessions()[0].1.seen_at;
     let start = last_seen().await;
     app.advance_to_just_before(MINUTE);
     assert!(ada.has_valid_session().await);
@@ -66,7 +66,7 @@ async fn session_records_latest_network() {
     let ada = email_account(&app).await.with_ip("192.0.2.77");
     app.advance(MINUTE);
     assert!(ada.has_valid_session().await);
-    assert_eq!(app.portal.users.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
+    assert_eq!(app.portal.users.load_session_state(&ada.context).await.done().sessions()[0].1.network, "192.0.2.77");
 }
 
 #[tokio::test]
@@ -75,7 +75,7 @@ async fn active_session_expires_after_12_hours() {
     let mut ada = email_account(&app).await;
     let start = app.now();
     // The expiry in the account record overrides the one in the session.
-    ada.visit.session.expires_at = start + HOUR * 100;
+    ada.context.session.expires_at = start + HOUR * 100;
     while app.now() < start + HOUR * 12 - MINUTE * 30 {
         app.advance(MINUTE * 30);
         assert!(ada.has_valid_session().await);
@@ -91,7 +91,7 @@ async fn revoked_session_is_invalid_immediately() {
     let app = TestApp::open().await;
     let (first, second) = (email_account(&app).await, email_account(&app).await);
     assert_eq!(second.sessions().await, 2);
-    app.portal.accounts.end_session(&second.visit, first.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&second.context, first.context.session.handle).await.done();
     assert_no_session(&first).await;
     assert_eq!(second.sessions().await, 1);
     assert!(second.has_valid_session().await);
@@ -101,7 +101,7 @@ async fn revoked_session_is_invalid_immediately() {
 async fn ending_other_sessions_keeps_current_one() {
     let app = TestApp::open().await;
     let (first, second, third) = (email_account(&app).await, email_account(&app).await, email_account(&app).await);
-    app.portal.accounts.end_other_sessions(&second.visit).await.done();
+    app.portal.accounts.end_other_sessions(&second.context).await.done();
     assert!(!first.has_valid_session().await && !third.has_valid_session().await && second.has_valid_session().await);
 }
 
@@ -109,7 +109,7 @@ async fn ending_other_sessions_keeps_current_one() {
 async fn session_of_other_account_cannot_be_ended() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
-    app.portal.accounts.end_session(&bob.visit, ada.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&bob.context, ada.context.session.handle).await.done();
     assert!(ada.has_valid_session().await);
 }
 
@@ -117,7 +117,7 @@ async fn session_of_other_account_cannot_be_ended() {
 async fn sign_out_ends_only_current_session() {
     let app = TestApp::open().await;
     let (first, second) = (email_account(&app).await, email_account(&app).await);
-    app.portal.users.end_visit(&first.visit).await.done();
+    app.portal.users.end_session(&first.context).await.done();
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
 }
@@ -174,7 +174,7 @@ async fn factor_removal_lowers_level_of_current_session() {
     ada.remove(&postern_core::factor::security_key::KIND).await.done();
     assert_eq!(ada.level().await, 2);
     assert!(ada.has_valid_session().await);
-    app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
+    app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
     ada.remove(&postern_core::factor::totp::KIND).await.done();
     assert_eq!(ada.level().await, 1);
     assert!(ada.has_valid_session().await);
@@ -207,11 +207,11 @@ async fn address_change_ends_other_sessions() {
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
     let returning = app.visitor().await.sign_in(BOB).await;
-    assert_eq!(returning.visit.session.user, second.visit.session.user);
+    assert_eq!(returning.context.session.user, second.context.session.user);
     // The old email address is reserved for seven days, so that the change can be reverted.
     app.advance(HOUR * 24 * 7);
     let other = app.visitor().await.sign_in(ADA).await;
-    assert_ne!(other.visit.session.user, second.visit.session.user);
+    assert_ne!(other.context.session.user, second.context.session.user);
 }
 
 #[tokio::test]
@@ -219,10 +219,10 @@ async fn visitor_session_ends_when_account_is_created() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
-    assert_eq!(app.portal.users.load_visit_state(&visitor.visit).await.refusal(), Refusal::NoSession);
+    app.portal.accounts.create_from_session(&visitor.context, &[]).await.done();
+    assert_eq!(app.portal.users.load_session_state(&visitor.context).await.refusal(), Refusal::NoSession);
     assert_eq!(visitor.try_start_totp(Setting::default()).await.map(|_| ()).refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.accounts.activity(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.activity(&visitor.context).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]
@@ -230,7 +230,7 @@ async fn session_is_invalid_for_other_account() {
     let app = TestApp::open().await;
     let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
     let mut mixed = ada.clone();
-    mixed.visit.session.user = bob.visit.session.user;
+    mixed.context.session.user = bob.context.session.user;
     assert_no_session(&mixed).await;
     assert!(ada.factor(&recovery_codes::KIND).await.is_none());
     app.advance(Duration::from_secs(1));

@@ -68,7 +68,7 @@ pub async fn with_key(app: &TestApp) -> (Visitor, Authenticator) {
 /// Creates an account with a TOTP factor and recovery codes.
 pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>) {
     let (ada, phone) = with_totp(app).await;
-    let set = app.portal.recovery_codes.generate(&ada.visit).await.done();
+    let set = app.portal.recovery_codes.generate(&ada.context).await.done();
     (ada, phone, plain_codes(&set))
 }
 
@@ -114,16 +114,16 @@ impl Visitor {
     /// Starts a new session in the same browser.
     pub async fn new_session(&self) -> Self {
         let mut next = self.app.visitor().await;
-        next.visit.browser = self.visit.browser.clone();
+        next.context.browser = self.context.browser.clone();
         next
     }
 
     pub async fn request_sign_in(&self, address: &str) -> Result<SendReceipt> {
-        self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await
+        self.app.portal.email_codes.send(&self.context, CodeForm::SignIn, address).await
     }
 
     pub async fn submit_sign_in_code(&self, digits: &str) -> Result<SignInOutcome> {
-        self.app.portal.sign_in.verify_email_code(&self.visit, &code(digits)).await
+        self.app.portal.sign_in.verify_email_code(&self.context, &code(digits)).await
     }
 
     /// Requests a sign-in code and submits it.
@@ -135,8 +135,8 @@ impl Visitor {
     /// Returns a copy of this browser that uses the session and device IDs from `signed_in`.
     pub fn with_session(&self, signed_in: SignedIn) -> Self {
         let mut browser = self.clone();
-        browser.visit.session = signed_in.session;
-        browser.visit.browser.devices = signed_in.devices;
+        browser.context.session = signed_in.session;
+        browser.context.browser.devices = signed_in.devices;
         browser
     }
 
@@ -154,12 +154,12 @@ impl Visitor {
             panic!("no second factor was required")
         };
         let mut pending_browser = self.clone();
-        pending_browser.visit.session = session;
+        pending_browser.context.session = session;
         pending_browser
     }
 
     pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<SignedIn> {
-        self.app.portal.sign_in.verify_second_factor(&self.visit, answer, false).await
+        self.app.portal.sign_in.verify_second_factor(&self.context, answer, false).await
     }
 
     pub async fn sign_in_with(&self, address: &str, answer: &FactorAnswer) -> Self {
@@ -176,23 +176,23 @@ impl Visitor {
 
     /// Returns a WebAuthn assertion for the pending sign-in.
     pub async fn key_assertion(&self, key: &mut Authenticator) -> FactorAnswer {
-        let options = self.app.portal.security_keys.begin_sign_in_authentication(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_sign_in_authentication(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assertion(key, &options)
     }
 
     pub async fn step_up_with(&self, key: &mut Authenticator) {
-        let options = self.app.portal.security_keys.begin_authentication(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_authentication(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
-        self.app.portal.sign_in.step_up(&self.visit, &assertion(key, &options)).await.done();
+        self.app.portal.sign_in.step_up(&self.context, &assertion(key, &options)).await.done();
     }
 
     pub async fn try_register(&self, key: &mut Authenticator) -> Result<FactorId> {
-        let options = self.app.portal.security_keys.begin_registration(&self.visit, None).await?;
+        let options = self.app.portal.security_keys.begin_registration(&self.context, None).await?;
         let options = serde_json::to_value(options).expect("JSON");
         let answer = key.create(&options, ORIGIN, |_| {}).to_string();
         let answer = RegistrationResponse::parse(&answer).map_err(Refusal::BadRegistration)?;
-        Ok(self.app.portal.security_keys.finish_registration(&self.visit, &answer, None).await?.id)
+        Ok(self.app.portal.security_keys.finish_registration(&self.context, &answer, None).await?.id)
     }
 
     pub async fn register(&self, key: &mut Authenticator) -> FactorId {
@@ -208,19 +208,19 @@ impl Visitor {
     /// Advances the clock past the resend interval and changes the account's email address.
     pub async fn change_address(&self, address: &str) {
         self.app.advance(MINUTE / 2);
-        self.app.portal.accounts.begin_address_change(&self.visit, address).await.done();
+        self.app.portal.accounts.begin_address_change(&self.context, address).await.done();
         let digits = code(&self.emailed_code().await);
-        self.app.portal.accounts.finish_address_change(&self.visit, &digits).await.done();
+        self.app.portal.accounts.finish_address_change(&self.context, &digits).await.done();
     }
 
     pub async fn remove(&self, kind: &FactorKind) -> Result<()> {
         let id = self.factor(kind).await.expect("a factor");
-        self.app.portal.users.remove_factor(&self.visit, id).await
+        self.app.portal.users.remove_factor(&self.context, id).await
     }
 
     /// Returns whether the session is still valid.
     pub async fn has_valid_session(&self) -> bool {
-        match self.app.portal.users.touch_session(&self.visit).await {
+        match self.app.portal.users.touch_session(&self.context).await {
             Ok(_) => true,
             rejected => {
                 assert_eq!(rejected.refusal(), Refusal::NoSession);
@@ -231,7 +231,7 @@ impl Visitor {
 
     /// Returns the account's session count.
     pub async fn sessions(&self) -> usize {
-        self.app.portal.users.load_visit_state(&self.visit).await.done().sessions().len()
+        self.app.portal.users.load_session_state(&self.context).await.done().sessions().len()
     }
 }
 

@@ -11,7 +11,7 @@ use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};
 
 impl Visitor {
     async fn start_named_totp(&self, name: &str) -> Result<TotpEnrolment> {
-        self.app.portal.totp.begin_named_enrolment(&self.visit, Setting::default(), None, Some(name)).await
+        self.app.portal.totp.begin_named_enrolment(&self.context, Setting::default(), None, Some(name)).await
     }
 
     async fn enrol_named_totp(&self, name: &str) -> Phone {
@@ -22,7 +22,7 @@ impl Visitor {
     }
 
     async fn apps(&self) -> Vec<String> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         state.enrolled().filter(|factor| factor.kind == KIND).map(|factor| factor.name.clone()).collect()
     }
 }
@@ -43,13 +43,13 @@ async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
         app.advance(MINUTE);
     }
 
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
-    app.portal.users.remove_factor(&ada.visit, spare).await.done();
+    app.portal.users.remove_factor(&ada.context, spare).await.done();
     let refusal = ada.submit_current_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
     ada.submit_current_totp(&first).await.done();
-    app.portal.totp.remove(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.context).await.done();
     assert_eq!(ada.apps().await, ["Authenticator app", "Tablet", "Watch"], "the newest is removed");
 }
 
@@ -88,7 +88,7 @@ async fn different_keys_never_share_a_label() {
     for (name, addition) in [("Tablet", "Tablet"), ("tablet", "tablet 2"), ("Tab:let", "Tablet 3")] {
         assert_eq!(label(&ada.enrol_named_totp(name).await.uri), format!("{ADA} ({addition})"));
     }
-    let token = app.portal.hotp.begin_enrolment(&ada.visit, hotp::Setting::default(), None).await.done();
+    let token = app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.done();
     assert_ne!(label(token.provisioning.uri.expose()), ADA);
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;

@@ -20,7 +20,7 @@ async fn totp_sign_in_grants_level_2() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let returning = app.visitor().await.sign_in_with_totp(&phone).await;
-    assert_eq!(returning.visit.session.user, ada.visit.session.user);
+    assert_eq!(returning.context.session.user, ada.context.session.user);
     assert_eq!(returning.level().await, 2);
     assert!(returning.has_valid_session().await);
 }
@@ -59,7 +59,7 @@ async fn strongest_factor_is_offered_first_and_recovery_codes_last() {
     ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let pending = app.portal.sign_in.pending(&visitor.visit).await.done().expect("a pending sign-in");
+    let pending = app.portal.sign_in.pending(&visitor.context).await.done().expect("a pending sign-in");
     let kinds: Vec<_> = pending.choices.into_iter().map(|choice| choice.kind).collect();
     assert_eq!(kinds, [factor::security_key::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
     assert_eq!(pending.expires_at, app.now() + STEP_UP_WINDOW);
@@ -71,14 +71,14 @@ async fn pending_sign_in_grants_no_access() {
     let (ada, _) = with_totp(&app).await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let state = app.portal.users.load_visit_state(&visitor.visit).await.done();
+    let state = app.portal.users.load_session_state(&visitor.context).await.done();
     assert_eq!((state.level.number(), state.factors().count(), state.account().is_none()), (0, 0, true));
     assert_eq!(state.address().expect("readable"), None);
-    assert!(app.portal.accounts.activity(&visitor.visit).await.done().is_empty());
-    assert_eq!(app.portal.accounts.export(&visitor.visit).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.accounts.delete(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.recovery_codes.generate(&visitor.visit).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.accounts.begin_address_change(&visitor.visit, BOB).await.refusal(), Refusal::NoSession);
+    assert!(app.portal.accounts.activity(&visitor.context).await.done().is_empty());
+    assert_eq!(app.portal.accounts.export(&visitor.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.delete(&visitor.context, ADA, true).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.recovery_codes.generate(&visitor.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.begin_address_change(&visitor.context, BOB).await.refusal(), Refusal::NoSession);
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -96,7 +96,7 @@ async fn pending_sign_in_expires_after_ten_minutes() {
             answer.done();
         } else {
             assert_eq!(answer.refusal(), Refusal::NoSignIn);
-            assert!(app.portal.sign_in.pending(&visitor.visit).await.done().is_none());
+            assert!(app.portal.sign_in.pending(&visitor.context).await.done().is_none());
         }
         app.advance(MINUTE);
     }
@@ -107,7 +107,7 @@ async fn pending_sign_in_expires_with_visitor_session() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let visitor = app.visitor().await;
-    app.clock.set(visitor.visit.session.expires_at - MINUTE);
+    app.clock.set(visitor.context.session.expires_at - MINUTE);
     let visitor = visitor.begin_sign_in(ADA).await;
     app.advance(MINUTE);
     let correct_code = totp(&phone.code(app.now()));
@@ -121,7 +121,7 @@ async fn cancelled_sign_in_cannot_be_completed() {
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
     let mut visitor = visitor;
-    visitor.visit.session = app.portal.sign_in.cancel(&visitor.visit).await.done();
+    visitor.context.session = app.portal.sign_in.cancel(&visitor.context).await.done();
     let correct_code = totp(&phone.code(app.now()));
     assert_eq!(visitor.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
 }
@@ -198,8 +198,8 @@ async fn pending_sign_in_fails_after_address_change() {
     let assertion = eve.key_assertion(&mut key).await;
     ada.change_address(BOB).await;
     assert_eq!(eve.submit_factor(&assertion).await.refusal(), Refusal::NoSignIn);
-    assert_eq!(app.portal.security_keys.begin_sign_in_authentication(&eve.visit).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.sign_in.pending(&eve.visit).await.done().is_none());
+    assert_eq!(app.portal.security_keys.begin_sign_in_authentication(&eve.context).await.refusal(), Refusal::NoSignIn);
+    assert!(app.portal.sign_in.pending(&eve.context).await.done().is_none());
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -209,10 +209,10 @@ async fn pending_sign_in_fails_after_account_deletion() {
     let (ada, phone) = with_totp(&app).await;
     let eve = app.visitor().await;
     let eve = eve.begin_sign_in(ADA).await;
-    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.context, ADA, true).await.done();
     let correct_code: FactorAnswer = totp(&phone.code(app.now()));
     assert_eq!(eve.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.sign_in.pending(&eve.visit).await.done().is_none());
+    assert!(app.portal.sign_in.pending(&eve.context).await.done().is_none());
     // The pending sign-in stays invalid after the account is recreated with the same email address.
     app.visitor().await.sign_in(ADA).await;
     assert_eq!(eve.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
@@ -226,14 +226,14 @@ async fn known_and_unknown_addresses_cause_equal_store_calls() {
     for address in [ADA, "nobody@example.org"] {
         for devices in [vec![], vec![postern_core::model::DeviceId::from([7; 16])]] {
             let mut visitor = app.visitor().await;
-            visitor.visit.browser.devices.clone_from(&devices);
+            visitor.context.browser.devices.clone_from(&devices);
             let before = app.store.calls();
             visitor.request_sign_in(address).await.done();
             let after_request = app.store.calls();
             let wrong = visitor.wrong_emailed_code().await;
             let before_submit = app.store.calls();
             visitor.submit_sign_in_code(&wrong).await.refusal();
-            app.portal.email_codes.pending(&visitor.visit, Purpose::SignIn).await.done();
+            app.portal.email_codes.pending(&visitor.context, Purpose::SignIn).await.done();
             costs.push((devices, after_request - before, app.store.calls() - before_submit));
         }
     }

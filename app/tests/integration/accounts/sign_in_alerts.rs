@@ -32,9 +32,9 @@ async fn five_failed_second_factor_attempts_notify_owner_once() {
         emails[0].subject.expose()
     );
     assert!(emails[0].text.expose().contains("ticket="));
-    let events = app.portal.accounts.activity(&ada.visit).await.done();
+    let events = app.portal.accounts.activity(&ada.context).await.done();
     let warning = events.iter().find(|event| event.kind == EventKind::WrongAnswers).expect("a logged event");
-    assert_eq!(warning.source.to_string(), thief.visit.network.to_string());
+    assert_eq!(warning.source.to_string(), thief.context.network.to_string());
 }
 
 #[tokio::test]
@@ -84,7 +84,7 @@ async fn browser_known_to_one_account_is_new_to_another() {
     assert_eq!(emails.len(), 1, "Bob's device id must not suppress Ada's email");
     app.advance(MINUTE);
     let shared_browser = bob.new_session().await.sign_in(ADA).await;
-    assert_eq!(shared_browser.visit.browser.devices.len(), 2, "the browser is known to both, once each");
+    assert_eq!(shared_browser.context.browser.devices.len(), 2, "the browser is known to both, once each");
     for address in [ADA, BOB, ADA, BOB] {
         app.advance(MINUTE);
         let emails =
@@ -100,8 +100,8 @@ async fn device_id_rotates_at_each_sign_in() {
     app.advance(MINUTE);
     let emails = app.notifications_sent_by(async {
         let second = first.new_session().await.sign_in(ADA).await;
-        assert_ne!(second.visit.browser.devices, first.visit.browser.devices);
-        assert_eq!(second.visit.browser.devices.len(), 1);
+        assert_ne!(second.context.browser.devices, first.context.browser.devices);
+        assert_eq!(second.context.browser.devices.len(), 1);
         app.advance(MINUTE + MILLISECOND);
         second.new_session().await.sign_in(ADA).await;
     });

@@ -61,7 +61,7 @@ async fn concurrent_uses_of_recovery_code_open_one_session() {
     let results = race(&app, &codes[0], true).await;
     assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     assert_eq!(state.recovery_codes_left().expect("a readable set"), Some((9, 10)));
 }
 
@@ -129,9 +129,9 @@ async fn sign_in_racing_with_factor_removal_leaves_no_session() {
 #[tokio::test]
 async fn sign_in_racing_with_address_change_leaves_no_session() {
     let change = |ada: Visitor| async move {
-        ada.app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
+        ada.app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
         let digits = code(&ada.emailed_code().await);
-        ada.app.portal.accounts.finish_address_change(&ada.visit, &digits).await.is_ok()
+        ada.app.portal.accounts.finish_address_change(&ada.context, &digits).await.is_ok()
     };
     let (successes, refusals) = race_sign_in(change).await;
     assert!(successes > 0 && refusals > 0, "{successes} {refusals}");
@@ -139,7 +139,7 @@ async fn sign_in_racing_with_address_change_leaves_no_session() {
 
 #[tokio::test]
 async fn sign_in_racing_with_account_deletion_leaves_no_session() {
-    let change = |ada: Visitor| async move { ada.app.portal.accounts.delete(&ada.visit, ADA, true).await.is_ok() };
+    let change = |ada: Visitor| async move { ada.app.portal.accounts.delete(&ada.context, ADA, true).await.is_ok() };
     let (successes, refusals) = race_sign_in(change).await;
     assert!(successes > 0 && refusals > 0, "{successes} {refusals}");
 }

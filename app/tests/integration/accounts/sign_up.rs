@@ -13,11 +13,11 @@ async fn first_sign_in_creates_account_at_level_1() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let ada = visitor.sign_in(ADA).await;
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     assert_eq!((state.level.number(), state.account().is_some(), state.has_second_factor()), (1, true, false));
     assert_eq!(state.address().expect("readable").expect("an address").to_string(), ADA);
-    assert_ne!(ada.visit.session.user, visitor.visit.session.user);
-    assert_eq!(app.portal.accounts.activity(&ada.visit).await.done()[0].kind, EventKind::AccountMade);
+    assert_ne!(ada.context.session.user, visitor.context.session.user);
+    assert_eq!(app.portal.accounts.activity(&ada.context).await.done()[0].kind, EventKind::AccountMade);
 }
 
 #[tokio::test]
@@ -25,9 +25,9 @@ async fn sign_in_email_address_is_case_insensitive() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let second_session = app.visitor().await.sign_in("ada.BYRON@EXAMPLE.org").await;
-    assert_eq!(second_session.visit.session.user, ada.visit.session.user);
+    assert_eq!(second_session.context.session.user, ada.context.session.user);
     let bob = app.visitor().await.sign_in(BOB).await;
-    assert_ne!(bob.visit.session.user, ada.visit.session.user);
+    assert_ne!(bob.context.session.user, ada.context.session.user);
 }
 
 #[tokio::test]
@@ -54,7 +54,7 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
     app.advance(MINUTE);
     let later = app.visitor().await.sign_in(ADA).await;
     for session in &sessions {
-        assert_eq!(session.visit.session.user, later.visit.session.user);
+        assert_eq!(session.context.session.user, later.context.session.user);
         assert!(session.has_valid_session().await);
     }
     assert_eq!(
@@ -88,7 +88,7 @@ async fn closed_sign_up_allows_existing_accounts() {
     let ada = email_account(&app).await;
     let closed = app.restarted(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     let second_session = closed.visitor().await.sign_in(ADA).await;
-    assert_eq!(second_session.visit.session.user, ada.visit.session.user);
+    assert_eq!(second_session.context.session.user, ada.context.session.user);
 }
 
 #[tokio::test]
@@ -116,15 +116,15 @@ async fn email_change_checks_allow_list_against_normalised_address() {
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     app.advance(MINUTE);
-    let homograph_result = app.portal.accounts.begin_address_change(&ada.visit, "ada@ex\u{430}mple.org").await;
+    let homograph_result = app.portal.accounts.begin_address_change(&ada.context, "ada@ex\u{430}mple.org").await;
     assert_eq!(homograph_result.refusal(), Refusal::SignUpClosed);
     ada.change_address("ada@xn--bcher-kva.example").await;
     app.advance(MINUTE);
     let second_session = app.visitor().await.sign_in("\u{feff}Ada@B\u{fc}cher.example\u{200b}").await;
-    assert_eq!(second_session.visit.session.user, ada.visit.session.user);
+    assert_eq!(second_session.context.session.user, ada.context.session.user);
     app.advance(MINUTE);
     assert_eq!(
-        app.portal.accounts.begin_address_change(&ada.visit, "ada@b\u{fc}cher.example").await.refusal(),
+        app.portal.accounts.begin_address_change(&ada.context, "ada@b\u{fc}cher.example").await.refusal(),
         Refusal::AddressOfAccount
     );
 }

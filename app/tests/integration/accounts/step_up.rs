@@ -25,24 +25,24 @@ async fn step_up_kinds(ada: &Visitor) -> Vec<FactorKind> {
 
 /// Asserts that every account change requires step-up.
 async fn assert_needs_step_up(ada: &Visitor) {
-    let (portal, visit) = (&ada.app.portal, &ada.visit);
+    let (portal, context) = (&ada.app.portal, &ada.context);
     let step_up = step_up_refusal(&step_up_kinds(ada).await);
     if ada.factor(&TOTP).await.is_none() {
-        assert_eq!(portal.totp.begin_enrolment(visit, Setting::default(), None).await.refusal(), step_up);
+        assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), step_up);
     }
-    assert_eq!(portal.hotp.begin_enrolment(visit, hotp::Setting::default(), None).await.refusal(), step_up);
-    assert_eq!(portal.security_keys.begin_registration(visit, None).await.refusal(), step_up);
+    assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), step_up);
+    assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), step_up);
     for kind in ada.enrolled().await.into_iter().filter(|kind| *kind != EMAIL) {
         let id = ada.factor(&kind).await.expect("a factor");
-        assert_eq!(portal.users.rename_factor(visit, id, "Mine").await.refusal(), step_up);
-        assert_eq!(portal.users.remove_factor(visit, id).await.refusal(), step_up);
+        assert_eq!(portal.users.rename_factor(context, id, "Mine").await.refusal(), step_up);
+        assert_eq!(portal.users.remove_factor(context, id).await.refusal(), step_up);
     }
-    assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), step_up);
-    assert_eq!(portal.accounts.begin_address_change(visit, BOB).await.refusal(), step_up);
-    assert_eq!(portal.accounts.finish_address_change(visit, &code("123456")).await.refusal(), step_up);
-    assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), step_up);
-    assert_eq!(portal.accounts.export(visit).await.refusal(), step_up);
-    assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), step_up);
+    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), step_up);
+    assert_eq!(portal.accounts.finish_address_change(context, &code("123456")).await.refusal(), step_up);
+    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.export(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), step_up);
 }
 
 async fn step_up_by_email(ada: &Visitor) {
@@ -54,7 +54,7 @@ async fn step_up_by_email(ada: &Visitor) {
 async fn step_up_by_totp(ada: &Visitor, phone: &Phone) {
     ada.app.advance(MINUTE);
     let correct_code = totp(&phone.code(ada.app.now()));
-    ada.app.portal.sign_in.step_up(&ada.visit, &correct_code).await.done();
+    ada.app.portal.sign_in.step_up(&ada.context, &correct_code).await.done();
 }
 
 #[tokio::test]
@@ -63,11 +63,11 @@ async fn changes_require_step_up_after_ten_minutes() {
     let (ada, phone) = with_totp(&app).await;
     step_up_by_totp(&ada, &phone).await;
     app.advance(STEP_UP_WINDOW);
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
     app.advance(MILLISECOND);
     assert_needs_step_up(&ada).await;
     step_up_by_totp(&ada, &phone).await;
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
 }
 
 #[tokio::test]
@@ -89,7 +89,7 @@ async fn email_only_account_steps_up_with_email_code() {
     assert_needs_step_up(&ada).await;
     step_up_by_email(&ada).await;
     ada.start_totp().await;
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
 }
 
 #[tokio::test]
@@ -100,7 +100,7 @@ async fn step_up_offers_email_only_if_account_has_no_second_factor() {
         let choices = app
             .portal
             .sign_in
-            .step_up_choices(&ada.visit, &app.portal.users.load_visit_state(&ada.visit).await.done(), false)
+            .step_up_choices(&ada.context, &app.portal.users.load_session_state(&ada.context).await.done(), false)
             .await
             .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()
@@ -125,12 +125,12 @@ async fn key_registration_finished_in_stale_session_requires_step_up() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance(STEP_UP_WINDOW);
-    let options = app.portal.security_keys.begin_registration(&ada.visit, None).await.done();
+    let options = app.portal.security_keys.begin_registration(&ada.context, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let response = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
     let response = security_key::RegistrationResponse::parse(&response).expect("a valid response");
     app.advance(MILLISECOND);
-    let late = app.portal.security_keys.finish_registration(&ada.visit, &response, None).await;
+    let late = app.portal.security_keys.finish_registration(&ada.context, &response, None).await;
     assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));
     assert_eq!(ada.enrolled().await, [EMAIL]);
 }
@@ -144,7 +144,7 @@ async fn stale_session_cannot_confirm_enrolment_of_other_session() {
     let phone = fresh.start_totp().await;
     assert_eq!(stale.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let as_step_up = totp(&phone.code(app.now()));
-    assert_eq!(app.portal.sign_in.step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.sign_in.step_up(&stale.context, &as_step_up).await.refusal(), Refusal::NotEnrolled);
     assert!(fresh.submit_current_totp(&phone).await.done().confirmed_now);
 }
 
@@ -156,7 +156,7 @@ async fn step_up_applies_only_to_own_session() {
     app.advance(STEP_UP_WINDOW + MILLISECOND);
     step_up_by_totp(&ada, &phone).await;
     assert_needs_step_up(&other).await;
-    app.portal.accounts.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.context).await.done();
 }
 
 #[tokio::test]
@@ -203,7 +203,7 @@ async fn unconfirmed_secret_is_hidden_while_the_session_needs_a_step_up() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     let shows_secret = async || {
-        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
         matches!(app.portal.totp.status(&state).done(), TotpStatus::Pending(_))
     };
     app.advance(MINUTE * 9);

@@ -34,7 +34,7 @@ where
 
 async fn is_signed_out(visitor: &Visitor) -> bool {
     matches!(
-        visitor.app.portal.users.load_visit_state(&visitor.visit).await,
+        visitor.app.portal.users.load_session_state(&visitor.context).await,
         Err(postern_core::engine::UseCaseError::Refused(Refusal::NoSession))
     )
 }
@@ -47,7 +47,7 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
         (ada, factor)
     };
     let remove = async |app: &TestApp, (ada, factor): &(Visitor, FactorId)| {
-        app.portal.users.remove_factor(&ada.visit, *factor).await.is_ok()
+        app.portal.users.remove_factor(&ada.context, *factor).await.is_ok()
     };
     let is_removed = async |_: &TestApp, (ada, _): &(Visitor, FactorId)| ada.factor(&totp::KIND).await.is_none();
     assert_result_matches_state(set_up, remove, is_removed).await;
@@ -55,13 +55,13 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
 
 #[tokio::test]
 async fn committed_sign_out_succeeds_despite_store_failure() {
-    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.users.end_visit(&ada.visit).await.is_ok();
+    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.users.end_session(&ada.context).await.is_ok();
     assert_result_matches_state(email_account, sign_out, async |_, ada| is_signed_out(ada).await).await;
 }
 
 #[tokio::test]
 async fn committed_account_deletion_succeeds_despite_store_failure() {
-    let delete = async |app: &TestApp, ada: &Visitor| app.portal.accounts.delete(&ada.visit, ADA, true).await.is_ok();
+    let delete = async |app: &TestApp, ada: &Visitor| app.portal.accounts.delete(&ada.context, ADA, true).await.is_ok();
     assert_result_matches_state(email_account, delete, async |_, ada| is_signed_out(ada).await).await;
 }
 
@@ -75,15 +75,15 @@ async fn committed_address_change_succeeds_despite_store_failure() {
             ada.change_address(&format!("ada{number}@example.net")).await;
         }
         app.advance(MINUTE);
-        app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
+        app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
         let digits = ada.emailed_code().await;
         (ada, digits)
     };
     let change = async |app: &TestApp, (ada, digits): &(Visitor, String)| {
-        app.portal.accounts.finish_address_change(&ada.visit, &code(digits)).await.is_ok()
+        app.portal.accounts.finish_address_change(&ada.context, &code(digits)).await.is_ok()
     };
     let is_changed = async |app: &TestApp, (ada, _): &(Visitor, String)| {
-        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
         state.address().expect("an address").is_some_and(|address| address.to_string() == BOB)
     };
     assert_result_matches_state(set_up, change, is_changed).await;
@@ -100,7 +100,7 @@ async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
         pending_browser.submit_factor(codes).await.is_ok()
     };
     let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
-        let events = app.portal.accounts.activity(&ada.visit).await.done();
+        let events = app.portal.accounts.activity(&ada.context).await.done();
         events.iter().any(|event| (event.kind, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
     };
     assert_result_matches_state(set_up, sign_in, is_used).await;
@@ -113,7 +113,7 @@ async fn committed_not_me_report_succeeds_despite_store_failure() {
         (ada, ticket(app).await, app.visitor().await)
     };
     let report = async |app: &TestApp, (_, link, stranger): &(Visitor, String, Visitor)| {
-        app.portal.reports.report(&stranger.visit, link).await.is_ok()
+        app.portal.reports.report(&stranger.context, link).await.is_ok()
     };
     assert_result_matches_state(set_up, report, async |_, (ada, ..)| is_signed_out(ada).await).await;
 }

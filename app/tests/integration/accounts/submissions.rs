@@ -15,7 +15,7 @@ const FORM: &str = "/forms/sign-in/check";
 const OUTCOME: &[u8] = b"see other: postern=a-new-session";
 
 fn identify(visitor: &Visitor, body: &str) -> Submission {
-    visitor.app.portal.submissions.identify(Submitter::Session(visitor.visit.session.handle), FORM, body.as_bytes())
+    visitor.app.portal.submissions.identify(Submitter::Session(visitor.context.session.handle), FORM, body.as_bytes())
 }
 
 /// Returns a form body with a new submission token.
@@ -209,7 +209,7 @@ async fn cached_response_is_encrypted_in_store() {
 async fn rotated_session_id_resolves_to_its_session_until_token_ttl() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    let handle = visitor.visit.session.handle;
+    let handle = visitor.context.session.handle;
     app.portal.submissions.remember_submitter("the old id", handle).await.expect("stored");
     assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), Some(handle));
     assert_eq!(app.portal.submissions.recall_submitter("another").await.expect("a store"), None);

@@ -17,14 +17,14 @@ impl Visitor {
         let pending_browser = self.begin_sign_in(ADA).await;
         let code = totp(&phone.code(self.app.now()));
         let browser = pending_browser.with_session(
-            self.app.portal.sign_in.verify_second_factor(&pending_browser.visit, &code, true).await.done(),
+            self.app.portal.sign_in.verify_second_factor(&pending_browser.context, &code, true).await.done(),
         );
         self.app.advance(MINUTE);
         browser
     }
 
     async fn trusted(&self) -> Vec<TrustedBrowser> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         self.app.portal.accounts.trusted_browsers(&state).into_iter().cloned().collect()
     }
 
@@ -43,10 +43,10 @@ async fn trusted_browser_skips_second_factor_at_sign_in_but_not_at_step_up() {
     let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     let first = ada.trusted().await;
     let next = ada.new_session().await.sign_in(ADA).await;
-    let state = app.portal.users.load_visit_state(&next.visit).await.done();
+    let state = app.portal.users.load_session_state(&next.context).await.done();
     assert_eq!(state.level.number(), 2);
     assert!(next.has_valid_session().await);
-    let refusal = app.portal.recovery_codes.generate(&next.visit).await.refusal();
+    let refusal = app.portal.recovery_codes.generate(&next.context).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![kind::KIND] });
 
     let second = next.trusted().await;
@@ -95,13 +95,13 @@ async fn security_sensitive_changes_revoke_browser_trust() {
                 ada.change_address("ada@example.net").await;
                 ada.change_address(ADA).await;
             }
-            "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.visit).await.done(),
+            "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.context).await.done(),
             "sessions ended by the operator" => {
                 app.portal.admin.end_all_sessions(&ADA).await.done();
             }
             "recovery code" => drop(app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await),
-            "revoked" => app.portal.accounts.revoke_browser_trust(&owner.visit, Some(session)).await.done(),
-            _ => app.portal.accounts.revoke_browser_trust(&owner.visit, None).await.done(),
+            "revoked" => app.portal.accounts.revoke_browser_trust(&owner.context, Some(session)).await.done(),
+            _ => app.portal.accounts.revoke_browser_trust(&owner.context, None).await.done(),
         }
         assert!(!ada.is_trusted().await, "{change}");
     }
@@ -114,6 +114,6 @@ async fn trust_applies_only_to_the_trusted_browser() {
     let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     assert!(!app.visitor().await.is_trusted().await);
     assert!(!owner.is_trusted().await);
-    app.portal.accounts.revoke_browser_trust(&owner.visit, Some(owner.visit.session.handle)).await.done();
+    app.portal.accounts.revoke_browser_trust(&owner.context, Some(owner.context.session.handle)).await.done();
     assert!(ada.is_trusted().await, "another browser was named");
 }

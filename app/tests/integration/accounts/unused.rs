@@ -15,7 +15,7 @@ fn monthly_expiry() -> Settings {
 }
 
 fn is_same_account(first: &Visitor, other: &Visitor) -> bool {
-    first.visit.session.user == other.visit.session.user
+    first.context.session.user == other.context.session.user
 }
 
 #[tokio::test]
@@ -92,7 +92,7 @@ async fn not_me_link_extends_expiry_of_account_and_email_index() {
     let notifications = app.notifications().await;
     let link = notifications[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     app.advance_to_just_before(HOUR * 72);
-    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.context, link).await.done();
     app.advance_to_just_before(MONTH);
     assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &ada));
 }
@@ -123,7 +123,7 @@ async fn account_created_from_visitor_session_expires_when_unused() {
     let app = TestApp::with(monthly_expiry()).await;
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
-    app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
+    app.portal.accounts.create_from_session(&visitor.context, &[]).await.done();
     app.advance_to_just_before(MONTH);
     assert!(is_same_account(&app.visitor().await.sign_in(ADA).await, &visitor));
     app.advance(MONTH);

@@ -131,14 +131,14 @@ impl TestApp {
 
     pub async fn visitor_from(&self, address: IpAddr) -> Visitor {
         let network = address.into();
-        let session = self.portal.users.begin_visit(network).await.expect("a session");
+        let session = self.portal.users.begin_session(network).await.expect("a session");
         Visitor::new(self.clone(), session, network)
     }
 
     /// Starts a 30-day session, since the total backoff for 50 wrong codes exceeds the default session lifetime.
     pub async fn long_lived_visitor(&self) -> Visitor {
         let mut visitor = self.visitor().await;
-        visitor.visit.session.expires_at = self.now() + Duration::from_hours(30 * 24);
+        visitor.context.session.expires_at = self.now() + Duration::from_hours(30 * 24);
         visitor
     }
 

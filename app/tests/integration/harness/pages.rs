@@ -93,7 +93,7 @@ impl Pages {
     }
 
     async fn send(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
-        let network = browser.visit.network;
+        let network = browser.context.network;
         jar.store(&self.store_session(browser).await);
         let session = LazySession::new(Arc::clone(&self.sessions), network);
         request.headers_mut().extend(jar.headers());
@@ -107,8 +107,10 @@ impl Pages {
 
         // Passes a new session id on to the visitor.
         let current = Arc::clone(&self.sessions).load(&jar.headers(), network).await.expect("a store");
-        if let Some(visit) = current.visit().filter(|visit| visit.session.handle == browser.visit.session.handle) {
-            browser.visit.elevation.record_generation(visit.generation());
+        if let Some(context) =
+            current.context().filter(|context| context.session.handle == browser.context.session.handle)
+        {
+            browser.context.elevation.record_generation(context.generation());
         }
         jar.0.remove(SESSION_COOKIE);
         let location = response.headers().get(header::LOCATION).cloned();
@@ -118,8 +120,9 @@ impl Pages {
 
     /// Stores the visitor's session under a new id, and returns the header that sets its cookie.
     async fn store_session(&self, browser: &Visitor) -> HeaderMap {
-        let current = Arc::clone(&self.sessions).load(&HeaderMap::new(), browser.visit.network).await.expect("a store");
-        current.update(&browser.with_copied_cookie().visit.session).await.expect("a session");
+        let current =
+            Arc::clone(&self.sessions).load(&HeaderMap::new(), browser.context.network).await.expect("a store");
+        current.update(&browser.with_copied_cookie().context.session).await.expect("a session");
         let mut headers = HeaderMap::new();
         current.commit(&mut headers).await.expect("a store");
         headers

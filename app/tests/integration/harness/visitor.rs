@@ -11,7 +11,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
-    Browser, Code, Email, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session, Visit,
+    Browser, Code, Email, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session, SessionContext,
 };
 
 use super::{Phone, ResultExt, TestApp, Token};
@@ -22,7 +22,7 @@ pub const ADA: &str = "Ada.Byron@Example.org";
 #[derive(Clone)]
 pub struct Visitor {
     pub app: TestApp,
-    pub visit: Visit,
+    pub context: SessionContext,
 }
 
 pub fn code(digits: &str) -> Code {
@@ -31,13 +31,13 @@ pub fn code(digits: &str) -> Code {
 
 impl Visitor {
     pub fn new(app: TestApp, session: Session, network: Network) -> Self {
-        Self { app, visit: Visit::new(session, network, Browser::default()) }
+        Self { app, context: SessionContext::new(session, network, Browser::default()) }
     }
 
     /// Returns another browser with a copy of this one's session cookie. Unlike a clone, it gets no later session id.
     pub fn with_copied_cookie(&self) -> Self {
-        let session = Session { generation: self.visit.generation(), ..self.visit.session.clone() };
-        Self::new(self.app.clone(), session, self.visit.network)
+        let session = Session { generation: self.context.generation(), ..self.context.session.clone() };
+        Self::new(self.app.clone(), session, self.context.network)
     }
 
     /// Returns the same session, served by another instance.
@@ -48,24 +48,24 @@ impl Visitor {
     /// Returns the same session, used from another IP address.
     pub fn with_ip(&self, address: &str) -> Self {
         let network = address.parse::<IpAddr>().expect("an address").into();
-        Self { visit: Visit { network, ..self.visit.clone() }, ..self.clone() }
+        Self { context: SessionContext { network, ..self.context.clone() }, ..self.clone() }
     }
 
     pub async fn request_code(&self, address: &str) -> Result<SendReceipt> {
-        self.app.portal.email_codes.send(&self.visit, CodeForm::ConfirmAddress, address).await
+        self.app.portal.email_codes.send(&self.context, CodeForm::ConfirmAddress, address).await
     }
 
     /// Returns the latest email that this session requested.
     pub async fn email(&self) -> Email {
         let emails = self.app.emails().await;
-        let requested = emails.into_iter().rev().find(|email| email.requested_by == Some(self.visit.session.handle));
+        let requested = emails.into_iter().rev().find(|email| email.requested_by == Some(self.context.session.handle));
         requested.expect("an email")
     }
 
     /// Returns the latest email code that this session requested.
     pub async fn emailed_code(&self) -> String {
         let emails = self.app.emails().await;
-        let mut requested = emails.iter().rev().filter(|email| email.requested_by == Some(self.visit.session.handle));
+        let mut requested = emails.iter().rev().filter(|email| email.requested_by == Some(self.context.session.handle));
         let codes =
             |email: &Email| email.text.expose().lines().find(|line| line.parse::<Code>().is_ok()).map(str::to_owned);
         requested.find_map(codes).expect("a code")
@@ -79,7 +79,7 @@ impl Visitor {
     }
 
     pub async fn submit_email_code(&self, digits: &str) -> Result<Passed> {
-        self.app.portal.email_codes.verify(&self.visit, &code(digits)).await
+        self.app.portal.email_codes.verify(&self.context, &code(digits)).await
     }
 
     /// Requests an email code and submits it.
@@ -97,7 +97,7 @@ impl Visitor {
         self.app
             .portal
             .email_codes
-            .pending(&self.visit, Purpose::Prove)
+            .pending(&self.context, Purpose::Prove)
             .await
             .done()
             .expect("a pending code")
@@ -113,11 +113,11 @@ impl Visitor {
     }
 
     pub async fn try_start_totp(&self, setting: Setting) -> Result<TotpEnrolment> {
-        self.app.portal.totp.begin_enrolment(&self.visit, setting, None).await
+        self.app.portal.totp.begin_enrolment(&self.context, setting, None).await
     }
 
     pub async fn submit_totp(&self, digits: &str) -> Result<Passed> {
-        self.app.portal.totp.verify(&self.visit, &code(digits)).await
+        self.app.portal.totp.verify(&self.context, &code(digits)).await
     }
 
     /// Enrols and confirms a TOTP factor, then advances the clock to the next time step.
@@ -149,20 +149,20 @@ impl Visitor {
     }
 
     pub async fn start_hotp_with(&self, setting: hotp::Setting) -> Token {
-        Token::scan(&self.app.portal.hotp.begin_enrolment(&self.visit, setting, None).await.done())
+        Token::scan(&self.app.portal.hotp.begin_enrolment(&self.context, setting, None).await.done())
     }
 
     pub async fn submit_hotp(&self, digits: &str) -> Result<Passed> {
-        self.app.portal.hotp.verify(&self.visit, &code(digits)).await
+        self.app.portal.hotp.verify(&self.context, &code(digits)).await
     }
 
     /// Resynchronises the HOTP counter with two consecutive codes.
     pub async fn resync(&self, first: &str, second: &str) -> Result<Passed> {
-        self.app.portal.hotp.resync(&self.visit, &code(first), &code(second)).await
+        self.app.portal.hotp.resync(&self.context, &code(first), &code(second)).await
     }
 
     pub async fn level(&self) -> u8 {
-        self.app.portal.users.load_visit_state(&self.visit).await.done().level.number()
+        self.app.portal.users.load_session_state(&self.context).await.done().level.number()
     }
 
     /// Returns the kinds of the confirmed factors.
@@ -170,7 +170,7 @@ impl Visitor {
         self.app
             .portal
             .users
-            .load_visit_state(&self.visit)
+            .load_session_state(&self.context)
             .await
             .done()
             .enrolled()
@@ -180,7 +180,7 @@ impl Visitor {
 
     /// Returns the ID of the first factor of this kind, including pending enrolments.
     pub async fn factor(&self, kind: &FactorKind) -> Option<FactorId> {
-        let state = self.app.portal.users.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
         state.factors().find(|factor| factor.kind == *kind).map(|factor| factor.id)
     }
 }

@@ -16,7 +16,7 @@ use postern_app::users::SignedIn;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
-    Browser, BrowserName, Code, Email, EmailAddress, Network, Refusal, Secret, Timestamp, Visit,
+    Browser, BrowserName, Code, Email, EmailAddress, Network, Refusal, Secret, SessionContext, Timestamp,
 };
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
@@ -35,7 +35,7 @@ pub struct TestApp {
 /// A simulated browser session.
 pub struct BrowserSession<'h> {
     pub app: &'h TestApp,
-    pub visit: Visit,
+    pub context: SessionContext,
 }
 
 pub fn address(text: &str) -> EmailAddress {
@@ -120,12 +120,12 @@ impl TestApp {
 
     pub async fn person(&self) -> BrowserSession<'_> {
         let network = Network::from(CLIENT_IP.parse::<IpAddr>().expect("an address"));
-        let session = self.portal.users.begin_visit(network).await.expect("a session");
+        let session = self.portal.users.begin_session(network).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
         };
-        BrowserSession { app: self, visit: Visit::new(session, network, browser) }
+        BrowserSession { app: self, context: SessionContext::new(session, network, browser) }
     }
 
     /// Creates an account, signs in and discards the resulting emails.
@@ -146,7 +146,7 @@ impl TestApp {
 
 impl BrowserSession<'_> {
     pub async fn request_code(&self, address: &str) -> Result<String> {
-        self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await?;
+        self.app.portal.email_codes.send(&self.context, CodeForm::SignIn, address).await?;
         let emails = self.app.emails().await;
         let text = emails.last().expect("an email").text.expose().clone();
         Ok(text.lines().find(|summary| summary.parse::<Code>().is_ok()).expect("a code").to_owned())
@@ -154,7 +154,7 @@ impl BrowserSession<'_> {
 
     pub async fn sign_in(&self, address: &str) -> Result<SignInOutcome> {
         let digits = self.request_code(address).await?;
-        self.app.portal.sign_in.verify_email_code(&self.visit, &code(&digits)).await
+        self.app.portal.sign_in.verify_email_code(&self.context, &code(&digits)).await
     }
 
     /// Changes the account's address and discards the resulting emails.
@@ -162,35 +162,36 @@ impl BrowserSession<'_> {
         let portal = &self.app.portal;
         // Advances the clock past the resend interval.
         self.app.advance(Duration::from_secs(30));
-        portal.accounts.begin_address_change(&self.visit, address).await.expect("an email");
+        portal.accounts.begin_address_change(&self.context, address).await.expect("an email");
         let text = self.app.email().await.text.expose().clone();
         let digits = text.lines().find(|summary| summary.parse::<Code>().is_ok()).expect("a code").to_owned();
-        portal.accounts.finish_address_change(&self.visit, &code(&digits)).await.expect("a correct code");
+        portal.accounts.finish_address_change(&self.context, &code(&digits)).await.expect("a correct code");
         self.app.emails().await;
     }
 
     pub fn set_session(&mut self, signed_in: SignedIn) {
-        self.visit.session = signed_in.session;
-        self.visit.browser.devices = signed_in.devices;
+        self.context.session = signed_in.session;
+        self.context.browser.devices = signed_in.devices;
     }
 
     /// Enrols an authenticator app and discards the resulting emails.
     pub async fn enrol_totp(&self) -> Phone {
         let portal = &self.app.portal;
-        let enrolment = portal.totp.begin_enrolment(&self.visit, Setting::default(), None).await.expect("an enrolment");
+        let enrolment =
+            portal.totp.begin_enrolment(&self.context, Setting::default(), None).await.expect("an enrolment");
         let phone = Phone::scan(&enrolment);
         let correct_code = phone.code(self.app.now());
-        portal.totp.verify(&self.visit, &code(&correct_code)).await.expect("a correct code");
+        portal.totp.verify(&self.context, &code(&correct_code)).await.expect("a correct code");
         self.app.emails().await;
         phone
     }
 
     pub async fn fail_totp(&self, phone: &Phone) -> Refusal {
         let wrong = code(&phone.wrong_code(self.app.now()));
-        refusal(self.app.portal.totp.verify(&self.visit, &wrong).await)
+        refusal(self.app.portal.totp.verify(&self.context, &wrong).await)
     }
 
     pub async fn is_signed_in(&self) -> bool {
-        self.app.portal.users.touch_session(&self.visit).await.is_ok()
+        self.app.portal.users.touch_session(&self.context).await.is_ok()
     }
 }

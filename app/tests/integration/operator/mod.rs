@@ -33,7 +33,7 @@ async fn account_list_excludes_visitors() {
         .app
         .portal
         .totp
-        .begin_enrolment(&visitor.visit, Setting::default(), None)
+        .begin_enrolment(&visitor.context, Setting::default(), None)
         .await
         .expect("a visitor's enrolment");
     let mut accounts = accounts(&app).await;
@@ -121,7 +121,7 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
             eve.app
                 .portal
                 .sign_in
-                .verify_email_code(&eve.visit, &wrong.parse().expect("a code"))
+                .verify_email_code(&eve.context, &wrong.parse().expect("a code"))
                 .await
                 .expect_err("wrong");
         }
@@ -162,7 +162,7 @@ async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     let phone = ada.enrol_totp().await;
-    app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
+    app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
     for _ in 0..5 {
         ada.fail_totp(&phone).await;
     }

@@ -12,7 +12,7 @@ use postern_app::users::Invitee;
 use postern_app::vault::Vaults;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
-use postern_core::model::{Language, Secret, User, Visit};
+use postern_core::model::{Language, Secret, SessionContext, User};
 use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
@@ -45,7 +45,7 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
 }
 
 fn user_key(person: &BrowserSession<'_>) -> Key {
-    Key::new(person.visit.session.user, "holder")
+    Key::new(person.context.session.user, "holder")
 }
 
 async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
@@ -71,17 +71,17 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
     (app, backup)
 }
 
-async fn create_app_password(app: &TestApp, visit: &Visit) {
+async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let wiki = HostPattern::parse("wiki.example.org").expect("a host");
     let access = Access::Restricted(Requirement::level(1));
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
     let gate =
         Gate::new(portal.users.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
-    let state = app.portal.users.load_visit_state(visit).await.expect("a session");
+    let state = app.portal.users.load_session_state(context).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
-    gate.create_app_password(visit, &state, access).await.expect("an app password");
+    gate.create_app_password(context, &state, access).await.expect("an app password");
 }
 
 #[tokio::test]
@@ -90,14 +90,14 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
     let visitor = app.person().await;
-    create_app_password(&app, &ada.visit).await;
+    create_app_password(&app, &ada.context).await;
     let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
     let account = restored.portal.admin.account(&address(ADA)).await.expect("an account");
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
-    assert!(restored.portal.users.touch_session(&ada.visit).await.is_err(), "the old session does not open it");
+    assert!(restored.portal.users.touch_session(&ada.context).await.is_err(), "the old session does not open it");
     drop(visitor);
 }
 
@@ -281,9 +281,9 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
-    app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
-    create_app_password(&app, &ada.visit).await;
-    app.portal.hotp.begin_enrolment(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
+    app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
+    create_app_password(&app, &ada.context).await;
+    app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.expect("an enrolment");
     let (key, backup) = (user_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);

@@ -24,7 +24,7 @@ async fn backoff_keeps_its_duration_after_clock_moves_back() {
     app.clock.set(now + STEP);
     let until = now + STEP + STEP;
     assert_eq!(
-        app.portal.users.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
         NextAttempt::At(until)
     );
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });
@@ -64,9 +64,9 @@ async fn session_from_the_future_is_invalid_beyond_small_skew() {
     ada.request_code(ADA).await.done();
     let code = ada.emailed_code().await;
     app.clock.set(now);
-    assert_eq!(ada.visit.session.check_live(app.now()), Err(Refusal::NoSession));
+    assert_eq!(ada.context.session.check_live(app.now()), Err(Refusal::NoSession));
     // Small clock skew between instances is tolerated.
     app.advance(YEAR.saturating_sub(Duration::from_mins(1)));
-    assert_eq!(ada.visit.session.check_live(app.now()), Ok(()));
+    assert_eq!(ada.context.session.check_live(app.now()), Ok(()));
     ada.submit_email_code(&code).await.done();
 }

@@ -43,7 +43,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("an email was requested");
     detector.text("an email code", &ada.emailed_code().await);
     detector.assert_no_leak("the email was sent");
-    app.portal.demo.outbox.deliver(ada.visit.session.handle, &ada.email().await).await.expect("a store");
+    app.portal.demo.outbox.deliver(ada.context.session.handle, &ada.email().await).await.expect("a store");
     detector.assert_no_leak("the demo stored the email");
     ada.fail_email_code().await;
     detector.assert_no_leak("a wrong email code");
@@ -65,15 +65,15 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("the app was passed");
     let factor = ada.factor(&totp::KIND).await.expect("an app");
     detector.text("a name", "Countess of Lovelace");
-    app.portal.users.rename_factor(&ada.visit, factor, "Countess of Lovelace").await.done();
-    app.portal.notes.put(&ada.visit, "/", &ADA).await.expect("a store");
+    app.portal.users.rename_factor(&ada.context, factor, "Countess of Lovelace").await.done();
+    app.portal.notes.put(&ada.context, "/", &ADA).await.expect("a store");
     detector.assert_no_leak("a factor was renamed and a note left");
     ada.request_code("other@example.org").await.done();
     detector.text("an email code", &ada.emailed_code().await);
     detector.assert_no_leak("another email was requested");
-    app.portal.totp.remove(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.context).await.done();
     detector.assert_no_leak("the app was removed");
-    app.portal.users.end_visit(&ada.visit).await.done();
+    app.portal.users.end_session(&ada.context).await.done();
     detector.assert_no_leak("the visit ended");
 }
 
@@ -94,7 +94,7 @@ async fn store_search_finds_known_plaintext() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     ada.start_totp().await;
-    assert!(app.store.contains_bytes(ada.visit.session.user.to_string().as_bytes()));
+    assert!(app.store.contains_bytes(ada.context.session.user.to_string().as_bytes()));
     assert!(app.store.contains_bytes(b"canary"));
     assert!(!app.store.contains_bytes(&app.random_bytes()));
 }

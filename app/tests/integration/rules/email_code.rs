@@ -18,7 +18,7 @@ async fn email_contains_six_digit_code_and_expires_with_the_code() {
     assert_eq!(ada.emailed_code().await.len(), 6);
     assert_eq!(email.to.to_string(), ADA, "mailed as typed");
     assert_eq!((email.expires_at, sent.expires_at), (app.now() + Duration::from_mins(5), email.expires_at));
-    assert_eq!(email.requested_by, Some(ada.visit.session.handle));
+    assert_eq!(email.requested_by, Some(ada.context.session.handle));
 }
 
 #[tokio::test]
@@ -49,8 +49,9 @@ async fn code_expiry_is_capped_at_session_expiry() {
     let ada = app.visitor().await;
     app.advance(Duration::from_mins(58));
     let sent = ada.request_code(ADA).await.done();
-    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
-    let expires_at = ada.visit.session.expires_at;
+    let pending_code =
+        app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done().expect("a pending code");
+    let expires_at = ada.context.session.expires_at;
     assert_eq!(
         (sent.expires_at, pending_code.expires_at, ada.email().await.expires_at),
         (expires_at, expires_at, expires_at)
@@ -139,7 +140,8 @@ async fn request_for_other_address_invalidates_pending_code() {
     app.advance(Duration::from_secs(30));
     ada.request_code("countess@example.org").await.done();
     assert!(matches!(ada.submit_email_code(&first).await.refusal(), Refusal::Wrong { .. }));
-    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
+    let pending_code =
+        app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done().expect("a pending code");
     assert_eq!(pending_code.to.to_string(), "countess@example.org");
 }
 
@@ -149,7 +151,7 @@ async fn cancel_invalidates_code_and_keeps_resend_interval() {
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
     let code = ada.emailed_code().await;
-    app.portal.email_codes.cancel(&ada.visit, Purpose::Prove).await.done();
+    app.portal.email_codes.cancel(&ada.context, Purpose::Prove).await.done();
     assert_eq!(ada.submit_email_code(&code).await.refusal(), Refusal::NoPendingCode);
     let until = app.now() + Duration::from_secs(30);
     assert_eq!(ada.request_code("countess@example.org").await.refusal(), Refusal::SendTooSoon { until });
@@ -221,7 +223,7 @@ async fn verifying_new_address_replaces_email_factor_and_its_verifications() {
     assert_ne!(first.factor, second.factor);
     assert_eq!(ada.factor(&email_code::KIND).await, Some(second.factor));
     assert_eq!(ada.enrolled().await, [email_code::KIND]);
-    app.portal.users.remove_factor(&ada.visit, second.factor).await.done();
+    app.portal.users.remove_factor(&ada.context, second.factor).await.done();
     assert_eq!(ada.level().await, 0, "the first address's proof is gone too");
 }
 

@@ -7,11 +7,11 @@ use postern_core::rules::record_sizes;
 use crate::harness::{TestApp, Visitor};
 
 async fn put_flash(visitor: &Visitor, page: &str, note: &str) {
-    visitor.app.portal.notes.put(&visitor.visit, page, &note).await.expect("a store");
+    visitor.app.portal.notes.put(&visitor.context, page, &note).await.expect("a store");
 }
 
 async fn read_flash(visitor: &Visitor, page: &str) -> Option<String> {
-    visitor.app.portal.notes.get(&visitor.visit, page).await.expect("a store")
+    visitor.app.portal.notes.get(&visitor.context, page).await.expect("a store")
 }
 
 #[tokio::test]
@@ -22,7 +22,7 @@ async fn oversized_record_is_not_written() {
     let rejected = app
         .portal
         .notes
-        .put(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
+        .put(&ada.context, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
         .await;
     assert!(matches!(rejected, Err(postern_core::engine::InternalError::TooLarge { .. })), "{rejected:?}");
     assert_eq!(read_flash(&ada, "/totp").await.as_deref(), Some("done"));

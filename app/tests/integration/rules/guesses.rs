@@ -91,7 +91,8 @@ async fn write_failure_does_not_count_correct_email_code_as_failed_attempt() {
     assert_eq!(ada.fail_email_code().await, NextAttempt::Left(4), "a wrong one still counts");
     app.store.set_full(false);
     assert_eq!(ada.email_attempts().await, NextAttempt::Left(4));
-    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a pending code");
+    let pending_code =
+        app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done().expect("a pending code");
     assert_eq!(pending_code.digits, 6);
     ada.submit_email_code(&correct_code).await.done();
 }

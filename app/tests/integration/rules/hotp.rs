@@ -17,7 +17,7 @@ fn from_counter(counter: u64) -> Setting {
 }
 
 async fn next_counter(visitor: &Visitor) -> u64 {
-    visitor.app.portal.hotp.counter(&visitor.visit).await.done()
+    visitor.app.portal.hotp.counter(&visitor.context).await.done()
 }
 
 /// Submits one code from many tabs concurrently, across two instances.
@@ -118,7 +118,7 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     app.advance(Duration::from_secs(30));
     ada.resync(&token.press(), &token.press()).await.done();
     assert_eq!(
-        app.portal.users.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(),
+        app.portal.users.next_attempt(&ada.context, &postern_core::factor::hotp::KIND).await.done(),
         NextAttempt::Left(5)
     );
 }
@@ -269,12 +269,12 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
 
     let mut third = ada.start_hotp().await;
     ada.submit_hotp(&third.press()).await.done();
-    let again = ada.app.portal.hotp.begin_enrolment(&ada.visit, Setting::default(), None).await;
+    let again = ada.app.portal.hotp.begin_enrolment(&ada.context, Setting::default(), None).await;
     assert_eq!(again.refusal(), Refusal::AlreadyEnrolled);
-    app.portal.hotp.remove(&ada.visit).await.done();
+    app.portal.hotp.remove(&ada.context).await.done();
     assert_eq!(ada.submit_hotp(&third.press()).await.refusal(), Refusal::NotEnrolled);
     assert!(matches!(
-        app.portal.hotp.status(&app.portal.users.load_visit_state(&ada.visit).await.done()).done(),
+        app.portal.hotp.status(&app.portal.users.load_session_state(&ada.context).await.done()).done(),
         HotpStatus::None
     ));
 }
@@ -284,17 +284,17 @@ async fn demo_token_skips_consumed_codes_and_can_run_ahead() {
     let app = TestApp::open().await;
     let (ada, demo) = (app.visitor().await, &app.portal.demo.authenticator);
     let token = ada.start_hotp_with(from_counter(44)).await;
-    let shown = async |browser| demo.codes(&ada.visit, browser).await.done().remove(0);
+    let shown = async |browser| demo.codes(&ada.context, browser).await.done().remove(0);
     let entry = shown(None).await;
     assert_eq!(entry.code().expose(), &token.code(44));
     ada.submit_hotp(&token.code(44)).await.done();
-    let browser = Some(demo.add(&ada.visit, None, entry.factor).await.done());
+    let browser = Some(demo.add(&ada.context, None, entry.factor).await.done());
     assert_eq!(shown(browser).await.code().expose(), &token.code(45));
     for counter in 46..48 {
-        demo.press(&ada.visit, browser, entry.factor).await.done();
+        demo.press(&ada.context, browser, entry.factor).await.done();
         assert_eq!(shown(browser).await.code().expose(), &token.code(counter));
     }
-    assert_eq!(demo.press(&ada.visit, None, entry.factor).await.refusal(), Refusal::NotEnrolled, "another browser");
+    assert_eq!(demo.press(&ada.context, None, entry.factor).await.refusal(), Refusal::NotEnrolled, "another browser");
     ada.submit_hotp(&token.code(47)).await.done();
     assert_eq!(next_counter(&ada).await, 48);
 }
@@ -305,7 +305,7 @@ async fn resync_without_hotp_factor_is_rejected() {
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let digits = phone.code(app.now());
-    let pair = app.portal.hotp.resync(&ada.visit, &code(&digits), &code(&digits)).await;
+    let pair = app.portal.hotp.resync(&ada.context, &code(&digits), &code(&digits)).await;
     assert_eq!(pair.refusal(), Refusal::NotEnrolled);
     ada.submit_current_totp(&phone).await.done();
 }

@@ -33,7 +33,7 @@ async fn lockout_after_50_failures_does_not_expire() {
     for _ in 0..3 {
         assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
         assert_eq!(
-            app.portal.users.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+            app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
             NextAttempt::Never
         );
         app.advance(Duration::from_hours(24));
@@ -54,7 +54,7 @@ async fn unlocked_factor_reports_five_attempts_left() {
     let (app, ada, _) = with_locked_totp().await;
     ada.verify_address(ADA).await;
     assert_eq!(
-        app.portal.users.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
         NextAttempt::Left(5)
     );
 }

@@ -102,9 +102,9 @@ async fn authentication_events_are_logged_once_without_codes_secrets_or_full_add
     }
     ada.submit_totp(&totp_code).await.refusal();
     expect("problem=throttled");
-    app.portal.totp.remove(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.context).await.done();
     expect("removed");
-    app.portal.users.end_visit(&ada.visit).await.done();
+    app.portal.users.end_session(&ada.context).await.done();
 
     let text = log.text();
     let lower = text.to_ascii_lowercase();
@@ -122,7 +122,7 @@ async fn authentication_events_are_logged_once_without_codes_secrets_or_full_add
     ] {
         assert!(!lower.contains(&sensitive), "{sensitive} is in the log:\n{text}");
     }
-    let reported = [ada.visit.session.user.to_string(), ada.visit.network.to_string(), KIND.to_string()];
+    let reported = [ada.context.session.user.to_string(), ada.context.network.to_string(), KIND.to_string()];
     for line in text.lines().filter(|line| line.contains(KIND.as_str())) {
         assert!(reported.iter().all(|part| line.contains(part)), "who, which factor, where from: {line}");
     }
@@ -145,11 +145,11 @@ async fn rate_limited_email_is_logged() {
 async fn unreadable_record_error_omits_its_content() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let key = Key::new(ada.visit.session.user, "holder");
+    let key = Key::new(ada.context.session.user, "holder");
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
     let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&key, &record, &SeededEntropy::new(7));
     app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store");
-    let reported = app.portal.users.load_visit_state(&ada.visit).await.internal_error().to_string();
+    let reported = app.portal.users.load_session_state(&ada.context).await.internal_error().to_string();
     assert!(
         reported.contains("holder") && !reported.contains("older form") && !reported.contains("yron"),
         "{reported}"
@@ -162,9 +162,9 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let ada = app.visitor().await;
     let sent = ada.request_code(ADA).await.done();
     let enrolment = ada.try_start_totp(postern_core::factor::totp::Setting::default()).await.done();
-    let pending_code = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
-    let codes = app.portal.demo.authenticator.codes(&ada.visit, None).await.done();
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let pending_code = app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done();
+    let codes = app.portal.demo.authenticator.codes(&ada.context, None).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     let (email, code) = (ada.email().await, ada.emailed_code().await);
     let input = crate::harness::code(&code);
     let printed = format!("{sent:?} {enrolment:?} {pending_code:?} {codes:?} {state:?} {email:?} {input:?}");

@@ -65,7 +65,7 @@ async fn oathtool_hotp_codes_are_accepted_at_boundary_counters() {
         for first in [0, 36, 44, 62, (1 << 31) - 1, (1 << 32) - 1, (1 << 53) - 1] {
             let setting = hotp::Setting::validate(None, Some(digits), Some(first), None).expect("a setting");
             let ada = app.visitor().await;
-            let enrolment = app.portal.hotp.begin_enrolment(&ada.visit, setting, None).await.done();
+            let enrolment = app.portal.hotp.begin_enrolment(&ada.context, setting, None).await.done();
             let key = enrolment.provisioning.key.expose();
             assert!(enrolment.provisioning.uri.expose().ends_with(&format!("&counter={first}")));
             for counter in first..first + 3 {
@@ -73,7 +73,7 @@ async fn oathtool_hotp_codes_are_accepted_at_boundary_counters() {
                 assert_eq!(code.len(), usize::from(digits));
                 ada.submit_hotp(&code).await.done();
             }
-            assert_eq!(app.portal.hotp.counter(&ada.visit).await.done(), first + 3);
+            assert_eq!(app.portal.hotp.counter(&ada.context).await.done(), first + 3);
         }
     }
 }

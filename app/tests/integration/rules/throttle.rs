@@ -53,7 +53,7 @@ async fn backoff_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
         let wait = Duration::from_secs(wait);
         assert_eq!(ada.fail_totp(&phone).await, NextAttempt::At(app.now() + wait));
         assert_eq!(
-            app.portal.users.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+            app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
             NextAttempt::At(app.now() + wait)
         );
         app.advance(wait);
@@ -144,7 +144,7 @@ async fn verification_retries_on_write_conflict_and_counts_once() {
     let renamings = (0..20).map(|n| {
         let tab = ada.clone();
         let name = format!("name {n}");
-        tokio::spawn(async move { tab.app.portal.users.rename_factor(&tab.visit, factor, &name).await.done() })
+        tokio::spawn(async move { tab.app.portal.users.rename_factor(&tab.context, factor, &name).await.done() })
     });
     let renamings: Vec<_> = renamings.collect();
     let verification = {

@@ -50,7 +50,7 @@ async fn pending_enrolment_expires_after_ten_minutes() {
     ada.fail_totp(&phone).await;
     app.clock.set(enrolment.expires_at);
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
 }
 
@@ -60,9 +60,9 @@ async fn expired_enrolment_cannot_be_renamed_or_removed() {
     let ada = app.visitor().await;
     let id = ada.try_start_totp(Setting::default()).await.done().id;
     app.advance(TEN_MINUTES);
-    assert_eq!(app.portal.users.rename_factor(&ada.visit, id, "Phone").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.users.remove_factor(&ada.visit, id).await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.rename_factor(&ada.context, id, "Phone").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.remove_factor(&ada.context, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.totp.remove(&ada.context).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -138,10 +138,10 @@ async fn uri_label_defaults_to_verified_email_or_placeholder() {
     assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:visitor%20%28"));
     ada.verify_address(ADA).await;
     assert!(ada.start_totp().await.uri.starts_with("otpauth://totp/Postern:Ada.Byron@Example.org%20%28"));
-    let named = app.portal.totp.begin_enrolment(&ada.visit, Setting::default(), Some(" CI robot ")).await.done();
+    let named = app.portal.totp.begin_enrolment(&ada.context, Setting::default(), Some(" CI robot ")).await.done();
     assert!(named.provisioning.uri.expose().starts_with("otpauth://totp/Postern:CI%20robot?"));
     for bad in ["", "   ", "a\nb", &"x".repeat(129)] {
-        let refusal = app.portal.totp.begin_enrolment(&ada.visit, Setting::default(), Some(bad)).await.refusal();
+        let refusal = app.portal.totp.begin_enrolment(&ada.context, Setting::default(), Some(bad)).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("account".to_owned()), "{bad:?}");
     }
 }
@@ -154,12 +154,12 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
     let id = ada.factor(&KIND).await.expect("a factor");
     let longest = "\u{e9}".repeat(40);
     for (input, stored) in [("Phone", "Phone"), ("  My phone ", "My phone"), (&longest, &longest)] {
-        app.portal.users.rename_factor(&ada.visit, id, input).await.done();
-        let state = app.portal.users.load_visit_state(&ada.visit).await.done();
+        app.portal.users.rename_factor(&ada.context, id, input).await.done();
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
         assert_eq!(state.factors().next().expect("a factor").name, stored);
     }
     for bad in ["", "  ", "a\r\nb", "a\0b", &"x".repeat(41)] {
-        let refusal = app.portal.users.rename_factor(&ada.visit, id, bad).await.refusal();
+        let refusal = app.portal.users.rename_factor(&ada.context, id, bad).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
@@ -170,8 +170,8 @@ async fn factor_of_other_user_is_not_found() {
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let phone = ada.enrol_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
-    assert_eq!(app.portal.users.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.users.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.rename_factor(&eve.context, id, "mine").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.users.remove_factor(&eve.context, id).await.refusal(), Refusal::NotEnrolled);
     ada.submit_current_totp(&phone).await.done();
 }
 
@@ -182,10 +182,10 @@ async fn factor_removal_lowers_level() {
     ada.verify_address(ADA).await;
     let phone = ada.enrol_totp().await;
     assert_eq!(ada.level().await, 2);
-    app.portal.totp.remove(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.context).await.done();
     assert_eq!(ada.level().await, 1);
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.totp.remove(&ada.context).await.refusal(), Refusal::NotEnrolled);
     let fresh = ada.start_totp().await;
     assert_ne!(fresh.secret, phone.secret);
 }

@@ -150,7 +150,7 @@ async fn challenges_are_rate_limited_but_not_counted_as_failures() {
     }
     visitor.sign_in(&mut key).await;
     let until = loop {
-        match visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await {
+        match visitor.app.portal.security_keys.begin_authentication(&visitor.context).await {
             Ok(_) => {}
             Err(UseCaseError::Refused(Refusal::TooManyChallenges { until })) => break until,
             Err(other) => panic!("{other:?}"),

@@ -35,7 +35,7 @@ async fn registration_stores_credential_without_raising_level() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let session_state = done(visitor.app.portal.users.load_visit_state(&visitor.visit).await);
+    let session_state = done(visitor.app.portal.users.load_session_state(&visitor.context).await);
     assert_eq!(session_state.level.number(), 0);
 }
 
@@ -296,9 +296,9 @@ async fn largest_visitor_record_is_under_32_kib() {
         let parsed = postern_core::factor::security_key::RegistrationResponse::parse(&response.to_string())
             .expect("a valid response");
         let name = "\u{1f511}".repeat(40);
-        done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &parsed, Some(&name)).await);
+        done(visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await);
     }
-    let record_key = postern_core::port::Key::new(visitor.visit.session.user, "holder");
+    let record_key = postern_core::port::Key::new(visitor.context.session.user, "holder");
     let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();
@@ -349,7 +349,7 @@ async fn visitor_is_limited_to_ten_keys_with_numbered_names() {
         visitor.register(&mut Authenticator::new(seed)).await;
     }
     assert_eq!(visitor.keys().await.last().map(|key| key.record.name.clone()).as_deref(), Some("Security key 10"));
-    let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.visit, None).await;
+    let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.context, None).await;
     assert!(matches!(one_more, Err(postern_core::engine::UseCaseError::Refused(Refusal::TooManyKeys))));
 }
 

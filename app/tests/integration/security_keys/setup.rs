@@ -9,7 +9,7 @@ use postern_app::factors::webauthn::{Key, KeyAdded};
 use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
-use postern_core::model::{Browser, FactorId, KeyResponseError, Network, Refusal, Secret, Visit};
+use postern_core::model::{Browser, FactorId, KeyResponseError, Network, Refusal, Secret, SessionContext};
 use postern_core::port::Store;
 use postern_core::testing::{
     AssertionDraft, Authenticator, InlinePool, ManualClock, MemoryStore, RegistrationDraft, SeededEntropy,
@@ -29,7 +29,7 @@ pub struct TestApp {
 #[derive(Clone)]
 pub struct Visitor {
     pub app: TestApp,
-    pub visit: Visit,
+    pub context: SessionContext,
 }
 
 impl TestApp {
@@ -50,8 +50,8 @@ impl TestApp {
     }
 
     pub async fn visitor(&self) -> Visitor {
-        let session = self.portal.users.begin_visit(Network::LOCAL).await.expect("a session");
-        Visitor { app: self.clone(), visit: Visit::new(session, Network::LOCAL, Browser::default()) }
+        let session = self.portal.users.begin_session(Network::LOCAL).await.expect("a session");
+        Visitor { app: self.clone(), context: SessionContext::new(session, Network::LOCAL, Browser::default()) }
     }
 }
 
@@ -65,23 +65,23 @@ impl Visitor {
     }
 
     pub async fn start_registration(&self) -> Value {
-        let options = done(self.portal().security_keys.begin_registration(&self.visit, None).await);
+        let options = done(self.portal().security_keys.begin_registration(&self.context, None).await);
         serde_json::to_value(options).expect("JSON")
     }
 
     pub async fn start_sign_in(&self) -> Value {
-        let options = done(self.portal().security_keys.begin_authentication(&self.visit).await);
+        let options = done(self.portal().security_keys.begin_authentication(&self.context).await);
         serde_json::to_value(options).expect("JSON")
     }
 
     pub async fn submit_registration(&self, response: &Value) -> Result<KeyAdded> {
         let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
-        self.portal().security_keys.finish_registration(&self.visit, &response, None).await
+        self.portal().security_keys.finish_registration(&self.context, &response, None).await
     }
 
     pub async fn submit_assertion(&self, response: &Value) -> Result<Passed> {
         let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
-        self.portal().security_keys.finish_authentication(&self.visit, &response).await
+        self.portal().security_keys.finish_authentication(&self.context, &response).await
     }
 
     /// Attempts a registration, applying `change` to the authenticator's response.
@@ -113,18 +113,18 @@ impl Visitor {
     }
 
     pub async fn keys(&self) -> Vec<Key> {
-        let state = done(self.portal().users.load_visit_state(&self.visit).await);
+        let state = done(self.portal().users.load_session_state(&self.context).await);
         done(self.portal().security_keys.list(&state))
     }
 
     /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
-        let log = postern_core::port::Key::new(self.visit.session.user, "activity");
+        let log = postern_core::port::Key::new(self.context.session.user, "activity");
         self.app.store.recent(&log, 100, self.portal().backend.now()).await.expect("a store").len()
     }
 
     pub async fn remove(&self, id: FactorId) {
-        done(self.portal().security_keys.remove(&self.visit, id).await);
+        done(self.portal().security_keys.remove(&self.context, id).await);
     }
 }
 

@@ -52,7 +52,7 @@ async fn allow_credentials_lists_only_current_users_keys() {
 #[tokio::test]
 async fn authentication_without_key_is_rejected() {
     let visitor = Visitor::start().await;
-    let result = visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await.map(|_| ());
+    let result = visitor.app.portal.security_keys.begin_authentication(&visitor.context).await.map(|_| ());
     assert_eq!(refusal(result), Refusal::NotEnrolled);
 }
 

@@ -146,18 +146,18 @@ impl FactorModule for Sms {
 
 #[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
 async fn enrol(number: Input) -> UiResult {
-    let (context, (sms, users)) = context::<(Sms, Users)>()?;
+    let (request, (sms, users)) = context::<(Sms, Users)>()?;
     let code = sms.next_code();
-    let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), context.app.now())) };
-    users.begin_enrolment(&context.visit, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
+    let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), request.app.now())) };
+    users.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
     sms.deliver(&phone.number, code);
     Ok(Reply::redirect(Page::Account))
 }
 
 #[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
 async fn confirm(code: Input) -> UiResult {
-    let (context, (sms, users)) = context::<(Sms, Users)>()?;
-    sms.verify_answer(&users, (&context.visit).into(), code.required()?).await?;
+    let (request, (sms, users)) = context::<(Sms, Users)>()?;
+    sms.verify_answer(&users, (&request.context).into(), code.required()?).await?;
     Ok(Reply::redirect(Page::Account))
 }
 

@@ -184,12 +184,12 @@ async fn begin(fixture: &Fixture) -> Id {
 
 async fn elevated_request(fixture: &Fixture, id: Id) -> CurrentSession {
     let session = request(fixture, &[id]).await;
-    session.visit().expect("a session").elevation.record(true);
+    session.context().expect("a session").elevation.record(true);
     session
 }
 
 async fn load_session(fixture: &Fixture, id: Id) -> Option<Session> {
-    request(fixture, &[id]).await.visit().map(|visit| visit.session)
+    request(fixture, &[id]).await.context().map(|context| context.session)
 }
 
 fn assert_record_count(fixture: &Fixture, expected: &str) {
@@ -241,7 +241,7 @@ async fn rotation_does_not_revive_an_ended_session() {
     on_both_stores(async |fixture| {
         let id = begin(&fixture).await;
         let (rotating, ending) = (elevated_request(&fixture, id).await, request(&fixture, &[id]).await);
-        ending.end(&ending.visit().expect("a session")).await.expect("a store");
+        ending.end(&ending.context().expect("a session")).await.expect("a store");
         assert_eq!(commit(rotating).await, None);
         assert_record_count(&fixture, "0");
     })

@@ -23,9 +23,9 @@ pub fn routes() -> Routes {
 /// Ends another session. A malformed handle is treated as an already ended session.
 #[server(prefix = "/forms", endpoint = "account/end-session", protocol = HtmlForm)]
 async fn end_session(session: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     if let Ok(handle) = session.text().parse() {
-        accounts.end_session(&context.visit, handle).await?;
+        accounts.end_session(&request.context, handle).await?;
     }
     Ok(AccountOutcome::SessionEnded.redirect())
 }
@@ -42,18 +42,18 @@ async fn summarize_end_session(form: EndSession) -> UiResult<ActionSummary> {
 /// Revokes one trusted browser, or all of them if `browser` is empty.
 #[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
 async fn revoke_trust(browser: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     if let Ok(browser) = browser.optional().map(str::parse).transpose() {
-        accounts.revoke_browser_trust(&context.visit, browser).await?;
+        accounts.revoke_browser_trust(&request.context, browser).await?;
     }
     Ok(AccountOutcome::TrustRevoked.redirect())
 }
 
 #[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
 async fn remove_app_password(app_password: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     if let Ok(id) = app_password.text().parse() {
-        accounts.remove_app_password(&context.visit, id).await?;
+        accounts.remove_app_password(&request.context, id).await?;
     }
     Ok(AccountOutcome::AppPasswordRemoved.redirect())
 }

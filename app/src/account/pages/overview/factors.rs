@@ -27,9 +27,9 @@ pub fn routes() -> Routes {
 
 #[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
 async fn rename(factor: Input, name: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    accounts.users.rename_factor(&context.visit, id, name.text()).await?;
+    accounts.users.rename_factor(&request.context, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 
@@ -40,9 +40,9 @@ async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
 async fn keep_factor(factor: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    let name = accounts.keep_factor(&context.visit, id).await?;
+    let name = accounts.keep_factor(&request.context, id).await?;
     Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
 }
 
@@ -54,8 +54,8 @@ async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
 async fn approve_key(fingerprint: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    match accounts.approve_key(&context.visit, fingerprint.text()).await {
+    let (request, accounts) = context::<Accounts>()?;
+    match accounts.approve_key(&request.context, fingerprint.text()).await {
         Ok(_) => Ok(AccountOutcome::KeyApproved.redirect()),
         Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
             Ok(AccountOutcome::UnknownFingerprint.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))

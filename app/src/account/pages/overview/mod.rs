@@ -93,10 +93,10 @@ pub struct CodesLeft {
 }
 
 async fn load_page() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    let state = context.state().await?;
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.flash(PAGE).await?;
+    let flash = request.flash(PAGE).await?;
     let tokens = HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect();
     if state.must_enrol {
         let cards = enrolment_cards(&catalog(), |kind| last_verified_at(&state, kind));
@@ -144,8 +144,8 @@ async fn load_page() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]
 async fn set_name(display_name: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    accounts.set_display_name(&context.visit, display_name.text()).await?;
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.set_display_name(&request.context, display_name.text()).await?;
     Ok(AccountOutcome::NameChanged.redirect())
 }
 
@@ -156,8 +156,8 @@ async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
 async fn release_address(address: Input) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    accounts.release_former_address(&context.visit, address.required()?).await?;
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.release_former_address(&request.context, address.required()?).await?;
     Ok(AccountOutcome::AddressReleased.redirect())
 }
 
@@ -168,8 +168,8 @@ async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSumma
 
 #[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
 pub async fn export_data() -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
-    Ok(Reply::file("postern-account.json", &accounts.export(&context.visit).await?))
+    let (request, accounts) = context::<Accounts>()?;
+    Ok(Reply::file("postern-account.json", &accounts.export(&request.context).await?))
 }
 
 async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {

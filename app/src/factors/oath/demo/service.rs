@@ -12,7 +12,9 @@ use crate::users::Users;
 use postern_core::engine::Result;
 use postern_core::factor::oath::OathKey;
 use postern_core::factor::{hotp, totp};
-use postern_core::model::{DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, Timestamp, UserId, Visit};
+use postern_core::model::{
+    DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, UserId,
+};
 use postern_core::port::{Expect, Key, Write};
 
 /// How long a browser's entries are kept after their last change.
@@ -101,14 +103,14 @@ impl DemoAuthenticator {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn codes(&self, visit: &Visit, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
+    pub async fn codes(&self, context: &SessionContext, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
         let entries = self.load(browser).await?;
-        let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([visit.session.user]).collect();
+        let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([context.session.user]).collect();
         users.sort_unstable();
         users.dedup();
         let mut codes = Vec::new();
         for user in users {
-            codes.extend(self.codes_of(user, visit, &entries).await?);
+            codes.extend(self.codes_of(user, context, &entries).await?);
         }
         Ok(codes)
     }
@@ -118,9 +120,9 @@ impl DemoAuthenticator {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn codes_for_form(&self, visit: &Visit, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
-        let user = visit.session.pending.as_ref().map_or(visit.session.user, |pending| pending.user);
-        self.codes_of(user, visit, &self.load(browser).await?).await
+    pub async fn codes_for_form(&self, context: &SessionContext, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
+        let user = context.session.pending.as_ref().map_or(context.session.user, |pending| pending.user);
+        self.codes_of(user, context, &self.load(browser).await?).await
     }
 
     /// Adds an entry for a factor that this session has just enrolled. Returns the browser's id, which may be new.
@@ -128,8 +130,8 @@ impl DemoAuthenticator {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn add(&self, visit: &Visit, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
-        self.update(browser, |entries| _ = find_or_insert(entries, visit, factor)).await
+    pub async fn add(&self, context: &SessionContext, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
+        self.update(browser, |entries| _ = find_or_insert(entries, context, factor)).await
     }
 
     /// Advances the counter of an HOTP entry, like the button of a token. Returns the browser's id, which may be new.
@@ -137,12 +139,18 @@ impl DemoAuthenticator {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] unless [`Self::codes`] has an HOTP code for `factor`.
-    pub async fn press(&self, visit: &Visit, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
-        let code = self.codes(visit, browser).await?.into_iter().find(|code| code.factor == factor);
+    pub async fn press(
+        &self,
+        context: &SessionContext,
+        browser: Option<DeviceId>,
+        factor: FactorId,
+    ) -> Result<DeviceId> {
+        let code = self.codes(context, browser).await?.into_iter().find(|code| code.factor == factor);
         let Some(MovingFactor::Counter(counter)) = code.map(|code| code.moving_factor) else {
             return Err(Refusal::NotEnrolled.into());
         };
-        self.update(browser, |entries| find_or_insert(entries, visit, factor).counter = counter.saturating_add(1)).await
+        self.update(browser, |entries| find_or_insert(entries, context, factor).counter = counter.saturating_add(1))
+            .await
     }
 
     /// Removes an entry. The factor stays enrolled.
@@ -150,7 +158,7 @@ impl DemoAuthenticator {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
 
-    async fn codes_of(&self, user: UserId, visit: &Visit, entries: &[Entry]) -> Result<Vec<DemoCode>> {
+    async fn codes_of(&self, user: UserId, context: &SessionContext, entries: &[Entry]) -> Result<Vec<DemoCode>> {
         let now = self.users.backend.now();
         let Some((user, _)) = self.users.repository.load(user, now).await? else { return Ok(Vec::new()) };
         let mut codes = Vec::new();
@@ -158,7 +166,7 @@ impl DemoAuthenticator {
             let entry = entries.iter().find(|entry| entry.factor == record.id);
             let is_shown = match record.confirmed_at {
                 Some(_) => entry.is_some(),
-                None => record.is_visible_to(visit.session.handle) && !record.has_expired(now),
+                None => record.is_visible_to(context.session.handle) && !record.has_expired(now),
             };
             if is_shown {
                 codes.extend(DemoCode::new(record, entry.map_or(0, |entry| entry.counter), now)?);
@@ -188,9 +196,9 @@ impl DemoAuthenticator {
 }
 
 /// Returns the entry for a factor. A new one is inserted first.
-fn find_or_insert<'a>(entries: &'a mut Vec<Entry>, visit: &Visit, factor: FactorId) -> &'a mut Entry {
+fn find_or_insert<'a>(entries: &'a mut Vec<Entry>, context: &SessionContext, factor: FactorId) -> &'a mut Entry {
     let index = entries.iter().position(|entry| entry.factor == factor).unwrap_or_else(|| {
-        entries.insert(0, Entry { user: visit.session.user, factor, counter: 0 });
+        entries.insert(0, Entry { user: context.session.user, factor, counter: 0 });
         0
     });
     &mut entries[index]

@@ -6,7 +6,7 @@ use postern_app::sign_in::SignInOutcome;
 use postern_app::users::SignedIn;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
-use postern_core::model::{Permission, Visit};
+use postern_core::model::{Permission, SessionContext};
 use postern_core::testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
@@ -31,7 +31,7 @@ impl Model {
         let signed_in = match accepted(browser.submit_sign_in_code(&browser.emailed_code().await).await)? {
             SignInOutcome::SignedIn(signed_in) => signed_in,
             SignInOutcome::SecondFactorRequired(session) => {
-                browser.visit.session = session;
+                browser.context.session = session;
                 self.pass_second_factor(&browser, trust, at?).await?
             }
         };
@@ -41,7 +41,7 @@ impl Model {
 
     pub async fn sign_in_if_necessary(&mut self, actor: Actor, index: Index) -> Option<()> {
         let browser = &self.browsers[actor as usize];
-        if !browser.visit.is_signed_in() || !browser.has_valid_session().await {
+        if !browser.context.is_signed_in() || !browser.has_valid_session().await {
             self.sign_in(actor, &self.address.clone(), false, Some(index)).await?;
             self.next_step().await;
         }
@@ -50,7 +50,7 @@ impl Model {
 
     async fn pass_second_factor(&mut self, browser: &Visitor, trust: bool, at: usize) -> Option<SignedIn> {
         let answer = self.answer(at, browser).await?;
-        let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.visit, &answer, trust).await)?;
+        let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.context, &answer, trust).await)?;
         self.record_proof(signed_in.session.handle, at);
         Some(signed_in)
     }
@@ -68,10 +68,10 @@ impl Model {
     pub async fn restore_address(&mut self, actor: Actor, link: usize, index: Index) -> Option<()> {
         let mut browser = self.app.visitor().await;
         let pending =
-            accepted(self.app.portal.reports.begin_address_restore(&browser.visit, &self.links[link].ticket).await)?;
-        browser.visit.session = pending.expect("G1: a link alone restored an address");
+            accepted(self.app.portal.reports.begin_address_restore(&browser.context, &self.links[link].ticket).await)?;
+        browser.context.session = pending.expect("G1: a link alone restored an address");
         let signed_in = self.pass_second_factor(&browser, false, self.choose_credential(actor, index)?).await?;
-        let address = browser.visit.session.pending.as_ref()?.address.to_string();
+        let address = browser.context.session.pending.as_ref()?.address.to_string();
         let (_, step) = self.former_addresses.iter().find(|(former, _)| *former == address).expect("a former address");
         self.record_report(*step);
         self.record_address(address);
@@ -82,7 +82,7 @@ impl Model {
     /// Selects "This wasn't me" behind the link at this position.
     pub async fn report(&mut self, link: usize) -> Option<()> {
         let link = &self.links[link];
-        let report = accepted(self.app.portal.reports.report(&self.app.visitor().await.visit, &link.ticket).await);
+        let report = accepted(self.app.portal.reports.report(&self.app.visitor().await.context, &link.ticket).await);
         assert!(report.is_some() || link.valid_until <= Some(self.app.now()), "G3: a report link was disarmed");
         report?;
         self.record_report(link.step);
@@ -106,7 +106,7 @@ impl Model {
     /// Gets two codes from each application that admits the session, and redeems the first.
     pub async fn open_applications(&mut self, actor: Actor) {
         let browser = self.browsers[actor as usize].clone();
-        let session = browser.visit.session.handle;
+        let session = browser.context.session.handle;
         for (client, is_redeemed) in CLIENTS.into_iter().flat_map(|client| [(client, true), (client, false)]) {
             let Some(code) = client.authorize(&browser).await else { continue };
             let may_have_session = matches!(self.threat, Threat::RelayedCodes | Threat::StaleCookie);
@@ -164,9 +164,10 @@ impl Model {
             }
             Action::SignUpWithSubaddress => self.sign_up_with_subaddress().await,
             Action::SignOut => {
-                let visit = Some(self.browsers[actor as usize].visit.clone()).filter(Visit::is_signed_in)?;
-                accepted(self.app.portal.users.sign_out(&visit).await)?;
-                self.revoke_grants(|it| it.session == visit.session.handle);
+                let context =
+                    Some(self.browsers[actor as usize].context.clone()).filter(SessionContext::is_signed_in)?;
+                accepted(self.app.portal.users.sign_out(&context).await)?;
+                self.revoke_grants(|it| it.session == context.session.handle);
                 Some(())
             }
             Action::OpenApplications => {
@@ -190,18 +191,18 @@ impl Model {
     pub async fn change(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
         let browser = self.browsers[actor as usize].clone();
         let portal = self.app.portal.clone();
-        let visit = &browser.visit;
+        let context = &browser.context;
         let may_approve = |it: &Credential| actor == Actor::Attacker || it.user == actor;
         let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
         match action {
             Action::StepUp => {
                 let at = self.choose_credential(actor, index)?;
-                accepted(portal.sign_in.step_up(visit, &self.answer(at, &browser).await?).await)?;
-                self.record_proof(visit.session.handle, at);
+                accepted(portal.sign_in.step_up(context, &self.answer(at, &browser).await?).await)?;
+                self.record_proof(context.session.handle, at);
             }
             Action::Remove => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                accepted(portal.users.remove_factor(visit, self.credentials[at].id).await)?;
+                accepted(portal.users.remove_factor(context, self.credentials[at].id).await)?;
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
                 self.record_removal(at);
@@ -214,7 +215,7 @@ impl Model {
             }
             Action::Keep => {
                 let at = self.choose(index, |it| it.status == Status::Suspended && may_approve(it))?;
-                accepted(portal.accounts.keep_factor(visit, self.credentials[at].id).await)?;
+                accepted(portal.accounts.keep_factor(context, self.credentials[at].id).await)?;
                 self.credentials[at].status = Status::Usable;
                 self.credentials[at].step = self.step;
             }
@@ -222,7 +223,7 @@ impl Model {
                 let at = self.choose(index, |it| {
                     matches!(it.device, Device::Key(_)) && !it.is_approved_key && may_approve(it)
                 })?;
-                accepted(portal.accounts.approve_key(visit, &self.fingerprint(at).await?).await)?;
+                accepted(portal.accounts.approve_key(context, &self.fingerprint(at).await?).await)?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
                 self.record_approval(at);
             }
@@ -239,13 +240,13 @@ impl Model {
             Action::ChangeInConsole => self.change_in_console(actor, index).await?,
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
-                accepted(portal.accounts.begin_address_change(visit, &address).await)?;
-                accepted(portal.accounts.finish_address_change(visit, &code(&browser.emailed_code().await)).await)?;
+                accepted(portal.accounts.begin_address_change(context, &address).await)?;
+                accepted(portal.accounts.finish_address_change(context, &code(&browser.emailed_code().await)).await)?;
                 assert!(!is_g2_violated, "G2: the attacker changed the address");
                 self.record_address(address);
             }
             Action::DeleteAccount => {
-                accepted(portal.accounts.delete(visit, &self.address, false).await)?;
+                accepted(portal.accounts.delete(context, &self.address, false).await)?;
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
                 self.is_finished = true;
                 self.revoke_grants(|_| true);
@@ -260,15 +261,15 @@ impl Model {
 
     pub async fn enrol(&mut self, actor: Actor, action: Action, browser: &Visitor) -> Option<()> {
         let portal = self.app.portal.clone();
-        let visit = &browser.visit;
+        let context = &browser.context;
         let (id, device) = match action {
             Action::BeginTotp | Action::AddTotp => {
                 let enrolment = portal
                     .totp
-                    .begin_named_enrolment(visit, factor::totp::Setting::default(), None, Some("Phone"))
+                    .begin_named_enrolment(context, factor::totp::Setting::default(), None, Some("Phone"))
                     .await;
                 let phone = Phone::scan(&accepted(enrolment)?);
-                self.enrolling = Some(visit.session.handle);
+                self.enrolling = Some(context.session.handle);
                 if action == Action::BeginTotp {
                     return Some(());
                 }
@@ -277,23 +278,23 @@ impl Model {
             }
             Action::AddHotp => {
                 let mut token = Token::scan(&accepted(
-                    portal.hotp.begin_enrolment(visit, factor::hotp::Setting::default(), None).await,
+                    portal.hotp.begin_enrolment(context, factor::hotp::Setting::default(), None).await,
                 )?);
                 let passed = accepted(browser.submit_hotp(&token.press()).await)?;
                 (passed.factor, Device::Hotp(token))
             }
             Action::AddKey => {
                 let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
-                let options = json!(accepted(portal.security_keys.begin_registration(visit, None).await)?);
+                let options = json!(accepted(portal.security_keys.begin_registration(context, None).await)?);
                 let answer = RegistrationResponse::parse(&key.create(&options, ORIGIN, |_| {}).to_string())
                     .expect("a valid response");
-                let added = accepted(portal.security_keys.finish_registration(visit, &answer, None).await)?;
+                let added = accepted(portal.security_keys.finish_registration(context, &answer, None).await)?;
                 (added.id, Device::Key(key))
             }
             _ => {
-                let set = accepted(portal.recovery_codes.generate(visit).await)?;
+                let set = accepted(portal.recovery_codes.generate(context).await)?;
                 if let Some(id) = set.pending_set {
-                    portal.recovery_codes.activate(visit, id).await.done();
+                    portal.recovery_codes.activate(context, id).await.done();
                 }
                 self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
                 (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(plain_codes(&set)))
@@ -307,7 +308,7 @@ impl Model {
         }
         let recovery = self
             .recovery
-            .filter(|(session, at, _)| *session == visit.session.handle && self.app.now() <= *at + STEP_UP_WINDOW);
+            .filter(|(session, at, _)| *session == context.session.handle && self.app.now() <= *at + STEP_UP_WINDOW);
         self.credentials.push(Credential {
             id,
             device,
@@ -317,7 +318,7 @@ impl Model {
             is_approved_key,
         });
         if matches!(action, Action::AddTotp | Action::AddHotp) {
-            self.proofs.push((visit.session.handle, id));
+            self.proofs.push((context.session.handle, id));
         }
         Some(())
     }

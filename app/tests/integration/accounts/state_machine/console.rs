@@ -42,16 +42,16 @@ impl Model {
     async fn finish_step_up(&mut self, actor: Actor, index: Index) -> Option<()> {
         let is_own_key = |user, device: &Device| user == actor && matches!(device, Device::Key(_));
         let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.user, &it.device))?;
-        let visit = self.browsers[actor as usize].visit.clone();
-        let options = json!(accepted(self.app.portal.security_keys.begin_authentication(&visit).await)?);
+        let context = self.browsers[actor as usize].context.clone();
+        let options = json!(accepted(self.app.portal.security_keys.begin_authentication(&context).await)?);
         let Device::Key(key) = &mut self.credentials[at].device else { return None };
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
-        let generation = visit.generation();
+        let generation = context.generation();
         self.post(actor, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-        if visit.generation() == generation {
+        if context.generation() == generation {
             return None;
         }
-        self.record_proof(visit.session.handle, at);
+        self.record_proof(context.session.handle, at);
         let fields = self.get(actor, STEP_UP).await.form(CHANGE_ACCOUNT)?;
         let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         self.post(actor, CHANGE_ACCOUNT, &fields).await;

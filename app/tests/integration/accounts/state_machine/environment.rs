@@ -144,7 +144,7 @@ impl Model {
                 self.revoke_access();
                 self.invalidate_links(0);
                 self.open_session(Actor::Owner, &browser, signed_in);
-                self.recovery = Some((self.browsers[0].visit.session.handle, self.app.now(), self.step));
+                self.recovery = Some((self.browsers[0].context.session.handle, self.app.now(), self.step));
                 self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
             }
             Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),

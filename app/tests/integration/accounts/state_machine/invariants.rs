@@ -51,7 +51,7 @@ impl Model {
             let status = if factor.suspended { Status::Suspended } else { Status::Usable };
             assert_eq!(status, credential.status, "G3, G4: the status of a {}", factor.kind);
         }
-        let Some(state) = accepted(self.app.portal.users.load_visit_state(&self.browsers[1].visit).await) else {
+        let Some(state) = accepted(self.app.portal.users.load_session_state(&self.browsers[1].context).await) else {
             return;
         };
         if self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner) {

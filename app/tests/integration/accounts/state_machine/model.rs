@@ -189,16 +189,16 @@ impl Model {
 
     pub async fn answer(&mut self, at: usize, browser: &Visitor) -> Option<FactorAnswer> {
         let portal = &self.app.portal;
-        let visit = &browser.visit;
+        let context = &browser.context;
         Some(match &mut self.credentials[at].device {
             Device::Totp(phone) => totp(&phone.code(self.app.now())),
             Device::Hotp(token) => hotp(&token.press()),
             Device::RecoveryCodes(codes) => recovery(&codes.pop()?),
             Device::Key(key) => {
-                let options = if visit.is_signed_in() {
-                    portal.security_keys.begin_authentication(visit).await
+                let options = if context.is_signed_in() {
+                    portal.security_keys.begin_authentication(context).await
                 } else {
-                    portal.security_keys.begin_sign_in_authentication(visit).await
+                    portal.security_keys.begin_sign_in_authentication(context).await
                 };
                 FactorAnswer::new(security_key::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
             }

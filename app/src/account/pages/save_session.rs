@@ -1,6 +1,6 @@
 //! `/account/keep`: creates an account from an anonymous session, keeping the selected factors.
 
-use crate::account::from_visit::ClaimableFactor;
+use crate::account::from_session::ClaimableFactor;
 use crate::account::service::Accounts;
 use crate::i18n::SLOT;
 use crate::ui::factor::{FactorCatalog, FactorModule};
@@ -9,36 +9,36 @@ use crate::ui::refusals::sign_up_closed;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorId, Refusal, Timestamp};
 
-const PAGE: Page = Page::SaveVisit;
+const PAGE: Page = Page::SaveSession;
 
 pub fn routes() -> Routes {
     Routes::new().page(PAGE, load_page).form::<CreateAccount>(PAGE, &[])
 }
 
 async fn load_page() -> UiResult {
-    let context = request()?;
-    if context.visit.is_signed_in() {
+    let request = request()?;
+    if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::Account));
     }
-    let state = context.state().await?;
-    let flash = context.flash(PAGE).await?.unwrap_or_default();
-    let (site, factors) = (&context.app, ClaimableFactor::list(&state));
+    let state = request.state().await?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let (site, factors) = (&request.app, ClaimableFactor::list(&state));
     let (catalog, support) = (catalog(), site.support.clone());
-    let page = view! { <SaveVisitPage factors flash catalog support back=site.walkthrough() now=state.now /> };
+    let page = view! { <SaveSessionPage factors flash catalog support back=site.walkthrough() now=state.now /> };
     Ok(Reply::page(t!("save-account-title"), &["local-time.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm)]
 async fn create_account(#[server(default)] keep: Vec<String>) -> UiResult {
-    let (context, accounts) = context::<Accounts>()?;
+    let (request, accounts) = context::<Accounts>()?;
     let selected: Result<Vec<FactorId>, _> = keep.iter().map(|id| id.parse()).collect();
     let selected = selected.map_err(|_| Refusal::NotRecentlyVerified)?;
-    context.session.sign_in(accounts.create_from_visit(&context.visit, &selected).await?).await?;
+    request.session.sign_in(accounts.create_from_session(&request.context, &selected).await?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::Account))
 }
 
 #[component]
-pub(super) fn SaveVisitPage(
+pub(super) fn SaveSessionPage(
     mut factors: Vec<ClaimableFactor>,
     flash: FlashMessage,
     catalog: FactorCatalog,

@@ -80,7 +80,7 @@ impl Session {
 
 /// The request context: session, client network and browser.
 #[derive(Clone, Debug)]
-pub struct Visit {
+pub struct SessionContext {
     /// The session.
     pub session: Session,
     /// The network of the client, used as the rate limit key.
@@ -91,7 +91,7 @@ pub struct Visit {
     pub elevation: Elevation,
 }
 
-impl Visit {
+impl SessionContext {
     /// Creates a request context that is not tied to a session cookie.
     pub fn new(session: Session, network: Network, browser: Browser) -> Self {
         Self { session, network, browser, elevation: Elevation::default() }

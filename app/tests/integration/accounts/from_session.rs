@@ -20,7 +20,7 @@ async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
 }
 
 async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Result<SignedIn> {
-    visitor.app.portal.accounts.create_from_visit(&visitor.visit, selected).await
+    visitor.app.portal.accounts.create_from_session(&visitor.context, selected).await
 }
 
 #[tokio::test]
@@ -28,7 +28,7 @@ async fn account_gets_only_selected_factors() {
     let app = TestApp::open().await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
     visitor.enrol_hotp().await;
-    app.portal.security_keys.begin_registration(&visitor.visit, None).await.done();
+    app.portal.security_keys.begin_registration(&visitor.context, None).await.done();
     let ada = visitor.with_session(create_account(&visitor, &[id]).await.done());
     assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
     assert_eq!(ada.factor(&app::KIND).await, Some(id));
@@ -71,7 +71,7 @@ async fn account_outlives_visitor_session() {
     create_account(&visitor, &[id]).await.done();
     app.advance(HOUR * 2);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
-    assert_eq!(ada.visit.session.user, visitor.visit.session.user);
+    assert_eq!(ada.context.session.user, visitor.context.session.user);
     app.advance(HOUR * 24 * 365);
     app.visitor().await.sign_in_with_totp(&phone).await;
 }
@@ -86,7 +86,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotRecentlyVerified);
-    let state = app.portal.users.load_visit_state(&visitor.visit).await.done();
+    let state = app.portal.users.load_session_state(&visitor.context).await.done();
     let freshness: Vec<_> =
         postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
@@ -177,11 +177,18 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
         let (claimed, verification) = (claimed.await.expect("no panic"), verification.await.expect("no panic"));
         if let Ok(claimed) = claimed {
             let ada = visitor.with_session(claimed);
-            let address =
-                app.portal.users.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
+            let address = app
+                .portal
+                .users
+                .load_session_state(&ada.context)
+                .await
+                .done()
+                .address()
+                .expect("readable")
+                .expect("one");
             // Signing in with the account's address must find the same account.
             let returning = app.visitor().await.sign_in(&address.to_string()).await;
-            assert_eq!(returning.visit.session.user, ada.visit.session.user, "after {delay} calls");
+            assert_eq!(returning.context.session.user, ada.context.session.user, "after {delay} calls");
         } else {
             verification.done();
             assert_eq!(claimed.refusal(), Refusal::NotRecentlyVerified);

@@ -17,17 +17,17 @@ async fn populated_visitor(app: &TestApp) -> Visitor {
     let ada = app.visitor().await;
     ada.verify_address(ADA).await;
     ada.try_start_totp(Setting::default()).await.done();
-    let code = app.portal.demo.authenticator.codes(&ada.visit, None).await.done().remove(0).code();
+    let code = app.portal.demo.authenticator.codes(&ada.context, None).await.done().remove(0).code();
     ada.submit_totp(code.expose()).await.done();
     app.advance(Duration::from_secs(30));
     ada.request_code(ADA).await.done();
-    app.portal.demo.outbox.deliver(ada.visit.session.handle, &ada.email().await).await.expect("a store");
+    app.portal.demo.outbox.deliver(ada.context.session.handle, &ada.email().await).await.expect("a store");
     ada
 }
 
 /// Returns the store keys that still exist for this visitor session.
 async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
-    let (handle, user) = (visitor.visit.session.handle, visitor.visit.session.user);
+    let (handle, user) = (visitor.context.session.handle, visitor.context.session.user);
     let (store, now) = (&visitor.app.store, visitor.app.now());
     let mut found = Vec::new();
     for key in [Key::new(user, "holder"), Key::new(handle, "mail-code/prove")] {
@@ -61,12 +61,12 @@ async fn active_visitor_session_has_records_in_store() {
 async fn visitor_session_data_expires_after_60_minutes() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
-    assert_eq!(ada.visit.session.expires_at, ada.visit.session.started_at + HOUR);
+    assert_eq!(ada.context.session.expires_at, ada.context.session.started_at + HOUR);
     ada.submit_totp("00000000").await.refusal();
-    app.clock.set(ada.visit.session.expires_at - Duration::from_millis(1));
+    app.clock.set(ada.context.session.expires_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
-    app.clock.set(ada.visit.session.expires_at);
-    assert_eq!(app.portal.users.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
+    app.clock.set(ada.context.session.expires_at);
+    assert_eq!(app.portal.users.load_session_state(&ada.context).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
 }
@@ -88,7 +88,7 @@ async fn ending_visitor_session_deletes_its_data() {
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
     ada.submit_totp("00000000").await.refusal();
-    app.portal.users.end_visit(&ada.visit).await.done();
+    app.portal.users.end_session(&ada.context).await.done();
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
     assert_eq!(ada.level().await, 0);
 }
@@ -97,7 +97,7 @@ async fn ending_visitor_session_deletes_its_data() {
 async fn ending_visitor_session_does_not_affect_other_sessions() {
     let app = TestApp::open().await;
     let (ada, eve) = (populated_visitor(&app).await, populated_visitor(&app).await);
-    app.portal.users.end_visit(&eve.visit).await.done();
+    app.portal.users.end_session(&eve.context).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
@@ -111,7 +111,7 @@ async fn network_is_limited_to_120_new_sessions_per_minute() {
     }
     let until = app.now() + Duration::from_mins(1);
     for from in [client_ip, neighbour] {
-        assert_eq!(app.portal.users.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
+        assert_eq!(app.portal.users.begin_session(from.into()).await.refusal(), Refusal::TooManySessions { until });
     }
     app.visitor_from("2001:db8:0:2::1".parse().expect("an address")).await;
     app.clock.set(until);
@@ -123,7 +123,7 @@ async fn user_ids_and_session_handles_are_unique() {
     let app = TestApp::open().await;
     let mut seen = HashSet::new();
     for _ in 0..100 {
-        let session = app.visitor().await.visit.session;
+        let session = app.visitor().await.context.session;
         assert!(seen.insert(*session.handle.as_bytes()) && seen.insert(*session.user.as_bytes()));
     }
 }

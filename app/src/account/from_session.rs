@@ -2,12 +2,12 @@
 
 use super::service::Accounts;
 use crate::email::AccountChange;
-use crate::users::{AuthEvent, SignedIn, UniqueKey, VisitState, address_of, credentials, log_result, session_origin};
+use crate::users::{AuthEvent, SessionState, SignedIn, UniqueKey, address_of, credentials, log_result, session_origin};
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Refusal, SessionEntry, Timestamp, User, Visit,
+    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
 };
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
@@ -22,7 +22,7 @@ pub struct ClaimableFactor {
 
 impl ClaimableFactor {
     /// Returns the session's confirmed factors, email first.
-    pub fn list(state: &VisitState) -> Vec<Self> {
+    pub fn list(state: &SessionState) -> Vec<Self> {
         let claimable = |record: &FactorRecord| {
             let verified_at = state.verified_at(record.id);
             Self {
@@ -40,59 +40,59 @@ impl Accounts {
     ///
     /// # Errors
     /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale.
-    pub async fn create_from_visit(&self, visit: &Visit, selected: &[FactorId]) -> Result<SignedIn> {
-        let outcome = self.convert_visitor(visit, selected).await;
-        log_result(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
+    pub async fn create_from_session(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
+        let outcome = self.convert_visitor(context, selected).await;
+        log_result(context, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
-    async fn convert_visitor(&self, visit: &Visit, selected: &[FactorId]) -> Result<SignedIn> {
+    async fn convert_visitor(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
         let now = self.backend.now();
-        if visit.is_signed_in() {
+        if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
-        let (user, _) = self.users.load(visit, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
-        let address = check_fresh(visit, &user, selected, now)?;
+        let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
+        let address = check_fresh(context, &user, selected, now)?;
         if self.users.index.find_by_address(&address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        let account = self.users.prepare_account(visit.session.user, &address, visit.browser.language, now).await?;
+        let account = self.users.prepare_account(context.session.user, &address, context.browser.language, now).await?;
         let mut new_user = user;
         new_user.factors.retain(|factor| selected.contains(&factor.id));
         for credential in credentials(&new_user)? {
-            self.users.index.reserve(UniqueKey::Credential(&credential), visit.session.user, now).await?;
+            self.users.index.reserve(UniqueKey::Credential(&credential), context.session.user, now).await?;
         }
-        let signed_in_visit = self.users.account_visit(visit, visit.session.user, now);
-        let device = self.users.new_device(visit.session.user);
+        let signed_in_context = self.users.account_context(context, context.session.user, now);
+        let device = self.users.new_device(context.session.user);
         self.users
-            .update(visit, |user, tx| {
+            .update(context, |user, tx| {
                 // Another tab may have since verified a different email address, which has not been reserved.
-                let current = check_fresh(visit, user, selected, tx.now)?;
+                let current = check_fresh(context, user, selected, tx.now)?;
                 if current.normalized() != address.normalized() {
                     return Err(Refusal::NotRecentlyVerified.into());
                 }
-                convert_to_account(user, account.clone(), &signed_in_visit, device, selected, tx.now);
-                tx.record(user, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
+                convert_to_account(user, account.clone(), &signed_in_context, device, selected, tx.now);
+                tx.record(user, &signed_in_context, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
-        self.users.index.protect_addresses(&signed_in_visit).await;
+        self.users.index.protect_addresses(&signed_in_context).await;
         self.users.invitations.accept(&address).await;
-        let signed_in = self.users.complete_sign_in(visit, &signed_in_visit, device, now).await;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 }
 
 /// Returns whether this session verified the factor in the last 10 minutes.
-fn is_fresh(user: &User, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
-    let proofs = user.proofs(visit.session.handle).iter();
+fn is_fresh(user: &User, context: &SessionContext, id: FactorId, now: Timestamp) -> bool {
+    let proofs = user.proofs(context.session.handle).iter();
     proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + MAX_PROOF_AGE)
 }
 
 /// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
-fn check_fresh(visit: &Visit, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
+fn check_fresh(context: &SessionContext, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
     let address = address_of(user)?.ok_or(Refusal::NotRecentlyVerified)?;
     let email = user.find_by_kind(&email_code::KIND).map(|record| record.id);
     let is_enrolled = |id: &FactorId| user.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
-    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, visit, *id, now);
+    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, context, *id, now);
     let all_fresh = email.iter().chain(selected).all(is_verified);
     if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
 }
@@ -101,12 +101,12 @@ fn check_fresh(visit: &Visit, user: &User, selected: &[FactorId], now: Timestamp
 fn convert_to_account(
     user: &mut User,
     mut account: Account,
-    signed_in_visit: &Visit,
+    signed_in_context: &SessionContext,
     device: DeviceId,
     selected: &[FactorId],
     now: Timestamp,
 ) {
-    let handle = signed_in_visit.session.handle;
+    let handle = signed_in_context.session.handle;
     let is_selected = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
     let dropped: Vec<FactorId> =
         user.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
@@ -114,8 +114,8 @@ fn convert_to_account(
         user.remove(id, Some(handle));
     }
     let proofs = user.proofs(handle).to_vec();
-    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_visit)) });
-    account.renew_device(&signed_in_visit.browser.devices, device);
+    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context)) });
+    account.renew_device(&signed_in_context.browser.devices, device);
     user.account = Some(account);
     assurance::record_addition(user, selected, now);
 }
