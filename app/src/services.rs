@@ -21,7 +21,7 @@ use crate::sign_in::SignIn;
 use crate::users::{FactorMethod, Users};
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
-use postern_core::model::Grade;
+use postern_core::model::FactorStrength;
 use postern_core::seal::MasterBytes;
 
 /// The services of one portal, for the code that wires the process together. No feature depends on this type.
@@ -66,7 +66,7 @@ impl Services {
         let (backend, identity) = open_store(adapters, masters, settings).await?;
         let backend = Arc::new(backend);
         // Email codes belong to a session, so the engine does not verify them.
-        let second_factors = methods.iter().filter(|method| method.grade() > Grade::Mail);
+        let second_factors = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
         let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
         let users = Users::new(backend.clone(), factors, emails.clone());

@@ -1,14 +1,14 @@
 //! Account security policy: the verification each account change requires, and the access it revokes. These pure
 //! functions are called inside the compare-and-set that commits the change. See `docs/security.md` for the guarantees.
 //!
-//! Each verification has an assurance level ([`Grade`]): email, a code or unapproved security key, or an approved key.
+//! Each verification has an assurance level ([`FactorStrength`]): email, a code or unapproved security key, or an approved key.
 //! An account's *required* level is the highest it has reached, and only the owner can lower it. Suspension of a factor
 //! or removal by an operator therefore never makes a weaker factor sufficient.
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Proof, Refusal, SessionHandle,
-    Timestamp, User,
+    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Proof, Refusal,
+    SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -35,36 +35,36 @@ pub enum AccountAction {
 }
 
 /// Returns the assurance level that this factor provides.
-pub fn grade(factor: &FactorRecord) -> Grade {
+pub fn strength(factor: &FactorRecord) -> FactorStrength {
     if factor.kind == email_code::KIND {
-        Grade::Mail
+        FactorStrength::Mail
     } else if factor.kind == security_key::KIND && !factor.provenance.needs_approval {
-        Grade::Key
+        FactorStrength::Key
     } else {
-        Grade::Code
+        FactorStrength::Code
     }
 }
 
-fn highest_grade<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> Grade {
-    factors.filter(|factor| is_second_factor(factor)).map(grade).max().unwrap_or_default()
+fn highest_strength<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> FactorStrength {
+    factors.filter(|factor| is_second_factor(factor)).map(strength).max().unwrap_or_default()
 }
 
 /// Returns the account's required assurance level.
-pub fn required_grade(user: &User) -> Grade {
-    let remembered = user.account.as_ref().map(|account| account.required_grade).unwrap_or_default();
-    remembered.max(highest_grade(user.factors.iter()))
+pub fn required_strength(user: &User) -> FactorStrength {
+    let remembered = user.account.as_ref().map(|account| account.required_strength).unwrap_or_default();
+    remembered.max(highest_strength(user.factors.iter()))
 }
 
 /// Returns whether sign-in requires a second factor. This can be true even if none is currently usable.
 pub fn requires_second_factor(user: &User) -> bool {
-    required_grade(user) > Grade::Mail
+    required_strength(user) > FactorStrength::Mail
 }
 
 /// Returns the kinds of confirmed factors whose assurance level is at least `minimum`.
-pub fn kinds_with_grade(user: &User, minimum: Grade) -> Vec<FactorKind> {
+pub fn kinds_with_strength(user: &User, minimum: FactorStrength) -> Vec<FactorKind> {
     let mut kinds = Vec::new();
     for factor in &user.factors {
-        if factor.confirmed_at.is_some() && grade(factor) >= minimum && !kinds.contains(&factor.kind) {
+        if factor.confirmed_at.is_some() && strength(factor) >= minimum && !kinds.contains(&factor.kind) {
             kinds.push(factor.kind.clone());
         }
     }
@@ -87,22 +87,22 @@ pub fn is_recovering(user: &User, session: SessionHandle, now: Timestamp) -> boo
 }
 
 /// Returns the highest assurance level verified in this session within the last 10 minutes.
-pub fn fresh_grade(user: &User, session: SessionHandle, now: Timestamp) -> Option<Grade> {
-    step_up::grade_within(MAX_PROOF_AGE, user.proofs(session), now)
+pub fn fresh_strength(user: &User, session: SessionHandle, now: Timestamp) -> Option<FactorStrength> {
+    step_up::strength_within(MAX_PROOF_AGE, user.proofs(session), now)
 }
 
-fn needed_grade(action: AccountAction, user: &User) -> Grade {
-    let required = required_grade(user);
-    let review_grade =
+fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
+    let required = required_strength(user);
+    let review_strength =
         |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => user.any_factor(id).map(grade).max(review_grade(id)),
-        AccountAction::KeepFactor(id) => review_grade(id),
+        AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
+        AccountAction::KeepFactor(id) => review_strength(id),
         AccountAction::ApproveKey | AccountAction::ChangeAddress | AccountAction::Delete => Some(required),
-        AccountAction::CreateAppPassword(level) => Some(Grade::for_level(level)),
+        AccountAction::CreateAppPassword(level) => Some(FactorStrength::for_level(level)),
     };
-    needed.unwrap_or_default().max(required.min(Grade::Code))
+    needed.unwrap_or_default().max(required.min(FactorStrength::Code))
 }
 
 /// Checks that the session may perform `action`, and returns its current assurance level.
@@ -111,15 +111,20 @@ fn needed_grade(action: AccountAction, user: &User) -> Grade {
 ///
 /// [`Refusal::StepUp`] if step-up is required; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`] if no
 /// usable factor is strong enough.
-pub fn authorize(action: AccountAction, user: &User, session: SessionHandle, now: Timestamp) -> Result<Grade, Refusal> {
+pub fn authorize(
+    action: AccountAction,
+    user: &User,
+    session: SessionHandle,
+    now: Timestamp,
+) -> Result<FactorStrength, Refusal> {
     if action == AccountAction::AddFactor && is_recovering(user, session, now) {
-        return Ok(Grade::Key);
+        return Ok(FactorStrength::Key);
     }
-    let needed = needed_grade(action, user);
-    fresh_grade(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
-        match (kinds_with_grade(user, needed), needed) {
+    let needed = needed_strength(action, user);
+    fresh_strength(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
+        match (kinds_with_strength(user, needed), needed) {
             (with, _) if !with.is_empty() => Refusal::StepUp { with },
-            (_, Grade::Key) => Refusal::ApprovedKeyNeeded,
+            (_, FactorStrength::Key) => Refusal::ApprovedKeyNeeded,
             _ => Refusal::SecondFactorNeeded,
         }
     })
@@ -130,17 +135,17 @@ pub fn authorize(action: AccountAction, user: &User, session: SessionHandle, now
 pub fn add_factor(
     user: &mut User,
     mut factor: FactorRecord,
-    authorized_by: Grade,
+    authorized_by: FactorStrength,
     actor: SessionHandle,
     now: Timestamp,
-) -> Grade {
+) -> FactorStrength {
     user.factors.retain(|other| other.id != factor.id);
-    let required = required_grade(user);
+    let required = required_strength(user);
     if user.account.is_some() {
         factor.provenance.authorized_by = authorized_by;
         factor.provenance.needs_approval =
-            factor.kind == security_key::KIND && required == Grade::Key && authorized_by < Grade::Key;
-        if required == Grade::Mail {
+            factor.kind == security_key::KIND && required == FactorStrength::Key && authorized_by < FactorStrength::Key;
+        if required == FactorStrength::Mail {
             revoke_access(user, Some(actor));
         }
     }
@@ -149,7 +154,7 @@ pub fn add_factor(
     {
         account.forget_removed_credential(&credential);
     }
-    let (id, grade) = (factor.id, grade(&factor));
+    let (id, strength) = (factor.id, strength(&factor));
     user.factors.push(factor);
     record_addition(user, &[id], now);
     // An attacker with mailbox access can trigger a notification during a recovery. Its link must not suspend the new
@@ -159,12 +164,12 @@ pub fn add_factor(
     {
         factor.provenance.added_by = account.changes.last_unreportable();
     }
-    grade
+    strength
 }
 
 /// Tags added or upgraded factors with a new change number, so that a "This wasn't me" link can suspend them.
 pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
-    remember_required_grade(user);
+    remember_required_strength(user);
     let Some(account) = &mut user.account else { return };
     let change = account.changes.advance(now);
     account.trusted_browsers.clear();
@@ -173,11 +178,11 @@ pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
     }
 }
 
-fn remember_required_grade(user: &mut User) {
-    let required = required_grade(user);
+fn remember_required_strength(user: &mut User) {
+    let required = required_strength(user);
     if let Some(account) = &mut user.account {
-        account.required_grade = required;
-        account.has_had_second_factor |= required > Grade::Mail;
+        account.required_strength = required;
+        account.has_had_second_factor |= required > FactorStrength::Mail;
     }
 }
 
@@ -191,7 +196,7 @@ pub fn keep_factor(user: &mut User, id: FactorId, now: Timestamp) {
 
 /// Returns whether the factor is a usable, approved security key.
 pub fn is_approved_key(user: &User, id: FactorId) -> bool {
-    user.factor(id).is_some_and(|factor| grade(factor) == Grade::Key)
+    user.factor(id).is_some_and(|factor| strength(factor) == FactorStrength::Key)
 }
 
 /// Approves a usable security key. That counts as adding it, unless it was approved already: then it gains nothing, and
@@ -200,12 +205,12 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
     let was_approved = is_approved_key(user, id);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
-        key.provenance.authorized_by = Grade::Key;
+        key.provenance.authorized_by = FactorStrength::Key;
     }
     // A suspended security key may be an attacker's, so a phished code must not be enough to reinstate it.
     let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
-    for key in suspended.filter(|factor| grade(factor) == Grade::Key) {
-        key.provenance.authorized_by = Grade::Key;
+    for key in suspended.filter(|factor| strength(factor) == FactorStrength::Key) {
+        key.provenance.authorized_by = FactorStrength::Key;
     }
     if !was_approved {
         record_addition(user, &[id], now);
@@ -213,10 +218,10 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
-pub fn required_grade_without(user: &User, id: FactorId) -> Grade {
-    let required = required_grade(user);
-    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && grade(factor) == required) {
-        highest_grade(user.all_factors().filter(|factor| factor.id != id))
+pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
+    let required = required_strength(user);
+    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && strength(factor) == required) {
+        highest_strength(user.all_factors().filter(|factor| factor.id != id))
     } else {
         required
     }
@@ -229,15 +234,15 @@ pub fn required_grade_without(user: &User, id: FactorId) -> Grade {
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
 pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
-    let (required, had_second) = (required_grade_without(user, id), has_second_factor(user));
+    let (required, had_second) = (required_strength_without(user, id), has_second_factor(user));
     revoke_factors(user, Some(actor), |factor| {
-        factor.id == id || (required == Grade::Mail && factor.kind == recovery_codes::KIND)
+        factor.id == id || (required == FactorStrength::Mail && factor.kind == recovery_codes::KIND)
     });
-    if required > Grade::Mail && had_second && !has_second_factor(user) {
+    if required > FactorStrength::Mail && had_second && !has_second_factor(user) {
         return Err(Refusal::LastUsableFactor);
     }
     if let Some(account) = &mut user.account {
-        account.required_grade = required;
+        account.required_strength = required;
     }
     // Delete the session, or it would become valid again if the required assurance level dropped.
     if level(user, actor) == Level::NONE {
@@ -249,7 +254,7 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
 /// Removes the selected factors and revokes the sessions (except `actor`), trusted browsers and app password levels
 /// that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
-    remember_required_grade(user);
+    remember_required_strength(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
     let ids: Vec<_> = user.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
     for id in ids {
@@ -258,7 +263,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     user.sessions.retain(|session| {
         Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
     });
-    let max_level = highest_grade(user.factors.iter()).level();
+    let max_level = highest_strength(user.factors.iter()).level();
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
     for credential in credentials {
@@ -317,9 +322,9 @@ pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &
 
 /// Returns the session's latest proof that lets it use the account's role.
 pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
-    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == Grade::Key.level());
+    let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorStrength::Key.level());
     proofs
-        .filter(|proof| proof.grade == Grade::Key && is_confirmed_for_role(user, proof.factor))
+        .filter(|proof| proof.strength == FactorStrength::Key && is_confirmed_for_role(user, proof.factor))
         .max_by_key(|proof| proof.at)
 }
 
@@ -331,7 +336,7 @@ pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
 /// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors that
 /// were added by that change or later. Removes no confirmed factor and restores nothing.
 pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Timestamp) {
-    remember_required_grade(user);
+    remember_required_strength(user);
     revoke_access(user, None);
     let Some(account) = &mut user.account else { return };
     account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
@@ -356,7 +361,7 @@ pub fn redeem_recovery_link(user: &mut User, now: Timestamp) {
 pub fn can_restore(factor: &FactorRecord, former: &FormerAddress) -> bool {
     factor.confirmed_at.is_some()
         && factor.provenance.added_by < former.replaced_by
-        && grade(factor) >= former.authorized_by.max(Grade::Code)
+        && strength(factor) >= former.authorized_by.max(FactorStrength::Code)
 }
 
 /// Returns whether the key allows passkey-only sign-in. Guards against a thief setting a PIN on a stolen key.
@@ -375,7 +380,7 @@ pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
 ///
 /// If the state of the key cannot be read.
 pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
-    let has_email = user.proofs(session).iter().any(|proof| proof.grade == Grade::Mail);
+    let has_email = user.proofs(session).iter().any(|proof| proof.strength == FactorStrength::Mail);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
         key.provenance.verified_user_with_email |= has_email && security_key::State::read(&key.state)?.verified;
     }

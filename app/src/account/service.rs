@@ -13,7 +13,7 @@ use crate::users::{
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
-use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
+use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::security_key;
 use postern_core::metrics;
 use postern_core::model::{
@@ -142,19 +142,19 @@ impl Accounts {
         let dropped = self
             .users
             .update(context, |user, tx| {
-                let grade = self.users.authorize(AccountAction::ChangeAddress, context, user, tx.now)?;
+                let strength = self.users.authorize(AccountAction::ChangeAddress, context, user, tx.now)?;
                 tx.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.sessions.retain(|session| session.handle == handle);
-                user.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                user.record_proof(handle, Proof::new(factor, STRENGTH, tx.now));
                 tx.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 let replaced = previous.filter(|previous| previous.id != factor).zip(user.account.as_mut());
                 let dropped = replaced.map(|(previous, account)| {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
-                    account.remember_address(previous, grade, tx.now)
+                    account.remember_address(previous, strength, tx.now)
                 });
                 Ok(dropped.unwrap_or_default())
             })

@@ -6,8 +6,8 @@ use std::time::Duration;
 use postern_core::assurance;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Grade, Network, Permission, Refusal,
-    Secret, SessionContext, User,
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, FactorStrength, Network, Permission,
+    Refusal, Secret, SessionContext, User,
 };
 use postern_core::port::Count;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
@@ -183,7 +183,7 @@ impl AdminService {
     /// Returns an audit event by this operator.
     pub fn event(&self, action: Action) -> AuditEvent {
         let event = self.users.audit.event(action, self.operator.actor.clone(), self.operator.network);
-        AuditEvent { level: self.operator.key.map(|_| Grade::Key.level()), ..event }
+        AuditEvent { level: self.operator.key.map(|_| FactorStrength::Key.level()), ..event }
     }
 
     /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.

@@ -18,7 +18,8 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{
-    Account, EmailAddress, Event, FactorRecord, Grade, Network, NextAttempt, SessionOrigin, Timestamp, User, UserId,
+    Account, EmailAddress, Event, FactorRecord, FactorStrength, Network, NextAttempt, SessionOrigin, Timestamp, User,
+    UserId,
 };
 use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
@@ -194,10 +195,10 @@ impl AdminService {
                 NextAttempt::Left(_) => {}
             }
         }
-        let required = assurance::required_grade(user);
-        if assurance::kinds_with_grade(user, required.min(Grade::Code)).is_empty() {
+        let required = assurance::required_strength(user);
+        if assurance::kinds_with_strength(user, required.min(FactorStrength::Code)).is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
-        } else if assurance::kinds_with_grade(user, required).is_empty() {
+        } else if assurance::kinds_with_strength(user, required).is_empty() {
             reasons.push(Reason::ApprovedKeyNeeded);
         }
         if user.suspended().next().is_some() {

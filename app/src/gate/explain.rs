@@ -1,7 +1,7 @@
 //! Explains what the access rules mean for an account, without a session.
 
 use postern_core::assurance;
-use postern_core::model::{Grade, User};
+use postern_core::model::{FactorStrength, User};
 use postern_core::rules::gate::{HostPattern, Member, Method, Requirement, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
@@ -111,10 +111,10 @@ pub(crate) fn explain_requirement(users: &Users, user: &User, requirement: &Requ
             groups: members.filter_map(Member::group).map(ToString::to_string).collect(),
         };
     };
-    let lowest = if users.lacks_second_factor(user) { Grade::Code } else { Grade::Mail };
-    let lowest = lowest.max(assurance::required_grade(user).min(Grade::Code));
-    let is_usable = |grade: &Grade| !assurance::kinds_with_grade(user, *grade).is_empty();
-    let reachable = [Grade::Key, Grade::Code].into_iter().find(is_usable).unwrap_or_default().level();
+    let lowest = if users.lacks_second_factor(user) { FactorStrength::Code } else { FactorStrength::Mail };
+    let lowest = lowest.max(assurance::required_strength(user).min(FactorStrength::Code));
+    let is_usable = |strength: &FactorStrength| !assurance::kinds_with_strength(user, *strength).is_empty();
+    let reachable = [FactorStrength::Key, FactorStrength::Code].into_iter().find(is_usable).unwrap_or_default().level();
     // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
     let rule = Requirement { level: rule.level.max(lowest.level()), max_age: None, ..rule.clone() };
     match check_account(&rule, user, Level::for_app_password(reachable), &[], users.backend.now()) {

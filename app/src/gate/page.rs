@@ -8,7 +8,7 @@ use http::StatusCode;
 use http::request::Parts;
 use postern_core::assurance;
 use postern_core::factor::email_code;
-use postern_core::model::{Grade, Refusal, SessionContext};
+use postern_core::model::{FactorStrength, Refusal, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 
 use super::error::{GateRefusal, PassState, UseCaseError};
@@ -125,19 +125,19 @@ async fn step_up(
     refusal: GateRefusal,
     page: &RefusalPage<'_>,
 ) -> UiResult {
-    let (host, required_grade) = (page.host, required_grade(refusal));
+    let (host, required_strength) = (page.host, required_strength(refusal));
     let with = match refusal {
         GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
-        _ => assurance::kinds_with_grade(state.user(), required_grade),
+        _ => assurance::kinds_with_strength(state.user(), required_strength),
     };
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
         return Ok(Reply::redirect(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
-    let (heading, text, link) = if required_grade != Grade::Key {
+    let (heading, text, link) = if required_strength != FactorStrength::Key {
         (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), account)
-    } else if assurance::required_grade(state.user()) >= Grade::Key {
+    } else if assurance::required_strength(state.user()) >= FactorStrength::Key {
         let message = message!("recovery-approved-key-needed");
         (needs_key, format!("{} {}", message.title, message.text), account)
     } else {
@@ -146,11 +146,11 @@ async fn step_up(
     Ok(page.notice(heading, text, link).reply(page.site).status(StatusCode::FORBIDDEN))
 }
 
-const fn required_grade(refusal: GateRefusal) -> Grade {
+const fn required_strength(refusal: GateRefusal) -> FactorStrength {
     match refusal {
-        GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
-        GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
-        _ => Grade::Code,
+        GateRefusal::Session(Shortfall::Level(3)) => FactorStrength::Key,
+        GateRefusal::Session(Shortfall::Fresh(strength)) => strength,
+        _ => FactorStrength::Code,
     }
 }
 
@@ -186,9 +186,9 @@ impl RefusalPage<'_> {
     /// it again on reload. Suggesting that for a form from another origin would assist CSRF.
     pub fn form_not_sent(&self, refusal: GateRefusal, is_same_origin: bool) -> Reply {
         let host = self.host;
-        let (reason, link) = match (refusal, required_grade(refusal)) {
+        let (reason, link) = match (refusal, required_strength(refusal)) {
             (GateRefusal::SignIn(_), _) => (t!("gate-form-needs", "sign-in", host = host), t!("layout-sign-in")),
-            (_, Grade::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
+            (_, FactorStrength::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
             _ => (t!("gate-form-needs", host = host), t!("gate-verify")),
         };
         let (advice, follow) = if is_same_origin {

@@ -136,8 +136,8 @@ impl HardwareTokens {
             let state = state.ok_or(Refusal::Wrong { next: NextAttempt::Left(1), hint: None })?;
             user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
             let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, tx.now);
-            let grade = assurance::add_factor(user, record, authorized_by, handle, tx.now);
-            user.record_proof(handle, Proof::new(factor, grade, tx.now));
+            let strength = assurance::add_factor(user, record, authorized_by, handle, tx.now);
+            user.record_proof(handle, Proof::new(factor, strength, tx.now));
             user.save_token_state(factor);
             tx.effects.reset = Some(attempts.clone());
             tx.record(user, context, &kind, &AccountChange::FactorAdded(name.clone()))

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
-use postern_core::model::{FactorId, Grade, Proof, Timestamp, User, UserId};
+use postern_core::model::{FactorId, FactorStrength, Proof, Timestamp, User, UserId};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -101,18 +101,18 @@ impl Authentication {
             let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
             match key.map(|key| security_key::State::read(&key.state)).transpose()? {
                 // A phisher can add a key that is not approved, so applications must not take it for one.
-                Some(_) if proof.grade < Grade::Key => {}
+                Some(_) if proof.strength < FactorStrength::Key => {}
                 Some(key) => methods.push(if key.backup_eligible { "swk" } else { "hwk" }),
                 None => methods.push("otp"),
             }
         }
         // A trusted browser has level 2, but has verified only an email code.
-        let has_email = proofs.iter().any(|proof| proof.grade == Grade::Mail);
-        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.grade > Grade::Mail)) {
+        let has_email = proofs.iter().any(|proof| proof.strength == FactorStrength::Mail);
+        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.strength > FactorStrength::Mail)) {
             methods.push("mfa");
         }
-        let grade = Grade::for_level(required_level);
-        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.grade >= grade, proof.at));
+        let strength = FactorStrength::for_level(required_level);
+        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.strength >= strength, proof.at));
         Ok(Self {
             level: state.level,
             reported_level,

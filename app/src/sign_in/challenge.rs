@@ -8,7 +8,7 @@ use crate::ui::prelude::*;
 use crate::users::{Choice, FactorAnswer};
 use postern_core::engine::UseCaseError;
 use postern_core::factor::Factor;
-use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 
 /// The scripts loaded by challenge pages.
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
@@ -87,7 +87,7 @@ impl<'a> Challenge<'a> {
 
     /// Returns whether `choice` is the email factor, which is shown without a title or lost-factor help.
     fn is_first_factor(&self, choice: &Choice) -> bool {
-        self.factors.get(&choice.kind).is_some_and(|factor| factor.grade() == Grade::Mail)
+        self.factors.get(&choice.kind).is_some_and(|factor| factor.strength() == FactorStrength::Mail)
     }
 
     /// Returns the factor kind of the last submitted form, taken from the flash message.
@@ -173,10 +173,14 @@ fn unsupported(contact: &str) -> AnyView {
     view! { <Note note=NoteView::refused(message) /> }.into_any()
 }
 
-/// Mounts a verification route for each factor kind at or above `min_grade`, plus a send route for kinds that deliver
+/// Mounts a verification route for each factor kind at or above `min_strength`, plus a send route for kinds that deliver
 /// codes. Both receive the [`FactorKind`] as context.
-pub fn verification_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, min_grade: Grade, page: Page) -> Routes {
-    let routes = factors.iter().filter(|factor| factor.grade() >= min_grade).map(|factor| {
+pub fn verification_routes<F: crate::ui::ServerForm>(
+    factors: &FactorCatalog,
+    min_strength: FactorStrength,
+    page: Page,
+) -> Routes {
+    let routes = factors.iter().filter(|factor| factor.strength() >= min_strength).map(|factor| {
         let mut routes = Routes::new().form_at::<F>(factor.kind(), page, &[]);
         if factor.sender().is_some() {
             let scope = action::<F>(factor.kind());

@@ -21,7 +21,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{Grade, KeyResponseError, Refusal, Timestamp};
+use postern_core::model::{FactorStrength, KeyResponseError, Refusal, Timestamp};
 
 const PAGE: Page = Page::SignIn;
 
@@ -31,7 +31,7 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, Grade::Code, PAGE)
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Code, PAGE)
         .page(PAGE, load_page)
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form::<VerifyCode>(PAGE, &[])

@@ -14,10 +14,10 @@ use crate::users::{
 };
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
-use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
+use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorKind, FactorRecord, Grade, PendingSignIn, Proof, Refusal, Session,
+    Code, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof, Refusal, Session,
     SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::port::Expect;
@@ -200,7 +200,7 @@ impl SignIn {
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
         let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
-        let needs_recovery = assurance::kinds_with_grade(&user, Grade::Code).is_empty();
+        let needs_recovery = assurance::kinds_with_strength(&user, FactorStrength::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
         let PendingSignIn { address, proved_at, expires_at, .. } = pending;
         Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at, choices, needs_recovery }))
@@ -395,7 +395,7 @@ fn session_entry(
     let origin = Some(session_origin(signed_in_context));
     Ok(SessionEntry {
         handle: signed_in_context.session.handle,
-        proofs: vec![Proof::new(email.id, GRADE, proved_at)],
+        proofs: vec![Proof::new(email.id, STRENGTH, proved_at)],
         origin,
     })
 }
@@ -404,7 +404,7 @@ fn session_entry(
 /// a code would add only an unapproved one, and so are accounts with suspended factors to review.
 fn should_offer_passkey(user: &User) -> bool {
     user.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
-        && assurance::required_grade(user) == Grade::Code
+        && assurance::required_strength(user) == FactorStrength::Code
         && confirmed_factors(user, &security_key::KIND).next().is_none()
 }
 

@@ -9,7 +9,7 @@ use crate::ui::{PendingStepUp, RefusedForm, return_application};
 use crate::users::SessionState;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
-use postern_core::model::{FactorKind, Grade, Refusal};
+use postern_core::model::{FactorKind, FactorStrength, Refusal};
 
 const PAGE: Page = Page::StepUp;
 
@@ -20,7 +20,7 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, Grade::Mail, PAGE).page(PAGE, load_page)
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, PAGE).page(PAGE, load_page)
 }
 
 async fn load_page() -> UiResult {

@@ -12,7 +12,7 @@ use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
 use crate::users::{Choice, FactorMethod, Users};
-use postern_core::model::{FactorKind, Grade, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
@@ -121,8 +121,8 @@ impl FactorCatalog {
 
     /// Returns the second factors in the order in which they are recommended to accounts: the strongest first.
     pub fn by_recommendation(&self) -> impl Iterator<Item = &dyn FactorModule> {
-        let mut factors: Vec<_> = self.iter().filter(|factor| factor.grade() > Grade::Mail).collect();
-        factors.sort_by_key(|factor| Reverse(factor.grade()));
+        let mut factors: Vec<_> = self.iter().filter(|factor| factor.strength() > FactorStrength::Mail).collect();
+        factors.sort_by_key(|factor| Reverse(factor.strength()));
         factors.into_iter()
     }
 

@@ -11,7 +11,7 @@ use futures::future::try_join_all;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::has_second_factor;
-use postern_core::model::{EmailAddress, Grade, GroupName, User, UserId};
+use postern_core::model::{EmailAddress, FactorStrength, GroupName, User, UserId};
 use postern_core::port::{Expect, Key, Order, SideEffects};
 use serde::{Deserialize, Serialize};
 
@@ -318,7 +318,7 @@ impl Directory {
         let class = match (user.is_disabled(), has_second_factor(user)) {
             (true, _) => Class::Disabled,
             (_, false) => Class::NotEnrolled,
-            _ if assurance::kinds_with_grade(user, Grade::Key).is_empty() => Class::WithCode,
+            _ if assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() => Class::WithCode,
             _ => Class::WithKey,
         };
         let indexes = terms.iter().map(|term| self.index(term)).collect();

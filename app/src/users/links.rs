@@ -12,8 +12,8 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    ChangeNumber, EventKind, EventSource, FactorRecord, FormerAddress, Grade, RecoveryLink, Refusal, ReportScope,
-    Timestamp, User, UserId,
+    ChangeNumber, EventKind, EventSource, FactorRecord, FactorStrength, FormerAddress, RecoveryLink, Refusal,
+    ReportScope, Timestamp, User, UserId,
 };
 use postern_core::port::Key;
 use postern_core::rules::limits;
@@ -62,8 +62,9 @@ impl ReportTicket {
         }
         let (suspect, older): (Vec<&FactorRecord>, _) =
             user.factors.iter().partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(user)));
-        let has_older_factor =
-            older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
+        let has_older_factor = older
+            .iter()
+            .any(|factor| factor.confirmed_at.is_some() && assurance::strength(factor) > FactorStrength::Mail);
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| timeouts.is_listed(origin, now)).count(),

@@ -25,8 +25,8 @@ use postern_core::factor::{Factor, Factors, security_key};
 use postern_core::metrics;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
-    Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade,
-    Language, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
+    Account, ActivityCategory, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorState,
+    FactorStrength, Language, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 use postern_core::rules::limits;
@@ -412,9 +412,9 @@ impl Users {
         context: &SessionContext,
         user: &User,
         now: Timestamp,
-    ) -> Result<Grade, Refusal> {
+    ) -> Result<FactorStrength, Refusal> {
         if user.account.is_none() {
-            return self.backend.settings.features.walkthrough.check(false).map(|()| Grade::Mail);
+            return self.backend.settings.features.walkthrough.check(false).map(|()| FactorStrength::Mail);
         }
         if self.is_reserved_for_operators(action, user) {
             return Err(Refusal::OperatorOnly);

@@ -16,8 +16,8 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EmailAddress, EventKind, FormerAddress, Grade, Network, OpenedApplications, PendingSignIn, Proof,
-    Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
+    DeviceId, EmailAddress, EventKind, FactorStrength, FormerAddress, Network, OpenedApplications, PendingSignIn,
+    Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
     TrustedBrowser, User, UserId,
 };
 use postern_core::port::{Count, Expect, SideEffects, Window};
@@ -332,7 +332,7 @@ impl Users {
         if user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
-        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.grade == Grade::Mail)
+        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorStrength::Mail)
             && let Some(email) = user.find_by_kind_mut(&EMAIL)
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));

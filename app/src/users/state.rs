@@ -6,8 +6,8 @@ pub use postern_core::factor::email_code::address_of;
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
-    Account, EmailAddress, FactorId, FactorKind, FactorRecord, Grade, Refusal, Session, SessionContext, SessionEntry,
-    SessionHandle, SessionOrigin, Timestamp, User,
+    Account, EmailAddress, FactorId, FactorKind, FactorRecord, FactorStrength, Refusal, Session, SessionContext,
+    SessionEntry, SessionHandle, SessionOrigin, Timestamp, User,
 };
 use postern_core::rules::level::Level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -106,7 +106,8 @@ impl SessionState {
 
     /// Returns whether this is the only second factor that the session has verified.
     pub fn relies_only_on(&self, factor: FactorId) -> bool {
-        let mut second_factors = self.user.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
+        let mut second_factors =
+            self.user.proofs(self.session.handle).iter().filter(|proof| proof.strength > FactorStrength::Mail);
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
@@ -150,7 +151,7 @@ pub(super) fn is_superseded(context: &SessionContext, user: &User) -> bool {
 #[derive(Clone, Copy)]
 pub struct Privileges {
     pub level: Level,
-    fresh_grade: Option<Grade>,
+    fresh_strength: Option<FactorStrength>,
     /// Every proof of an account counts, because roles and access rules ask for the age of particular ones.
     last_proof_at: Option<Timestamp>,
 }
@@ -160,13 +161,15 @@ impl Privileges {
         let is_account = user.account.is_some();
         Self {
             level: assurance::level(user, session),
-            fresh_grade: assurance::fresh_grade(user, session, now).filter(|_| is_account),
+            fresh_strength: assurance::fresh_strength(user, session, now).filter(|_| is_account),
             last_proof_at: user.last_proof_at(session).filter(|_| is_account),
         }
     }
 
     pub fn exceed(self, before: Self) -> bool {
-        self.level > before.level || self.fresh_grade > before.fresh_grade || self.last_proof_at > before.last_proof_at
+        self.level > before.level
+            || self.fresh_strength > before.fresh_strength
+            || self.last_proof_at > before.last_proof_at
     }
 }
 

@@ -20,8 +20,8 @@ use postern_core::engine::{
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, NextAttempt, Proof, Refusal, Secret, SessionContext,
-    Timestamp, User, UserId,
+    Code, EventKind, FactorId, FactorKind, FactorRecord, FactorStrength, NextAttempt, Proof, Refusal, Secret,
+    SessionContext, Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
@@ -275,7 +275,7 @@ pub(crate) struct UserVerification<'a> {
 #[async_trait]
 impl VerificationContext for UserVerification<'_> {
     /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
-    type PriorState = (Privileges, Result<Grade, Refusal>);
+    type PriorState = (Privileges, Result<FactorStrength, Refusal>);
     type Output = Accepted;
     type Refusal = Refusal;
 
@@ -376,11 +376,11 @@ impl VerificationContext for UserVerification<'_> {
             None => EventKind::Passed,
         };
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
-        let grade = if *confirmed_now {
+        let strength = if *confirmed_now {
             let factor = factor.clone();
             assurance::add_factor(user, factor, may_add?, handle, now)
         } else {
-            assurance::grade(factor)
+            assurance::strength(factor)
         };
         let mut tx = users.transaction(now);
         if let Some(new_session) = opens {
@@ -395,7 +395,7 @@ impl VerificationContext for UserVerification<'_> {
             // Recovery code use suggests a lost device or stolen codes.
             account.trusted_browsers.clear();
         }
-        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
+        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, strength, now) };
         user.record_proof(handle, proof);
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
@@ -422,7 +422,9 @@ fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle:
     let is_other_kind = |proof: &Proof| user.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = user.sessions.iter().flat_map(|session| &session.proofs);
     proofs.any(|proof| {
-        proof.at > last_failure && is_other_kind(proof) && (user.account.is_none() || proof.grade > Grade::Mail)
+        proof.at > last_failure
+            && is_other_kind(proof)
+            && (user.account.is_none() || proof.strength > FactorStrength::Mail)
     })
 }
 

@@ -5,13 +5,13 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{EmailAddress, FactorKind, FactorState, Grade, Secret, Timestamp, User};
+use crate::model::{EmailAddress, FactorKind, FactorState, FactorStrength, Secret, Timestamp, User};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("email");
 
 /// The assurance level of an email code.
-pub const GRADE: Grade = Grade::Mail;
+pub const STRENGTH: FactorStrength = FactorStrength::Mail;
 
 /// The email factor.
 pub struct EmailFactor;
@@ -21,8 +21,8 @@ impl Factor for EmailFactor {
         KIND
     }
 
-    fn grade(&self) -> Grade {
-        GRADE
+    fn strength(&self) -> FactorStrength {
+        STRENGTH
     }
 
     fn is_renamable(&self) -> bool {

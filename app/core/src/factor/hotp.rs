@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::oath::{Algorithm, OathKey, checked_digits};
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
-use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, Timestamp};
+use crate::model::{Code, FactorKind, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("hotp");
@@ -180,8 +180,8 @@ impl Factor for Hotp {
         KIND
     }
 
-    fn grade(&self) -> Grade {
-        Grade::Code
+    fn strength(&self) -> FactorStrength {
+        FactorStrength::Code
     }
 
     fn code_digits(&self, state: &FactorState) -> Result<Option<u8>, Unreadable> {

@@ -12,7 +12,9 @@ use zeroize::Zeroizing;
 pub use super::verifier::HashedCode;
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::typed_text::code_chars;
-use crate::model::{Argon2Params, FactorId, FactorKind, FactorState, Grade, Secret, SessionHandle, Timestamp, secret};
+use crate::model::{
+    Argon2Params, FactorId, FactorKind, FactorState, FactorStrength, Secret, SessionHandle, Timestamp, secret,
+};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("recovery");
@@ -252,8 +254,8 @@ impl Factor for RecoveryCodes {
         false
     }
 
-    fn grade(&self) -> Grade {
-        Grade::Code
+    fn strength(&self) -> FactorStrength {
+        FactorStrength::Code
     }
 
     fn is_backup(&self) -> bool {

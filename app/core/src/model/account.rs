@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState, Grade,
-    GroupName, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
+    AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState,
+    FactorStrength, GroupName, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -48,7 +48,8 @@ pub struct Account {
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
-    pub(crate) required_grade: Grade,
+    #[serde(rename = "required_grade")]
+    pub(crate) required_strength: FactorStrength,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
     /// Whether a passkey has been offered after a sign-in, which happens only once.
@@ -101,7 +102,7 @@ pub struct FormerAddress {
     /// The sequence number of the address change.
     pub replaced_by: ChangeNumber,
     /// The assurance level of the session that changed the address.
-    pub authorized_by: Grade,
+    pub authorized_by: FactorStrength,
 }
 
 /// The payload that is encrypted into a recovery link token.
@@ -133,7 +134,7 @@ impl Account {
             created_at: now,
             last_sign_in: now,
             language,
-            required_grade: Grade::Mail,
+            required_strength: FactorStrength::Mail,
             has_had_second_factor: false,
             was_offered_passkey: false,
             suspended: Vec::new(),
@@ -231,7 +232,7 @@ impl Account {
     pub fn remember_address(
         &mut self,
         record: FactorRecord,
-        authorized_by: Grade,
+        authorized_by: FactorStrength,
         now: Timestamp,
     ) -> Vec<FactorRecord> {
         let is_expired = |former: &mut FormerAddress| now >= former.restorable_until();
@@ -328,9 +329,9 @@ mod tests {
         let mut account = account();
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {
-            assert!(account.remember_address(address(number), Grade::Mail, now).is_empty());
+            assert!(account.remember_address(address(number), FactorStrength::Mail, now).is_empty());
         }
-        let dropped = account.remember_address(address(8), Grade::Mail, now);
+        let dropped = account.remember_address(address(8), FactorStrength::Mail, now);
         assert_eq!(dropped.iter().map(|record| record.id).collect::<Vec<_>>(), [address(8).id]);
         assert!(account.take_former_address(address(8).id, now).is_none());
         let restored = account.take_former_address(address(2).id, now).expect("it is remembered");
@@ -341,11 +342,15 @@ mod tests {
     fn former_address_can_be_restored_for_seven_days() {
         let mut account = account();
         let now = Timestamp::from_secs(1_000);
-        account.remember_address(address(1), Grade::Mail, now);
+        account.remember_address(address(1), FactorStrength::Mail, now);
         let expires_at = now + ADDRESS_RESTORE_PERIOD;
         assert_eq!(account.former_addresses(expires_at - Duration::from_millis(1)).count(), 1);
         assert_eq!(account.former_addresses(expires_at).count(), 0);
         assert!(account.take_former_address(address(1).id, expires_at).is_none());
-        assert_eq!(account.remember_address(address(2), Grade::Mail, expires_at).len(), 1, "the first one has expired");
+        assert_eq!(
+            account.remember_address(address(2), FactorStrength::Mail, expires_at).len(),
+            1,
+            "the first one has expired"
+        );
     }
 }

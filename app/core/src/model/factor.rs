@@ -34,7 +34,7 @@ impl fmt::Display for FactorKind {
 /// A factor's assurance level, from weakest to strongest. Determines the session's
 /// [`Level`](crate::rules::level::Level).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Grade {
+pub enum FactorStrength {
     /// Access to a mailbox.
     #[default]
     Mail,
@@ -44,7 +44,7 @@ pub enum Grade {
     Key,
 }
 
-impl Grade {
+impl FactorStrength {
     /// Returns the corresponding access level, 1 to 3.
     pub const fn level(self) -> u8 {
         self as u8 + 1
@@ -68,7 +68,7 @@ pub struct Provenance {
     /// The number of the account change that added, reinstated or approved the factor.
     pub added_by: ChangeNumber,
     /// The assurance level of the session that added the factor.
-    pub authorized_by: Grade,
+    pub authorized_by: FactorStrength,
     /// Whether this security key is limited to access level 2 pending approval.
     pub needs_approval: bool,
     /// Whether this security key has performed user verification in an email-verified session.

@@ -42,7 +42,7 @@ pub use code::{Code, CodeError};
 pub use context::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
-pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
+pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
 pub use group::{GroupName, InvalidGroup};
 pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, GrantId, IdError, QuorumId, SessionHandle, UserId};
 pub use key_error::KeyResponseError;

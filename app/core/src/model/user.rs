@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, Grade, OpenedApplications,
+    Account, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, FactorStrength, OpenedApplications,
     RoleGrant, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
@@ -14,7 +14,8 @@ pub struct Proof {
     /// The id of the verified factor.
     pub factor: FactorId,
     /// The factor's assurance level.
-    pub grade: Grade,
+    #[serde(rename = "grade")]
+    pub strength: FactorStrength,
     /// The verification time.
     pub at: Timestamp,
     /// Whether this was a passkey-only sign-in, where user verification (PIN or biometrics) is the second factor.
@@ -23,8 +24,8 @@ pub struct Proof {
 
 impl Proof {
     /// Creates a verification record with `is_passkey_sign_in` unset.
-    pub const fn new(factor: FactorId, grade: Grade, at: Timestamp) -> Self {
-        Self { factor, grade, at, is_passkey_sign_in: false }
+    pub const fn new(factor: FactorId, strength: FactorStrength, at: Timestamp) -> Self {
+        Self { factor, strength, at, is_passkey_sign_in: false }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{Grade, Proof};
+use crate::model::{FactorStrength, Proof};
 
 /// An authentication level, from 0 (unauthenticated) to 3 (phishing-resistant).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -29,7 +29,7 @@ impl Level {
     pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
         match Self::for_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
-                Self(proofs.iter().map(|proof| proof.grade.level()).max().unwrap_or_default())
+                Self(proofs.iter().map(|proof| proof.strength.level()).max().unwrap_or_default())
             }
             Self(1) if has_second_factor && is_remembered => Self(2),
             Self(1) if has_second_factor => Self::NONE,
@@ -40,8 +40,8 @@ impl Level {
     /// Returns the level that a visitor has reached: 1 for email; 2 for email and a code; 3 for email and a security
     /// key. It is for display only and grants nothing.
     pub fn for_visitor(proofs: &[Proof]) -> Self {
-        let passed = |grade| proofs.iter().any(|proof| proof.grade == grade);
-        match (passed(Grade::Mail), passed(Grade::Code), passed(Grade::Key)) {
+        let passed = |strength| proofs.iter().any(|proof| proof.strength == strength);
+        match (passed(FactorStrength::Mail), passed(FactorStrength::Code), passed(FactorStrength::Key)) {
             (false, _, _) => Self(0),
             (true, false, false) => Self(1),
             (true, true, false) => Self(2),
@@ -62,38 +62,51 @@ mod tests {
 
     #[test]
     fn visitor_level_is_set_by_strongest_factor_once_email_is_verified() {
-        let level = |grades: &[Grade]| {
-            let proof = |grade: &Grade| Proof::new(FactorId::from([1; 16]), *grade, Timestamp::from_secs(0));
-            Level::for_visitor(&grades.iter().map(proof).collect::<Vec<_>>()).number()
+        let level = |strengths: &[FactorStrength]| {
+            let proof =
+                |strength: &FactorStrength| Proof::new(FactorId::from([1; 16]), *strength, Timestamp::from_secs(0));
+            Level::for_visitor(&strengths.iter().map(proof).collect::<Vec<_>>()).number()
         };
         assert_eq!(level(&[]), 0);
-        assert_eq!(level(&[Grade::Code, Grade::Key]), 0);
-        assert_eq!(level(&[Grade::Mail]), 1);
-        assert_eq!(level(&[Grade::Code, Grade::Mail]), 2);
-        assert_eq!(level(&[Grade::Mail, Grade::Code, Grade::Key]), 3);
-        assert_eq!(level(&[Grade::Mail, Grade::Key]), 3);
+        assert_eq!(level(&[FactorStrength::Code, FactorStrength::Key]), 0);
+        assert_eq!(level(&[FactorStrength::Mail]), 1);
+        assert_eq!(level(&[FactorStrength::Code, FactorStrength::Mail]), 2);
+        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Code, FactorStrength::Key]), 3);
+        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Key]), 3);
     }
 
     #[test]
     fn email_code_grants_level_1_unless_account_has_second_factor() {
-        let proof = |grade| Proof::new(FactorId::from([1; 16]), grade, Timestamp::from_secs(0));
-        let level = |grades: &[Grade], has_second_factor| {
-            Level::for_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, false)
-                .number()
+        let proof = |strength| Proof::new(FactorId::from([1; 16]), strength, Timestamp::from_secs(0));
+        let level = |strengths: &[FactorStrength], has_second_factor| {
+            Level::for_account(
+                &strengths.iter().map(|strength| proof(*strength)).collect::<Vec<_>>(),
+                has_second_factor,
+                false,
+            )
+            .number()
         };
-        assert_eq!(level(&[Grade::Mail], false), 1);
-        assert_eq!(level(&[Grade::Mail], true), 0);
-        assert_eq!(level(&[Grade::Mail, Grade::Code], true), 2);
-        assert_eq!(level(&[Grade::Key], true), 0);
-        let passkey = Proof { is_passkey_sign_in: true, ..proof(Grade::Key) };
+        assert_eq!(level(&[FactorStrength::Mail], false), 1);
+        assert_eq!(level(&[FactorStrength::Mail], true), 0);
+        assert_eq!(level(&[FactorStrength::Mail, FactorStrength::Code], true), 2);
+        assert_eq!(level(&[FactorStrength::Key], true), 0);
+        let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorStrength::Key) };
         assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true, false).number(), 3);
         assert_eq!(Level::for_visitor(&[passkey]).number(), 0);
-        let remembered = |grades: &[Grade], has_second_factor| {
-            Level::for_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, true)
-                .number()
+        let remembered = |strengths: &[FactorStrength], has_second_factor| {
+            Level::for_account(
+                &strengths.iter().map(|strength| proof(*strength)).collect::<Vec<_>>(),
+                has_second_factor,
+                true,
+            )
+            .number()
         };
         assert_eq!(
-            [remembered(&[Grade::Mail], true), remembered(&[Grade::Mail], false), remembered(&[], true)],
+            [
+                remembered(&[FactorStrength::Mail], true),
+                remembered(&[FactorStrength::Mail], false),
+                remembered(&[], true)
+            ],
             [2, 1, 0]
         );
     }

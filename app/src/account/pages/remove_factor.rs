@@ -7,7 +7,7 @@ use crate::ui::prelude::*;
 use crate::users::SessionState;
 use postern_core::assurance;
 use postern_core::factor::is_second_factor;
-use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
+use postern_core::model::{FactorId, FactorRecord, FactorStrength, Refusal};
 
 const PAGE: Page = Page::RemoveFactor;
 
@@ -29,14 +29,14 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(Page::Account));
     };
     let Some(record) = find_removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
-    let required = assurance::required_grade_without(state.user(), id);
-    let warning = match (required, assurance::grade(record)) {
-        (Grade::Mail, _) => Some(message!("remove-factor-is-last")),
-        (Grade::Code, Grade::Key) => Some(message!("recovery-last-approved-key")),
+    let required = assurance::required_strength_without(state.user(), id);
+    let warning = match (required, assurance::strength(record)) {
+        (FactorStrength::Mail, _) => Some(message!("remove-factor-is-last")),
+        (FactorStrength::Code, FactorStrength::Key) => Some(message!("recovery-last-approved-key")),
         _ => None,
     };
     // Removing the last second factor keeps the session alive, because email verification is then sufficient.
-    let ends_session = required > Grade::Mail && state.relies_only_on(id);
+    let ends_session = required > FactorStrength::Mail && state.relies_only_on(id);
     let (name, label) = (record.name.clone(), catalog().label(&record.kind));
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
 }

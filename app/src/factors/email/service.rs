@@ -7,7 +7,7 @@ use crate::backend::Backend;
 use crate::email::{self, CodeForm, EmailQueue, Envelope, Limit};
 use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, keys, log_result, set_address};
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
-use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, generate};
+use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
@@ -261,7 +261,7 @@ impl EmailCodes {
                     return Err(Refusal::AddressOfAccount.into());
                 }
                 let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
-                user.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                user.record_proof(handle, Proof::new(factor, STRENGTH, tx.now));
                 let after = Privileges::for_session(user, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };

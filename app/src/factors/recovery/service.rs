@@ -62,7 +62,7 @@ impl RecoveryCodeService {
             self.users.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
         let set_id: FactorId = self.users.backend.entropy.id();
         let pending_set = self.users.update(context, |user, tx| {
-            let grade = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+            let strength = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -76,7 +76,7 @@ impl RecoveryCodeService {
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
-            assurance::add_factor(user, record(set_id, &state, tx.now), grade, context.session.handle, tx.now);
+            assurance::add_factor(user, record(set_id, &state, tx.now), strength, context.session.handle, tx.now);
             tx.record(user, context, &KIND, &AccountChange::CodesRenewed)?;
             Ok(None)
         });
@@ -101,8 +101,8 @@ impl RecoveryCodeService {
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, tx.now);
-                let grade = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
-                assurance::add_factor(user, renewed, grade, context.session.handle, tx.now);
+                let strength = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+                assurance::add_factor(user, renewed, strength, context.session.handle, tx.now);
                 tx.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;

@@ -147,9 +147,9 @@ impl SecurityKeys {
             let handle = context.session.handle;
             let before = Privileges::for_session(user, handle, tx.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
-            let grade = assurance::add_factor(user, key, authorized_by, handle, tx.now);
+            let strength = assurance::add_factor(user, key, authorized_by, handle, tx.now);
             if user.account.is_some() {
-                user.record_proof(handle, Proof::new(id, grade, tx.now));
+                user.record_proof(handle, Proof::new(id, strength, tx.now));
             }
             let elevated = Privileges::for_session(user, handle, tx.now).exceed(before);
             tx.record(user, context, &KIND, &AccountChange::FactorAdded(name.clone()))?;

@@ -9,7 +9,7 @@ use postern_app::gate::{
 };
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
-use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
+use postern_core::model::{AppPasswordId, FactorStrength, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
@@ -121,7 +121,7 @@ async fn app_password_meets_level_requirement_but_never_max_age_requirement() {
     );
     assert_eq!(
         send(&app, "https://wiki.example.org/fresh", &level_2_password).await,
-        unmet(Shortfall::Fresh(Grade::Code))
+        unmet(Shortfall::Fresh(FactorStrength::Code))
     );
 }
 

@@ -6,7 +6,7 @@ use postern_app::backend::Settings;
 use postern_app::gate::{
     Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
 };
-use postern_core::model::{Grade, Network};
+use postern_core::model::{FactorStrength, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
@@ -170,7 +170,7 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     app.advance(STEP_UP_WINDOW);
     ada.submit_current_totp(&phone).await.done();
     let rejected = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE_HOST_URL).await]).await;
-    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
+    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorStrength::Key)));
 }
 
 #[tokio::test]

@@ -10,7 +10,7 @@ use postern_app::ui::prelude::*;
 use postern_app::users::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode, Users};
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
-use postern_core::model::{FactorKind, FactorState, Grade, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorState, FactorStrength, NextAttempt, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -72,8 +72,8 @@ impl Factor for Sms {
         KIND
     }
 
-    fn grade(&self) -> Grade {
-        Grade::Code
+    fn strength(&self) -> FactorStrength {
+        FactorStrength::Code
     }
 
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {

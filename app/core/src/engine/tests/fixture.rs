@@ -8,7 +8,9 @@ use async_trait::async_trait;
 use crate::engine::{self, Committed, InternalError, Records, Result, UseCaseError, VerificationContext, Verified};
 use crate::factor::security_key::{self, Assertion, SecurityKey, State};
 use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
-use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Grade, Hint, Refusal, Secret, Timestamp, User};
+use crate::model::{
+    FactorId, FactorKind, FactorRecord, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp, User,
+};
 use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreError, Write, WriteOutcome};
 use crate::rules::throttle::Policy;
 use crate::seal::Sealer;
@@ -28,8 +30,8 @@ impl Factor for SingleCode {
         CODE
     }
 
-    fn grade(&self) -> Grade {
-        Grade::Code
+    fn strength(&self) -> FactorStrength {
+        FactorStrength::Code
     }
 
     fn verify(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {

@@ -8,7 +8,7 @@ use super::cose;
 use super::relying_party::{AppId, RelyingParty};
 use super::response::{Bytes, MAX_ID_BYTES, transports};
 use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
-use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Timestamp, User};
+use crate::model::{FactorKind, FactorRecord, FactorState, FactorStrength, Timestamp, User};
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("security-key");
@@ -149,8 +149,8 @@ impl Factor for SecurityKey {
         KIND
     }
 
-    fn grade(&self) -> Grade {
-        Grade::Key
+    fn strength(&self) -> FactorStrength {
+        FactorStrength::Key
     }
 
     fn is_for(&self, state: &FactorState, submission: &Submission<'_>) -> Result<bool, Unreadable> {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{EmailAddress, Grade, GroupName, Proof, Timestamp};
+use crate::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
@@ -105,7 +105,7 @@ pub enum Shortfall {
     /// The session needs this level.
     Level(u8),
     /// The session must re-authenticate at this assurance level.
-    Fresh(Grade),
+    Fresh(FactorStrength),
 }
 
 impl Requirement {
@@ -124,7 +124,7 @@ impl Requirement {
     pub fn has_level_3_without_groups(&self) -> bool {
         let is_by_group =
             |it: &Self| !it.members.is_empty() && it.members.iter().all(|member| member.group().is_some());
-        self.alternatives().any(|it| it.level == Grade::Key.level() && !is_by_group(it))
+        self.alternatives().any(|it| it.level == FactorStrength::Key.level() && !is_by_group(it))
     }
 
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
@@ -155,8 +155,12 @@ impl Requirement {
             return Err(Shortfall::Mailbox);
         }
         // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
-        let grade = Grade::for_level(rule.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
-        let is_fresh = |max_age| step_up::grade_within(max_age, session.proofs, now) >= Some(grade);
-        if rule.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
+        let strength = FactorStrength::for_level(rule.level).max(if session.has_second_factor {
+            FactorStrength::Code
+        } else {
+            FactorStrength::Mail
+        });
+        let is_fresh = |max_age| step_up::strength_within(max_age, session.proofs, now) >= Some(strength);
+        if rule.max_age.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(strength)) }
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use proptest::prelude::*;
 
 use super::*;
-use crate::model::{EmailAddress, FactorId, Grade, GroupName, Proof, Timestamp};
+use crate::model::{EmailAddress, FactorId, FactorStrength, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 
@@ -242,8 +242,8 @@ fn shadowed_rule_is_reported_as_unreachable() {
 fn requirement_checks_membership_then_level_then_proof_age() {
     let (now, ada): (_, EmailAddress) = (Timestamp::from_secs(10_000), "Ada@example.org".parse().expect("an address"));
     let staff: GroupName = "staff".parse().expect("a name");
-    let proof = |grade, ago| Proof::new(FactorId::from([1; 16]), grade, now - Duration::from_secs(ago));
-    let proofs = [proof(Grade::Mail, 10), proof(Grade::Code, 600)];
+    let proof = |strength, ago| Proof::new(FactorId::from([1; 16]), strength, now - Duration::from_secs(ago));
+    let proofs = [proof(FactorStrength::Mail, 10), proof(FactorStrength::Code, 600)];
     let requirement = |level, fresh: Option<u64>, who: &[&str]| Requirement {
         level,
         max_age: fresh.map(Duration::from_secs),
@@ -291,5 +291,5 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     assert_eq!(check(requirement(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
     assert_eq!(check(requirement(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
     // The more recent email code is ignored because the account has a second factor.
-    assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(Grade::Code)));
+    assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(FactorStrength::Code)));
 }
