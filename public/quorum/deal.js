@@ -4,7 +4,7 @@
  * script has not run or the shares are to be encrypted; the page states which applies. Key and shares stay in memory.
  * Other modules load on demand.
  */
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { query } from "../vault/page/dom.js";
 import { clearMessages, interpolate } from "../vault/page/messages.js";
 import { showError } from "./errors.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** Answers a drill: signs its challenge on the page and sends the signature. The share is not part of a form. */
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { query } from "../vault/page/dom.js";
 import { clearMessages } from "../vault/page/messages.js";
 import { showError } from "./errors.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** Shows validation errors using the page's templates. */
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { notify } from "../vault/page/messages.js";
 
 /** @param {unknown} error */

@@ -1,7 +1,7 @@
 // @ts-check
 /** The secret that is split: a TOTP key with its settings. */
 import * as base32 from "../vault/base32.js";
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { check, fieldsOf, isUri } from "../vault/otpauth.js";
 
 /**

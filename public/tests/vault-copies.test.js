@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { ApiError } from "../vault/flaw.js";
+import { ApiError } from "../vault/error.js";
 import { newUuid } from "../vault/identity.js";
 import { check } from "../vault/otp.js";
 import { Server } from "../vault/server.js";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { contentOf, kindOf } from "../vault/imports/file.js";
 import { formatOf } from "../vault/imports/formats.js";
 import { format } from "../vault/otpauth.js";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { read } from "../vault/imports/links.js";
 import { check, format, isUri, parse } from "../vault/otpauth.js";
 import { errorCode } from "./error-code.js";

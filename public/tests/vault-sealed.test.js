@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import * as base58 from "../vault/base58.js";
 import * as base64url from "../vault/base64url.js";
-import { InputError } from "../vault/flaw.js";
+import { InputError } from "../vault/error.js";
 import { decrypt, encrypt } from "../vault/gcm.js";
 import { hkdf } from "../vault/hmac.js";
 import { identify, newUuid } from "../vault/identity.js";

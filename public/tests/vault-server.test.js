@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Clock } from "../vault/clock.js";
-import { ApiError } from "../vault/flaw.js";
+import { ApiError } from "../vault/error.js";
 import { Server } from "../vault/server.js";
 import { FakeVaultServer } from "./fake-server.js";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { hotp, totp } from "../vault/code.js";
-import { Conflict, ApiError, InputError } from "../vault/flaw.js";
+import { Conflict, ApiError, InputError } from "../vault/error.js";
 import { newUuid } from "../vault/identity.js";
 import { read } from "../vault/imports/links.js";
 import { check, format } from "../vault/otpauth.js";
@@ -20,7 +20,7 @@ const token = check({ type: "hotp", issuer: "Bank", account: "token", secret: KE
 
 /** @param {KeptLists} fake */
 const open = (fake) => Vault.open(UUID, new Server(fake.fetch));
-const names = (/** @type {Vault} */ vault) => vault.entries.map(({ otp, flaw }) => (otp ? `${otp.issuer}/${otp.account}` : flaw));
+const names = (/** @type {Vault} */ vault) => vault.entries.map(({ otp, error }) => (otp ? `${otp.issuer}/${otp.account}` : error));
 const byIssuer = (/** @type {Vault} */ vault, /** @type {string} */ issuer) => {
   const entry = vault.entries.find(({ otp }) => otp?.issuer === issuer);
   assert.ok(entry, issuer);
@@ -53,7 +53,7 @@ test("empty vault is reported as new until an entry is added", async () => {
   assert.deepEqual(added, vault.entries);
   const again = await open(fake);
   assert.deepEqual(again.entries.map(({ otp }) => otp), [aws, token, github]);
-  assert.ok(again.entries.every((entry) => entry.rev === 1 && entry.format === "own" && !entry.unread && entry.flaw === null));
+  assert.ok(again.entries.every((entry) => entry.rev === 1 && entry.format === "own" && !entry.unread && entry.error === null));
   await assert.rejects(Vault.open("no uuid", new Server(fake.fetch)), isInputError("uuid"));
 });
 
@@ -319,7 +319,7 @@ test("tampered entry is marked, and the others still work", async () => {
   };
   kept.lists.set(vault.identity.own.id, [...Object.keys(tampered).map((enc_secret) => ({ enc_secret, name: null })), ...list]);
   const again = await open(kept);
-  const broken = Object.fromEntries(again.entries.filter(({ unread }) => unread).map(({ blob, flaw }) => [blob, flaw]));
+  const broken = Object.fromEntries(again.entries.filter(({ unread }) => unread).map(({ blob, error }) => [blob, error]));
   assert.deepEqual(broken, tampered);
   assert.deepEqual(names(again).slice(0, 3), ["AWS/ops", "Bank/token", "GitHub/ada"], "what cannot be read comes last");
   assert.equal(new Set(again.entries.map(({ key }) => key)).size, 10);

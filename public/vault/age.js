@@ -3,7 +3,7 @@
  * Files of age that are encrypted with a password: version 1 of the format (c2sp.org/age) with the recipient type
  * `scrypt`. Loaded on demand.
  */
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import { hkdf, hmac } from "./hmac.js";
 import { fromBase64, concat } from "./imports/encodings.js";
 import { scrypt } from "./imports/password.js";

@@ -3,7 +3,7 @@
  * The contents of a vault: both lists as they were last loaded, and the writes that keep them equal to the server's.
  */
 import { Reader } from "./entries.js";
-import { ApiError } from "./flaw.js";
+import { ApiError } from "./error.js";
 import { newUuid } from "./identity.js";
 import { nameOf, sealOld } from "./old.js";
 import { seal } from "./sealed.js";

@@ -2,7 +2,7 @@
 /**
  * Decrypts both lists of a vault. An entry that cannot be decrypted is still listed, and does not affect the others.
  */
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import { fromOld, openOld } from "./old.js";
 import { open } from "./sealed.js";
 
@@ -17,7 +17,7 @@ import { open } from "./sealed.js";
  * @property {string} blob the sealed entry on the server
  * @property {string | null} name the name on the server, for an old entry
  * @property {Otp | null} otp `null` if it cannot be read
- * @property {string | null} flaw an InputError's code: `shape`, `changed`, `content`, or `superseded` (there is a later revision)
+ * @property {string | null} error an InputError's code: `shape`, `changed`, `content`, or `superseded` (there is a later revision)
  * @property {number} rev 0 for an old entry
  * @property {string} id empty for an old entry
  * @property {boolean} unread whether `otp` is `null`
@@ -61,7 +61,7 @@ export class Reader {
         seen.add(entry.id);
         return entry;
       }
-      return { ...entry, key: this.#key(`blob ${entry.blob}`), otp: null, flaw: "superseded", unread: true };
+      return { ...entry, key: this.#key(`blob ${entry.blob}`), otp: null, error: "superseded", unread: true };
     });
   }
 
@@ -76,7 +76,7 @@ export class Reader {
     const base = { format: /** @type {const} */ ("own"), blob, name: null };
     try {
       const { v: _, id, rev, ...otp } = await open(this.#identity.own, blob);
-      return { ...base, key: this.#key(`own ${id}`), otp, flaw: null, rev, id, unread: false };
+      return { ...base, key: this.#key(`own ${id}`), otp, error: null, rev, id, unread: false };
     } catch (error) {
       return { ...base, key: this.#key(`blob ${blob}`), ...broken(error) };
     }
@@ -87,7 +87,7 @@ export class Reader {
     const base = { key: this.#key(`old ${blob}`), format: /** @type {const} */ ("old"), blob, name };
     try {
       const otp = fromOld(await openOld(this.#identity.old, blob), name ?? "");
-      return { ...base, otp, flaw: null, rev: 0, id: "", unread: false };
+      return { ...base, otp, error: null, rev: 0, id: "", unread: false };
     } catch (error) {
       return { ...base, ...broken(error) };
     }
@@ -104,7 +104,7 @@ export class Reader {
 /** @param {unknown} error */
 function broken(error) {
   if (!(error instanceof InputError)) throw error;
-  return { otp: null, flaw: error.code, rev: 0, id: "", unread: true };
+  return { otp: null, error: error.code, rev: 0, id: "", unread: true };
 }
 
 const COLLATOR = new Intl.Collator(undefined, { sensitivity: "accent", numeric: true });

@@ -1,7 +1,7 @@
 // @ts-check
 /** The identity of a vault: both user hashes and both keys are derived from one UUID, which the server never sees. */
 import * as base58 from "./base58.js";
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import { hkdf } from "./hmac.js";
 
 /**

@@ -4,7 +4,7 @@
  * (`MigrationPayload`). An export with many entries has several parts, each in its own QR code.
  */
 import * as base32 from "./base32.js";
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 
 /**
  * @typedef {import("./otp.js").Fields} Fields

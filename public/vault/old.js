@@ -4,7 +4,7 @@
  * fixed IV and no integrity check, so that changes cannot be detected. The name is stored unencrypted beside it.
  */
 import * as base58 from "./base58.js";
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import { check } from "./otp.js";
 
 /**

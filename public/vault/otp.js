@@ -1,7 +1,7 @@
 // @ts-check
 /** The fields of an entry, and their valid values. */
 import * as base32 from "./base32.js";
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 
 /**
  * @typedef {"SHA1" | "SHA256" | "SHA512"} Algorithm

@@ -3,7 +3,7 @@
  * Reads and writes `otpauth:` URIs. The format is the de-facto standard of Google Authenticator's wiki, "Key Uri
  * Format". Reading tolerates common deviations; writing gives the same result as the portal's own pages.
  */
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import { check } from "./otp.js";
 
 export { check };

@@ -1,6 +1,6 @@
 // @ts-check
 /** Runs actions one after another, so that none sees the intermediate state of another. */
-import { ApiError } from "./flaw.js";
+import { ApiError } from "./error.js";
 
 export class ActionQueue {
   /** @type {Promise<unknown>} */

@@ -1,7 +1,7 @@
 // @ts-check
 /** Entries in our own format, `v2`. The server can neither read them nor change them without being noticed. */
 import * as base64url from "./base64url.js";
-import { InputError } from "./flaw.js";
+import { InputError } from "./error.js";
 import * as gcm from "./gcm.js";
 import { check } from "./otp.js";
 

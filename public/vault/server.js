@@ -4,7 +4,7 @@
  * entries.
  */
 import { Clock } from "./clock.js";
-import { ApiError } from "./flaw.js";
+import { ApiError } from "./error.js";
 
 /**
  * @typedef {{ enc_secret: string, name: string | null }} Stored an entry as the server stores it

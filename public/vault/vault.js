@@ -2,7 +2,7 @@
 /** An open vault with all its actions. This module is independent of the page. */
 import { Codes, step } from "./code.js";
 import { Contents } from "./contents.js";
-import { Conflict, ApiError, InputError } from "./flaw.js";
+import { Conflict, ApiError, InputError } from "./error.js";
 import { identify } from "./identity.js";
 import { fitsOld, nameOf, splitName } from "./old.js";
 import { check, same } from "./otp.js";

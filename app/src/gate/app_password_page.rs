@@ -16,7 +16,7 @@ const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
 const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
-    let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lasts)];
+    let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lifetime)];
     Routes::new().page(PAGE, load_page).form::<Create>(PAGE, &echoed).with_summary(summarize)
 }
 
@@ -33,15 +33,15 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
-async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lasts: Input) -> UiResult {
+async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lifetime: Input) -> UiResult {
     let (request, gate) = context::<Gate>()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let name = checked_name(name.text())?;
-    if !LIFETIMES.contains(&lasts.text()) {
-        return Err(Refusal::BadSetting(field!(Create.lasts).to_owned()).into());
+    if !LIFETIMES.contains(&lifetime.text()) {
+        return Err(Refusal::BadSetting(field!(Create.lifetime).to_owned()).into());
     }
-    let ttl = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
+    let ttl = lifetime.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
     let access = AppPasswordRequest { name: &name, hosts: &host, has_highest_level: protected.is_checked(), ttl };
     let password = gate.create_app_password(&request.context, &state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
@@ -50,7 +50,7 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
 async fn summarize(form: Create) -> UiResult<ActionSummary> {
     let label = t!("step-up-submit-create-app-password", name = form.name.text());
     let protected = if form.protected.is_checked() { t!("step-up-yes") } else { String::new() };
-    let lifetime = lifetime_choices().find(|(value, _)| *value == form.lasts.text()).map(|(_, label)| label);
+    let lifetime = lifetime_choices().find(|(value, _)| *value == form.lifetime.text()).map(|(_, label)| label);
     Ok(ActionSummary::new(t!("step-up-intro-create-app-password"), label)
         .detail(t!("admin-applications"), form.host.join("\n"))
         .detail(t!("app-password-protected"), protected)
@@ -148,11 +148,11 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
 }
 
 fn lifetimes(flash: &FlashMessage) -> AnyView {
-    let chosen = flash.echoed(field!(Create.lasts)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
+    let chosen = flash.echoed(field!(Create.lifetime)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
     let choices = lifetime_choices().map(|(value, label)| {
         view! {
             <label class="choice">
-                <input type="radio" name=field!(Create.lasts) value=value checked=value == chosen />
+                <input type="radio" name=field!(Create.lifetime) value=value checked=value == chosen />
                 <span>{label}</span>
             </label>
         }
@@ -198,7 +198,7 @@ impl Wording for AppPasswordWording {
     fn bad_setting(&self, member: &str) -> Message {
         match member {
             "host" => message!("app-password-choose-applications"),
-            "lasts" => message!("app-password-choose-duration"),
+            "lifetime" => message!("app-password-choose-duration"),
             _ => message!("refusal-bad-name"),
         }
     }
@@ -216,7 +216,7 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
         ("new", &hosts[..], None),
         ("bad-name", &hosts, bad("name")),
         ("no-hosts", &hosts, bad("host")),
-        ("no-duration", &hosts, bad("lasts")),
+        ("no-duration", &hosts, bad("lifetime")),
         ("too-many", &hosts, refused(Refusal::TooManyAppPasswords)),
         ("nothing-to-open", &[], None),
     ] {

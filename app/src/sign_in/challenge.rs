@@ -65,8 +65,8 @@ impl<'a> Challenge<'a> {
         let form = self.form(current, others.iter().any(|choice| choice.next_attempt != NextAttempt::Never));
         let links = (!others.is_empty()).then(|| {
             view! {
-                <section class="ways" aria-labelledby="ways">
-                    <h2 id="ways">{t!("challenge-others")}</h2>
+                <section class="methods" aria-labelledby="methods">
+                    <h2 id="methods">{t!("challenge-others")}</h2>
                     <ul>{others.iter().map(|choice| self.link(choice)).collect_view()}</ul>
                 </section>
             }
@@ -155,16 +155,16 @@ impl<'a> Challenge<'a> {
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
         let content = view! {
             <Door state=FactorCardState::Closed />
-            <span class="way-words">
-                <span class="way-name">{label.name}</span>
-                <span class="way-small">{detail}</span>
+            <span class="method-words">
+                <span class="method-name">{label.name}</span>
+                <span class="method-small">{detail}</span>
             </span>
         };
         if is_locked {
-            return view! { <li><span class="way shut">{content}</span></li> }.into_any();
+            return view! { <li><span class="method shut">{content}</span></li> }.into_any();
         }
         let href = with_return_address(&format!("{}?{FACTOR_PARAM}={}", self.flow.page, choice.kind));
-        view! { <li><a class="way" href=href>{content}</a></li> }.into_any()
+        view! { <li><a class="method" href=href>{content}</a></li> }.into_any()
     }
 }
 

@@ -270,7 +270,7 @@ pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge
 
 fn not_you(label: String) -> AnyView {
     view! {
-        <div class="way-out">
+        <div class="exit">
             <span class="quiet">{t!("sign-in-not-you")}</span>
             <ButtonForm action=Cancel::PATH label kind=Kind::Quiet />
         </div>

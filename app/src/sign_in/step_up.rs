@@ -112,7 +112,7 @@ pub fn StepUpPage(back: Page, step: AnyView) -> impl IntoView {
     view! {
         <SingleColumn class="step-up">
             {step}
-            <p class="way-out"><a href=back.path()>{t!("step-up-back")}</a></p>
+            <p class="exit"><a href=back.path()>{t!("step-up-back")}</a></p>
         </SingleColumn>
     }
 }

@@ -32,10 +32,10 @@ fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
     let emails = emails.into_iter().map(move |email| {
         let sent = t!("demo-outbox-sent", to = email.to.to_string(), time = SLOT);
         view! {
-            <article class="card letter">
+            <article class="card email">
                 <h2>{email.subject.expose().clone()}</h2>
                 <p class="quiet">{embed(&sent, view! { <TimeOfDay at=email.created_at /> })}</p>
-                <div class="letter-text">{linkify(email.text.expose(), &base_url)}</div>
+                <div class="email-text">{linkify(email.text.expose(), &base_url)}</div>
             </article>
         }
     });

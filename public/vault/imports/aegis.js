@@ -1,6 +1,6 @@
 // @ts-check
 /** Exports of Aegis (github.com/beemdevelopment/Aegis, `docs/vault.md`): JSON whose `db` may be encrypted. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { fromBase64, fromHex, concat } from "./encodings.js";
 import { collect, list } from "./outcome.js";
 import { decryptedJson, openGcm, scrypt } from "./password.js";

@@ -3,7 +3,7 @@
  * Exports of Bitwarden and Bitwarden Authenticator (github.com/bitwarden/clients, `libs/tools/export`): JSON, CSV, or
  * JSON that is protected by a password. Of its items, only those with an OTP secret are read.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { hmac } from "../hmac.js";
 import { isUri } from "../otpauth.js";
 import { headOf, records, rowsOf } from "./csv.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** The encodings of bytes in exports. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 
 /** Throws InputError `damaged` if it is not padded base64 (RFC 4648, section 4). @param {unknown} text */
 export function fromBase64(text) {

@@ -3,7 +3,7 @@
  * Exports of Ente Auth (github.com/ente-io/ente, `auth/migration-guides/encrypted_export.md`): a list of links with its
  * own parameter `codeDisplay`, or the same encrypted.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { fromBase64 } from "./encodings.js";
 import { jsonOf } from "./file.js";
 import * as links from "./links.js";

@@ -3,7 +3,7 @@
  * The formats that can be imported. Each is a module with the same three exports. To add a format, write its module and
  * add it to the list.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import * as aegis from "./aegis.js";
 import * as age from "./age.js";
 import * as andotp from "./andotp.js";

@@ -3,7 +3,7 @@
  * Files of FreeOTP for Android (github.com/freeotp/freeotp-android): `tokens.xml` of version 1, and the encrypted
  * `externalBackup.xml` of version 2, which despite its name is a serialised Java map. The values of both are JSON.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { jsonOf } from "./file.js";
 import { fieldsOf } from "./freeotp-plus.js";
 import { isJavaMap, readJavaMap } from "./java-map.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** Reads a serialised `HashMap<String, String>` (Java Object Serialization Specification, chapter 6). */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 
 /** The stream's header, the description of the class, its fields, and a block with the capacity and the size. */
 const HEADER = /^\xac\xed\0\x05sr\0\x11java\.util\.HashMap.*?xp.*?w\x08.{8}/su;

@@ -3,7 +3,7 @@
  * Lists with one `otpauth:` URI per line, as many apps export them. Empty lines and those that start with `#` are
  * skipped. A link of Google Authenticator's export is replaced by its entries.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { parseExport } from "../migration.js";
 import { fieldsOf, isMigration } from "../otpauth.js";
 import { MAX_ENTRIES, collect } from "./outcome.js";

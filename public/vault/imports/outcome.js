@@ -1,6 +1,6 @@
 // @ts-check
 /** The import result: valid entries, and the name and reason for each rejected one. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { check } from "../otp.js";
 import { fieldsOf, isUri } from "../otpauth.js";
 

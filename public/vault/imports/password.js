@@ -4,7 +4,7 @@
  * are limited to what the apps use: a file could otherwise block the browser for hours. Each derivation throws InputError
  * `costly` if a parameter is beyond its limit, and then InputError `locked` if there is no password yet.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { decrypt } from "../gcm.js";
 import { jsonOf } from "./file.js";
 

@@ -1,6 +1,6 @@
 // @ts-check
 /** Exports of 2FAS (github.com/twofas): JSON with `services`, or with `servicesEncrypted`. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { fromBase64 } from "./encodings.js";
 import { collect, list } from "./outcome.js";
 import { decryptedJson, openGcm, pbkdf2 } from "./password.js";

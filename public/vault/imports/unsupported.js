@@ -1,6 +1,6 @@
 // @ts-check
 /** Formats that are recognised but not read, so that the page can say how to get a file that can be imported. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { startOf } from "./file.js";
 
 /**

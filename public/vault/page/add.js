@@ -1,6 +1,6 @@
 // @ts-check
 /** The dialog for a new entry. Its key is typed, pasted, or read from a picture or with the camera. */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { isMigration, isUri, parse } from "../otpauth.js";
 import * as transfer from "./transfer.js";
 import * as fields from "./fields.js";

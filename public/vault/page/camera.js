@@ -1,7 +1,7 @@
 // @ts-check
 /** Reads a QR code with the camera. Loaded on demand. */
 import { readFrame } from "../../qr/qr.js";
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { dialog, query } from "./dom.js";
 
 /** Returns the text of the first code that the camera sees, or `null` if the dialog was closed before. */

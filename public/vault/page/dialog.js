@@ -1,6 +1,6 @@
 // @ts-check
 /** The dialog in which one entry is edited, converted, deleted, or shown as a QR code for another app. */
-import { Conflict } from "../flaw.js";
+import { Conflict } from "../error.js";
 import { format } from "../otpauth.js";
 import * as fields from "./fields.js";
 import { dialog, input, onPress, onSubmit, query } from "./dom.js";

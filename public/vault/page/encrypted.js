@@ -1,7 +1,7 @@
 // @ts-check
 /** Exports all entries as a file that only its password opens. Loaded on demand. */
 import { encrypt } from "../age.js";
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { linksOf } from "./transfer.js";
 import { dialog, input, query } from "./dom.js";
 import { notify } from "./messages.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** Maps errors to the page's messages. */
-import { Conflict, ApiError, InputError } from "../flaw.js";
+import { Conflict, ApiError, InputError } from "../error.js";
 import { notify, span } from "./messages.js";
 
 /** Error codes that share a message. @type {Record<string, string>} */

@@ -3,7 +3,7 @@
  * The import of the dialog: reads files, pictures and pasted links, asks for the password of an encrypted file, and
  * keeps what it found until it is imported. Loaded on demand.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { contentOf, contentOfText } from "../imports/file.js";
 import { emptyLinks, isOpen } from "./transfer.js";
 import { hideFound, showFound } from "./preview.js";

@@ -3,7 +3,7 @@
  * The vault's page. The ID, the keys and the entries stay in this tab. The ID is in the tab's session storage until the
  * vault or the tab is closed, so that the vault stays open when the page is reloaded; everything else is in memory.
  */
-import { ApiError } from "../flaw.js";
+import { ApiError } from "../error.js";
 import { newUuid } from "../identity.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
@@ -71,7 +71,7 @@ const dialog = new EntryDialog({ run: withVault, remove });
 /** Updates the page to the current state of the vault. */
 function render() {
   list.refresh();
-  const old = vault?.entries.some(({ format, flaw }) => format === "old" && !flaw);
+  const old = vault?.entries.some(({ format, error }) => format === "old" && !error);
   query(HTMLElement, "[data-old]").hidden = !old;
   void offline.store().then((store) => {
     input("offline").checked = store !== null;
@@ -210,7 +210,7 @@ async function importEntries(open, otps, old) {
 
 /** @param {Vault} open */
 async function convertAll(open) {
-  const old = open.entries.filter(({ format, flaw }) => format === "old" && !flaw);
+  const old = open.entries.filter(({ format, error }) => format === "old" && !error);
   await open.convert(old);
   closeDialogs();
   notify("converted", { n: old.length });

@@ -3,7 +3,7 @@
  * Offline use: a service worker stores the page, and copies of the vaults that are opened here are stored
  * encrypted. Both are deleted when the user turns this off or signs out, which the portal tells the browser by a header.
  */
-import { InputError } from "../flaw.js";
+import { InputError } from "../error.js";
 import { notify } from "./messages.js";
 
 /** @typedef {import("../vault.js").Vault} Vault */

@@ -21,8 +21,8 @@ export function grouped(code) {
 }
 
 /** @param {Entry} entry @param {DOMStringMap} labels */
-export function nameOf({ otp, flaw }, labels) {
-  if (flaw) return labels.broken ?? "";
+export function nameOf({ otp, error }, labels) {
+  if (error) return labels.broken ?? "";
   return otp?.issuer || otp?.account || labels.noName || "";
 }
 
@@ -64,15 +64,15 @@ export class Row {
    * @param {Entry} entry
    */
   update(entry) {
-    const { otp, flaw, format } = entry;
+    const { otp, error, format } = entry;
     const changed = entry.blob !== this.entry.blob && otp?.type !== "hotp";
     this.entry = entry;
     if (changed) this.#reset();
     const { name, account, badge, code, press, edit, ring, seconds } = this.#els;
     name.textContent = this.name;
-    account.textContent = flaw ? errorText(flaw) : otp?.issuer ? otp.account : "";
+    account.textContent = error ? errorText(error) : otp?.issuer ? otp.account : "";
     badge.hidden = format !== "old";
-    this.element.classList.toggle("broken", Boolean(flaw));
+    this.element.classList.toggle("broken", Boolean(error));
     press.hidden = otp?.type !== "hotp";
     for (const timer of [ring, seconds]) timer.toggleAttribute("hidden", !otp || otp.type === "hotp");
     code.hidden = this.code === null;
@@ -115,8 +115,8 @@ export class Row {
   }
 }
 
-/** @param {string} flaw */
-function errorText(flaw) {
-  const template = document.querySelector(`template[data-flaw="${flaw}"]`);
-  return template instanceof HTMLTemplateElement ? template.content.textContent : flaw;
+/** @param {string} error */
+function errorText(error) {
+  const template = document.querySelector(`template[data-error="${error}"]`);
+  return template instanceof HTMLTemplateElement ? template.content.textContent : error;
 }

@@ -4,7 +4,7 @@
  * assertion contains that output and is never sent.
  */
 import * as base64url from "../base64url.js";
-import { ApiError, InputError } from "../flaw.js";
+import { ApiError, InputError } from "../error.js";
 import * as offline from "./offline.js";
 import { notify } from "./messages.js";
 

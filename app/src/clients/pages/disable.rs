@@ -142,7 +142,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
                     verify={action::<email::VerifyCode>(FORM_SCOPE)}
                     resend={action::<email::ResendCode>(FORM_SCOPE)}
                 />
-                <p class="way-out"><a href=Page::Clients.path()>{t!("clients-back")}</a></p>
+                <p class="exit"><a href=Page::Clients.path()>{t!("clients-back")}</a></p>
             }
             .into_any()
         }

@@ -26,7 +26,7 @@ pub struct RequestForm {
     /// The reason for the request, shown to the other custodians.
     pub why: Input,
     /// The duration of the session, in seconds.
-    pub lasts: Input,
+    pub lifetime: Input,
     // Resharing only: the new custodians' names and public keys, and the new threshold.
     pub names: Input,
     pub ages: Input,
@@ -35,11 +35,11 @@ pub struct RequestForm {
 
 impl RequestForm {
     pub fn initial(duration_secs: &str) -> Self {
-        Self { lasts: duration_secs.into(), threshold: "3".into(), ..Self::default() }
+        Self { lifetime: duration_secs.into(), threshold: "3".into(), ..Self::default() }
     }
 
     fn session(&self) -> SessionRequest<'_> {
-        let ttl_secs = parse_number(&self.lasts);
+        let ttl_secs = parse_number(&self.lifetime);
         SessionRequest { share: self.share.text(), ttl_secs, reason: self.why.text(), threshold_and_size: (None, None) }
     }
 }
@@ -98,7 +98,7 @@ pub fn CodeRequestPage(form: RequestForm, error: Option<FormError>, qr_reader: O
                     >
                         {qr_reader.map(|reader| view! { <QrUpload field=field!(RequestForm.share) reader /> })}
                     </TextArea>
-                    <SessionFields reason=form.why duration=form.lasts invalid />
+                    <SessionFields reason=form.why duration=form.lifetime invalid />
                     <Submit label=t!("quorum-ask") />
                 </PostForm>
             </Card>
@@ -152,7 +152,7 @@ pub fn RedealPage(form: RequestForm, error: Option<FormError>) -> impl IntoView 
                         hint=t!("quorum-threshold-hint")
                         refused=invalid == Some(Field::Numbers)
                     />
-                    <SessionFields reason=form.why duration=form.lasts invalid />
+                    <SessionFields reason=form.why duration=form.lifetime invalid />
                     <Submit label=t!("quorum-redeal-ask") />
                 </PostForm>
             </Card>
@@ -171,7 +171,7 @@ fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl
     let choices = durations.map(|(ttl_secs, label)| {
         view! {
             <label class="choice">
-                <input type="radio" name=field!(RequestForm.lasts) value=ttl_secs checked=ttl_secs == duration.text() />
+                <input type="radio" name=field!(RequestForm.lifetime) value=ttl_secs checked=ttl_secs == duration.text() />
                 <span>{label}</span>
             </label>
         }

@@ -209,7 +209,7 @@ pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> 
         <section class="session-foot" aria-label=t!("session-label")>
             <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
             <p class="level">{level_text(session.level)}</p>
-            <div class="ways-out">{start_over} {end_button(session.has_factors)}</div>
+            <div class="session-exits">{start_over} {end_button(session.has_factors)}</div>
             <p class="level-meaning">{t!("session-level-meaning")}</p>
         </section>
     }

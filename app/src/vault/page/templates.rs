@@ -14,7 +14,7 @@ pub fn RowTemplate() -> impl IntoView {
         ("content", t!("vault-entry-error-content")),
         ("superseded", t!("vault-entry-error-superseded")),
     ]
-    .map(|(when, text)| view! { <template data-flaw=when>{text}</template> })
+    .map(|(when, text)| view! { <template data-error=when>{text}</template> })
     .collect_view();
     view! {
         <template

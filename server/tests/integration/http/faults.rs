@@ -138,7 +138,7 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         path if path.contains("security-keys") => r#"{"name":"Key"}"#,
         path if path.starts_with("/api/") => r#"{"otp":"123456"}"#,
         "/quorum" => "key=GEZDGNBVGY3TQOJQ&size=3&threshold=2",
-        path if path.starts_with("/quorum/") => "share=A&lasts=600",
+        path if path.starts_with("/quorum/") => "share=A&lifetime=600",
         "/forms/email-code/send" => "address=ada@example.org",
         "/forms/totp/rename" => "name=Phone",
         "/forms/language" => "language=de&page=/",

@@ -71,7 +71,7 @@ async fn opening_a_quorum_session_or_drill_needs_an_account_and_taking_part_does
     assert!(refused.status == 403 && refused.text().contains("You need an account"), "{refused:?}");
     assert_eq!(ada.post_form("/quorum/drills", &drill).await.status, 303);
 
-    let request = [("share", &*shares[0]), ("lasts", "600")];
+    let request = [("share", &*shares[0]), ("lifetime", "600")];
     stranger.open("/sign-in").await;
     for path in ["/quorum/ask", "/quorum/redeal"] {
         let location = stranger.post_form(path, &request).await.location();

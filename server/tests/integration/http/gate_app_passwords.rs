@@ -25,7 +25,7 @@ pub fn read_password(page: &TestResponse) -> String {
 pub async fn create(browser: &mut Browser, host: &str) -> TestResponse {
     let page = browser.open("/account/app-password").await;
     let token = page.attribute(&format!("form[action='{CREATE}'] input[name=submission]"), "value").expect("a token");
-    let fields = [("submission", &*token), ("name", "Calendar"), ("host", host), ("lasts", "30")];
+    let fields = [("submission", &*token), ("name", "Calendar"), ("host", host), ("lifetime", "30")];
     browser.post_form(CREATE, &fields).await
 }
 
@@ -110,12 +110,12 @@ on_each_store! {
         let page = owner.browser.open("/account/app-password").await;
         let hosts = page.attributes("input[name=host]", "value");
         assert_eq!(hosts, ["wiki.example.org", "root.example.org", "shop.example.net", "intranet.example.org"], "and no other account's");
-        let inputs = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lasts", "30")];
+        let inputs = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lifetime", "30")];
         let rejected = owner.browser.post_form(CREATE, &inputs).await;
         let page = owner.browser.follow(rejected).await;
         assert!(page.flash_message().is_some() && page.attribute("input[name=name]", "aria-invalid").is_some(), "{}", page.text());
         assert_eq!(page.attributes("input[name=host][checked]", "value"), hosts[..2]);
-        assert_eq!(page.attributes("input[name=lasts][checked]", "value"), ["30"]);
+        assert_eq!(page.attributes("input[name=lifetime][checked]", "value"), ["30"]);
     }
 }
 

@@ -159,7 +159,7 @@ async fn check_all_routes(demo: bool) {
     let before = store.snapshot();
     let mut table = route_table(demo).await;
     // One JavaScript module is enough here. `modules.rs` requests them all.
-    table.retain(|path, _| !path.starts_with("/assets/modules.") || path.ends_with("/vault/flaw.js"));
+    table.retain(|path, _| !path.starts_with("/assets/modules.") || path.ends_with("/vault/error.js"));
     let mut checked = BTreeSet::new();
     for (path, methods) in &table {
         assert!(!path.contains('{'), "{path}: unreplaced path parameter");

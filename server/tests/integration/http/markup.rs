@@ -29,7 +29,7 @@ const PAYLOADS: [&str; 5] = [
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
 const UNLINKED_FORMS: [(&str, &[&str]); 16] = [
     ("/forms/account/passkey", &["answer"]),
-    ("/forms/account/app-password", &["name", "host", "lasts"]),
+    ("/forms/account/app-password", &["name", "host", "lifetime"]),
     ("/forms/step-up/totp", &["code"]),
     ("/forms/sign-in/hotp", &["code"]),
     ("/forms/sign-in/security-key", &["answer"]),
@@ -207,7 +207,7 @@ on_each_store! {
         split.page(200, "Give out these shares now");
         let share = split.texts("article code[role=group]")[0].trim().to_owned();
         let reason = "<b id=planted>";
-        let created = stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lasts", "600")]).await;
+        let created = stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lifetime", "600")]).await;
         let session = created.location().expect("a session");
         crawler.page(&mut app.browser(), &session).await;
         assert_no_live_markup(&stranger.get(&session).await, "the reason");

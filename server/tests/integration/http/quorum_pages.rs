@@ -20,7 +20,7 @@ pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec
 /// Starts a quorum session to request a TOTP code. Returns the session page and its path.
 async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (TestResponse, String) {
     let page = browser.get("/quorum/ask").await;
-    let created = browser.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", "600")]).await;
+    let created = browser.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lifetime", "600")]).await;
     assert_eq!(created.status, 303, "{created:?}");
     let path = created.location().expect("a redirect");
     (browser.get(&path).await, path)
@@ -150,7 +150,7 @@ on_each_store! {
             (&shares[0], &*"x".repeat(201), "600", "The reason is too long."),
             (&shares[0], "", "5", "Check the time."),
         ] {
-            let rejected = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lasts", ttl)]).await;
+            let rejected = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lifetime", ttl)]).await;
             rejected.page(422, "Request a code");
             assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
             assert!(contains_text(&rejected, share) && rejected.cookies().is_empty());
@@ -248,7 +248,7 @@ async fn private_key_is_only_in_path_scoped_cookie() {
     let (mut ada, mut eve) = (app.browser(), app.browser());
     let shares = deal(&mut ada, ("2", "2")).await;
     let page = ada.get("/quorum/ask").await;
-    let created = ada.post(&page, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
+    let created = ada.post(&page, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;
     let path = created.location().expect("a redirect");
     let [cookie] = &created.cookies()[..] else { panic!("{created:?}") };
     let (pair, attributes) = cookie.split_once("; ").expect("rules");

@@ -58,7 +58,7 @@ on_each_store! {
             assert!(files.iter().all(|file| file.contains("AGE ENCRYPTED FILE")));
         }
         let old = ada.get("/quorum/ask").await;
-        let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
+        let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;
         old.page(422, "Request a code");
         assert!(old.flash_message().expect("a message").starts_with("This share was replaced."));
     }

@@ -17,7 +17,7 @@ const CREATE_ACTION: &str = "/forms/account/app-password";
 async fn create_app_password(browser: &mut Browser) -> String {
     let page = browser.open("/account/app-password").await;
     let token = page.attribute("input[name=submission]", "value").expect("a token");
-    let fields = [("submission", &*token), ("name", "Calendar"), ("host", "wiki.example.org"), ("lasts", "30")];
+    let fields = [("submission", &*token), ("name", "Calendar"), ("host", "wiki.example.org"), ("lifetime", "30")];
     browser.post_form(CREATE_ACTION, &fields).await.texts("#app-password").concat()
 }
 

@@ -107,18 +107,18 @@ pub fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCat
         let label = module.enrolment_label();
         view! {
             <li>
-                <a class="way" href=with_return_address(page.path())>
+                <a class="method" href=with_return_address(page.path())>
                     <Door state=FactorCardState::Closed />
-                    <span class="way-words">
-                        <span class="way-name">{label.name}</span>
-                        <span class="way-small">{label.summary}</span>
+                    <span class="method-words">
+                        <span class="method-name">{label.name}</span>
+                        <span class="method-small">{label.summary}</span>
                     </span>
                 </a>
             </li>
         }
     });
     let add = (!addable.is_empty())
-        .then(|| view! { <div class="ways"><h3>{add_heading}</h3><ul>{links.collect_view()}</ul></div> });
+        .then(|| view! { <div class="methods"><h3>{add_heading}</h3><ul>{links.collect_view()}</ul></div> });
     // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
     let first_unapproved = factors.iter().find(|it| it.record.provenance.needs_approval).map(|it| it.record.id);
     let row = |factor: FactorItem| {

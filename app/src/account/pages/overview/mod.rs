@@ -270,11 +270,11 @@ fn Section(
 /// Links to the applications that the account may open.
 fn applications(applications: Vec<ApplicationVerdict>) -> Option<AnyView> {
     let link = |ApplicationVerdict { name, url, .. }| {
-        view! { <li><a class="way" href=url><span class="way-words"><span class="way-name">{name}</span></span></a></li> }
+        view! { <li><a class="method" href=url><span class="method-words"><span class="method-name">{name}</span></span></a></li> }
     };
     let links: Vec<_> = applications.into_iter().map(link).collect();
     (!links.is_empty()).then(|| {
-        view! { <section class="ways applications"><h2>{t!("account-applications")}</h2><ul>{links}</ul></section> }
+        view! { <section class="methods applications"><h2>{t!("account-applications")}</h2><ul>{links}</ul></section> }
             .into_any()
     })
 }

@@ -10,7 +10,7 @@ export class InputError extends Error {
    */
   constructor(code, field = null, slots = {}) {
     super(code);
-    this.name = "Flaw";
+    this.name = "InputError";
     this.code = code;
     this.field = field;
     this.slots = slots;
