@@ -7,8 +7,10 @@
 /** @param {Element} status */
 function start(status) {
   const panel = status.closest(".demo-panel");
-  const [digits, button] = [panel?.querySelector(".digits"), panel?.querySelector("button")];
-  const [countdown, reload] = [status.querySelector("[data-left]"), status.querySelector("a")];
+  const digits = panel?.querySelector(".digits");
+  const button = panel?.querySelector("button");
+  const countdown = status.querySelector("[data-left]");
+  const reload = status.querySelector("a");
   if (!digits || !button || !countdown || !reload) return;
   const upcoming = (status.getAttribute("data-upcoming") ?? "").split(" ");
   const periodMs = Number(countdown.getAttribute("data-again")) * 1000;

@@ -54,11 +54,9 @@ async function updateStatus(live, page) {
 
 /** @param {Element} root */
 function offerPicture(root) {
-  const [field, input, status] = [
-    /** @type {HTMLTextAreaElement | null} */ (document.getElementById(root.getAttribute("data-picture") ?? "")),
-    root.querySelector("input"),
-    root.querySelector("[role=status]"),
-  ];
+  const field = /** @type {HTMLTextAreaElement | null} */ (document.getElementById(root.getAttribute("data-picture") ?? ""));
+  const input = root.querySelector("input");
+  const status = root.querySelector("[role=status]");
   if (!field || !input || !status) return;
   input.addEventListener("change", async () => {
     const picture = input.files?.[0];

@@ -80,7 +80,8 @@ impl Color {
     }
 
     fn contrast(self, other: Self) -> f64 {
-        let (a, b) = (self.luminance() + 0.05, other.luminance() + 0.05);
+        let a = self.luminance() + 0.05;
+        let b = other.luminance() + 0.05;
         a.max(b) / a.min(b)
     }
 
@@ -122,8 +123,8 @@ impl Accent {
     /// Returns the URL path and the content of a stylesheet that overrides the colours in `style/tokens.css`.
     pub fn stylesheet(self) -> (String, String) {
         let rule = |color: Color, wash: Color| format!(":root{{--patina:{color};--patina-wash:{wash}}}");
-        let (light, dark) =
-            (rule(self.light, self.light.mix(WHITE, 94)), rule(self.dark, self.dark.mix(DARK_CARD, 88)));
+        let light = rule(self.light, self.light.mix(WHITE, 94));
+        let dark = rule(self.dark, self.dark.mix(DARK_CARD, 88));
         let css = format!("{light}@media (prefers-color-scheme:dark){{{dark}}}\n");
         (format!("/assets/accent.{}.css", fingerprint(css.as_bytes())), css)
     }

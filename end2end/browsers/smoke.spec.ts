@@ -82,7 +82,8 @@ test("new vault shows the correct code for an added key", async ({ portal, start
 });
 
 test("approval updates the requester's open page", async ({ portal, start }) => {
-  const [requester, custodian] = [await start(), await start()];
+  const requester = await start();
+  const custodian = await start();
   await requester.open(`${portal.origin}/quorum`);
   await requester.fill("Setup key", KEY);
   await requester.fill("Custodians", "2");

@@ -10,7 +10,8 @@ test("complete code is submitted automatically until the user switches that off"
   const autoSubmit = page.getByLabel("Submit automatically after 6 digits");
   await expect(autoSubmit).toBeChecked();
   const code = app.now();
-  const [head, tail] = [code.slice(0, 3), code.slice(3)];
+  const head = code.slice(0, 3);
+  const tail = code.slice(3);
   await totp.code.pressSequentially(`${head} ${tail.slice(0, 2)}`);
   await totp.navigate(() => totp.code.pressSequentially(tail.slice(2)));
   await totp.expectEnrolled();

@@ -52,7 +52,8 @@ test("QR code comes before the code field on a phone", async ({ visitor: { totp,
   await page.setViewportSize({ width: 390, height: 844 });
   await totp.open();
   await totp.choose();
-  const [qr, field] = [await totp.qr.boundingBox(), await totp.code.boundingBox()];
+  const qr = await totp.qr.boundingBox();
+  const field = await totp.code.boundingBox();
   expect(qr?.y).toBeLessThan(field?.y ?? 0);
 });
 

@@ -52,7 +52,9 @@ test("each tab returns to its own URL, with its fragment and a long query", asyn
   const { open, signIn, signOut } = await signedInBrowser(browser, portal);
   await signOut();
   const urls = [`${CALENDAR}/app#/board/7`, `${CALENDAR}/two#b`, `${CALENDAR}/explore?q=${"x".repeat(1_200)}`] as const;
-  const [first, second, third] = [await open(urls[0]), await open(urls[1]), await open(urls[2])];
+  const first = await open(urls[0]);
+  const second = await open(urls[1]);
+  const third = await open(urls[2]);
   await signIn(first);
   await expectApplication(first, urls[0]);
   await second.reload({ waitUntil: "commit" });

@@ -38,7 +38,8 @@ for (const javaScriptEnabled of [true, false]) {
       await hotp.open();
       await hotp.type(ahead);
       await hotp.expectMessage("Your token is 20 codes ahead.");
-      const [first, second] = [await phone.pressToken(), await phone.pressToken()];
+      const first = await phone.pressToken();
+      const second = await phone.pressToken();
       await hotp.open();
       await hotp.resynchronise(first, second);
       await hotp.expectEnrolled();

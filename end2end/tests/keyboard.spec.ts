@@ -53,7 +53,8 @@ test("HOTP enrolment and resynchronisation work by keyboard", { tag: "@slow" }, 
   await hotp.navigate(() => page.keyboard.press("Enter"));
   await hotp.expectEnrolled();
 
-  const [one, another] = [await phone.pressToken(19), await phone.pressToken()];
+  const one = await phone.pressToken(19);
+  const another = await phone.pressToken();
   await hotp.open();
   await tabTo(hotp, page.locator("summary").filter({ hasText: texts.outOfSync }));
   await page.keyboard.press("Enter");

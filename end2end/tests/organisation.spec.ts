@@ -10,7 +10,8 @@ import { KEY_FILE } from "../visual/admin-scenarios.ts";
 import { Proxy } from "../visual/gate-scenarios.ts";
 
 const WIKI = "files.postern.localhost";
-const [PERSON_1, PERSON_2] = ["person1@example.org", "person2@example.org"];
+const PERSON_1 = "person1@example.org";
+const PERSON_2 = "person2@example.org";
 
 test.describe(() => {
   test.use({

@@ -110,7 +110,8 @@ test("live updates keep a custodian's input, and an expired code is replaced", {
   await quorumRequest.open();
   await quorumRequest.ask(shares[0] ?? "");
   const dealer = at(visitor, visitor.page.url());
-  const [byron, charles] = [at(await newVisitor(), visitor.page.url()), at(await newVisitor(), visitor.page.url())];
+  const byron = at(await newVisitor(), visitor.page.url());
+  const charles = at(await newVisitor(), visitor.page.url());
   await byron.open();
   await charles.open();
   await byron.approve("half a share");

@@ -113,7 +113,8 @@ test("concurrent ceremonies in two tabs both succeed", { tag: "@slow" }, async (
   const other = await visitor.newTab();
   await SecurityKey.plugIn(visitor.page, KINDS["a USB key with a PIN"]);
   await SecurityKey.plugIn(other.page, { transport: "nfc" });
-  const [here, there] = [visitor.securityKeys, other.securityKeys];
+  const here = visitor.securityKeys;
+  const there = other.securityKeys;
   await here.open();
   await there.open();
   await here.name.fill("Here");

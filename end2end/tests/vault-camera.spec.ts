@@ -37,7 +37,8 @@ test("setup key scanned by camera fills the entry form and is rejected as a vaul
 /** Returns a video with one frame (YUV4MPEG2, 640 by 480 pixels), which shows a QR code. */
 function videoOf(text: string): Buffer {
   const rows = execFileSync("qrencode", ["-t", "ASCII", "-o", "-", text], { encoding: "utf8" }).trimEnd().split("\n");
-  const [width, height] = [640, 480];
+  const width = 640;
+  const height = 480;
   const module = Math.floor(height / rows.length);
   const luma = Buffer.alloc(width * height, 235);
   for (let y = 0; y < rows.length * module; y += 1) {

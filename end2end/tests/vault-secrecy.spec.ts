@@ -43,7 +43,8 @@ test("entries and the vault secret appear in no request, store file or log in an
   expect(sent.length).toBeGreaterThan(10);
 
   const storeContents = await contents([portal.folder, ...(redis ? [redis.folder] : [])]);
-  const [secret, uuid] = [base32.decode(SECRET) ?? new Uint8Array(), Buffer.from(id.replaceAll("-", ""), "hex")];
+  const secret = base32.decode(SECRET) ?? new Uint8Array();
+  const uuid = Buffer.from(id.replaceAll("-", ""), "hex");
   const secrets = [secret, uuid, ...[SECRET, ISSUER, TOKEN, NEW_ISSUER, ACCOUNT, id].map((text) => Buffer.from(text))];
   for (const [source, text] of Object.entries({ requests: sent.join("\n"), log: portal.log, store: storeContents })) {
     for (const form of secrets.flatMap(encodings)) expect(text.toLowerCase().includes(form.toLowerCase()), `${form} in ${source}`).toBe(false);

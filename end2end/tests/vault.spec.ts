@@ -22,7 +22,8 @@ test("new vault shows its secret once and opens with it in another browser", asy
   await vault.expectStatus("Added.", "New entries: 1.");
   await vault.add({ key: `otpauth://totp/Registrar:ada?secret=${OTHER}&issuer=Registrar&algorithm=SHA256&digits=8&period=60` });
   const codes = async ({ vault }: typeof visitor) => {
-    const [github, registrar] = [new TotpApp(KEY), new TotpApp(OTHER, { algorithm: "SHA256", digits: 8, period: 60 })];
+    const github = new TotpApp(KEY);
+    const registrar = new TotpApp(OTHER, { algorithm: "SHA256", digits: 8, period: 60 });
     await expect(async () => {
       expect([await vault.code("GitHub"), await vault.code("Registrar")]).toEqual([github.now(), registrar.now()]);
     }).toPass();
@@ -355,7 +356,8 @@ test("entries synchronise with the open2fa CLI in both directions", { tag: "@slo
   const id = await vault.create();
   await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
   await vault.expectStatus("Added.");
-  const [laptop, phone] = [new Open2fa(portal.origin, id), new Open2fa(portal.origin, id)];
+  const laptop = new Open2fa(portal.origin, id);
+  const phone = new Open2fa(portal.origin, id);
   try {
     laptop.run("remote", "init");
     laptop.run("add", KEY, "Shop");
@@ -414,7 +416,8 @@ test("sample key gives a code, whose seconds left replace the ring when motion i
   await vault.clickButton("Use a sample key", form);
   await page.keyboard.press("Enter");
   await expect(async () => expect(await vault.code("Example")).toBe(new TotpApp(OTHER).now())).toPass();
-  const [ring, seconds] = [vault.rows.locator(".ring"), vault.rows.getByText(/^\d+\ss$/)];
+  const ring = vault.rows.locator(".ring");
+  const seconds = vault.rows.getByText(/^\d+\ss$/);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await expect(ring).toBeVisible();
   await expect(seconds).toBeHidden();

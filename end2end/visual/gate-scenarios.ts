@@ -97,7 +97,8 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await proxy.start();
   // Unlike the other pages, these have a style of their own, as applications show them too.
   const visitor = new Visitor(await context.newPage(), new Monitor(portal.origin));
-  const [page, checkpoint] = [visitor.page, checkpointFor(visitor)];
+  const page = visitor.page;
+  const checkpoint = checkpointFor(visitor);
   const expectPage = async (url: string, heading: string | RegExp, state: string) => {
     await page.goto(`https://${url}`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveText(t(heading));

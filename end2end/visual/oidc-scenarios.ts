@@ -37,7 +37,8 @@ export const oidcScenarios: Record<string, Scenario> = {
   },
 
   async "sample application"(visitor, checkpoint) {
-    const [sample, { page }] = [visitor.at("/sample-application"), visitor];
+    const sample = visitor.at("/sample-application");
+    const { page } = visitor;
     await sample.open();
     await checkpoint("sample-application");
     await visitor.signInByEmail();

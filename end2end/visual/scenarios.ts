@@ -181,7 +181,8 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("hotp-ahead");
     await hotp.resynchronise("000000", "111111");
     await checkpoint("hotp-not-in-a-row");
-    const [first, second] = [await phone.pressToken(), await phone.pressToken()];
+    const first = await phone.pressToken();
+    const second = await phone.pressToken();
     await hotp.open();
     await hotp.resynchronise(first, second);
     await checkpoint("hotp-paired");

@@ -12,7 +12,8 @@ const MAX_SIDE = 2400;
 const MAX_SVG_BYTES = 2 << 20;
 
 /** The longer side of a rendered SVG and the margin around it, which replaces a missing quiet zone, in pixels. */
-const [SVG_SIDE, SVG_MARGIN] = [1000, 100];
+const SVG_SIDE = 1000;
+const SVG_MARGIN = 100;
 
 /** Reads the pixels in a browser. @param {ImageBitmap} bitmap @returns {Pixels} */
 export function pixelsOf(bitmap) {
@@ -75,7 +76,8 @@ export function onWhite({ data, width, height }) {
 /** Replaces each pixel by a square of `scale` pixels. @param {Pixels} picture @param {number} scale @returns {Pixels} */
 export function upscale({ data, width, height }, scale) {
   const out = { data: new Uint8ClampedArray(width * scale * height * scale * 4), width: width * scale, height: height * scale };
-  const [from, to] = [words(data), words(out.data)];
+  const from = words(data);
+  const to = words(out.data);
   for (let y = 0; y < out.height; y += 1) {
     const row = Math.floor(y / scale) * width;
     for (let x = 0; x < out.width; x += 1) to[y * out.width + x] = from[row + Math.floor(x / scale)] ?? 0;

@@ -42,7 +42,8 @@ async function previewCode() {
   const { key, ...settings } = readSecret(field("key"));
   const otp = /** @type {import("../vault/otp.js").Totp} */ ({ type: "totp", secret: base32.encode(key), ...settings });
   const now = (Date.now() + offsetMs) / 1000;
-  const [code, copy] = [await totp(otp, now), copyOf("template[data-code]")];
+  const code = await totp(otp, now);
+  const copy = copyOf("template[data-code]");
   const half = Math.ceil(code.length / 2);
   query(HTMLElement, ".digits", copy).textContent = `${code.slice(0, half)}\u00a0${code.slice(half)}`;
   const expired = query(HTMLElement, "[data-expired]", copy);
@@ -95,7 +96,8 @@ async function show(group, names, shares) {
   const card = query(HTMLElement, "article", page);
   if (!group.purpose) query(HTMLElement, "[data-purpose]", card).remove();
   const cards = shares.map(async (share, i) => {
-    const [index, copy] = [i + 1, /** @type {HTMLElement} */ (card.cloneNode(true))];
+    const index = i + 1;
+    const copy = /** @type {HTMLElement} */ (card.cloneNode(true));
     fill(copy, { ...group, index, share, name: names[i] || interpolate(unnamed, { index }) });
     await drawInto(query(SVGSVGElement, "svg.qr", copy), share);
     return copy;

@@ -15,7 +15,8 @@ const VERSION = 1;
 const ALGORITHMS = ["SHA1", "SHA256", "SHA512"];
 
 /** The length of version, group id, threshold, size, index and commitment, and that of the checksum, in bytes. */
-const [HEAD, CHECKSUM] = [52, 4];
+const HEAD = 52;
+const CHECKSUM = 4;
 
 /** The maximum length of the data that is read, in characters. */
 const MAX_LENGTH = 400;
@@ -39,7 +40,8 @@ const sha256 = async (bytes) => new Uint8Array(await crypto.subtle.digest("SHA-2
  * @returns {Promise<{ prefix: string, shares: string[] }>} the prefix of all shares, and a line for each
  */
 export async function deal({ key, algorithm, digits, period }, { threshold, size }, random = randomBytes) {
-  const [id, salt] = [random(16), random(16)];
+  const id = random(16);
+  const salt = random(16);
   const payload = concat(salt, [ALGORITHMS.indexOf(algorithm) + 1, digits, period], key);
   const commitment = await sha256(concat(utf8.encode("postern quorum v1"), payload));
   const prefix = base32.encode(id.subarray(0, 5));
@@ -68,7 +70,8 @@ export async function read(text) {
     for (let length = Math.min(data.length, MAX_LENGTH); length > 0; length--) {
       const bytes = base64url.decode(data.slice(0, length));
       if (!bytes || bytes.length <= HEAD + CHECKSUM) continue;
-      const [body, sum] = [bytes.slice(0, -CHECKSUM), bytes.slice(-CHECKSUM)];
+      const body = bytes.slice(0, -CHECKSUM);
+      const sum = bytes.slice(-CHECKSUM);
       const expected = await checksum(prefix.toUpperCase(), body);
       if (sum.every((byte, i) => byte === expected[i])) return { group: body.slice(1, 17), bytes: body.slice(HEAD) };
     }

@@ -27,7 +27,8 @@ function cbc(key, iv, plain) {
 
 /** A master key encrypts the content, and the password's key encrypts the master key. @param {unknown} db @param {string} password */
 export function aegis(db, password) {
-  const [master, salt] = [randomBytes(32), randomBytes(32)];
+  const master = randomBytes(32);
+  const salt = randomBytes(32);
   const cost = { n: 1024, r: 8, p: 1 };
   const slot = gcm(scryptSync(password, salt, 32, { N: cost.n, r: cost.r, p: cost.p }), master);
   const content = gcm(master, serialize(db));
@@ -46,7 +47,8 @@ export function twofas(services, password) {
 
 /** @param {unknown} entries @param {string} password */
 export function andotp(entries, password) {
-  const [count, salt] = [Buffer.alloc(4), randomBytes(12)];
+  const count = Buffer.alloc(4);
+  const salt = randomBytes(12);
   count.writeUInt32BE(150_000);
   return Buffer.concat([count, salt, gcmBytes(pbkdf2Sync(password, salt, 150_000, 32, "sha1"), serialize(entries))]);
 }
@@ -77,7 +79,8 @@ export function stratum(backup, password) {
 
 /** @param {unknown} backup @param {string} password */
 export function stratumLegacy(backup, password) {
-  const [salt, iv] = [randomBytes(20), randomBytes(16)];
+  const salt = randomBytes(20);
+  const iv = randomBytes(16);
   const key = pbkdf2Sync(password, salt, 64_000, 32, "sha1");
   return Buffer.concat([Buffer.from("AuthenticatorPro"), salt, iv, cbc(key, iv, serialize(backup))]);
 }
@@ -101,7 +104,9 @@ export function bitwarden(vault, password, kdf) {
 
 /** Uses a low scrypt work factor for speed. @param {string} text @param {string} password */
 export function age(text, password) {
-  const [fileKey, salt, nonce] = [randomBytes(16), randomBytes(16), randomBytes(16)];
+  const fileKey = randomBytes(16);
+  const salt = randomBytes(16);
+  const nonce = randomBytes(16);
   const context = Buffer.concat([Buffer.from("age-encryption.org/v1/scrypt"), salt]);
   const wrapped = chacha(scryptSync(password, context, 32, { N: 1024, r: 8, p: 1 }), Buffer.alloc(12), fileKey);
   const base64 = (/** @type {Buffer} */ bytes) => bytes.toString("base64").replace(/=+$/u, "");

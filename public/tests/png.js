@@ -8,15 +8,18 @@ import { inflateSync } from "node:zlib";
 export function pixelsOfPng(file) {
   const chunks = chunksOf(file);
   const header = chunks.get("IHDR") ?? Buffer.alloc(0);
-  const [width, height] = [header.readUInt32BE(0), header.readUInt32BE(4)];
+  const width = header.readUInt32BE(0);
+  const height = header.readUInt32BE(4);
   // Depth, colour type, compression, filter, interlace.
   if (header.subarray(8).join() !== "1,3,0,0,0") throw new Error(`another kind of PNG: ${header.subarray(8).join()}`);
-  const [palette, alpha] = [chunks.get("PLTE") ?? [], chunks.get("tRNS") ?? []];
+  const palette = chunks.get("PLTE") ?? [];
+  const alpha = chunks.get("tRNS") ?? [];
   const rows = rowsOf(inflateSync(chunks.get("IDAT") ?? Buffer.alloc(0)), Math.ceil(width / 8), height);
   const data = new Uint8ClampedArray(width * height * 4);
   const colors = [0, 1].map((color) => Uint8ClampedArray.of(...palette.slice(color * 3, color * 3 + 3), alpha[color] ?? 255));
   for (let at = 0; at < width * height; at += 1) {
-    const [x, y] = [at % width, Math.floor(at / width)];
+    const x = at % width;
+    const y = Math.floor(at / width);
     const color = (rows[y][x >> 3] >> (7 - (x & 7))) & 1;
     data.set(colors[color], at * 4);
   }

@@ -41,7 +41,8 @@ test("key is copied without the spaces it is shown with", () => {
 });
 
 test("saved file has one line per item and an empty line between groups", () => {
-  const [head, codes] = [{}, {}];
+  const head = {};
+  const codes = {};
   const lines = [
     { text: "Recovery codes\n for  Postern", group: head },
     { text: "k7qm-x3fp", group: codes },

@@ -96,7 +96,8 @@ test("QR code downscaled below two pixels per module decodes", async () => {
 
 test("skewed and noisy QR code decodes", async () => {
   const code = qrencode(SHORT, "--size=10");
-  const [sin, cos] = [Math.sin(0.3), Math.cos(0.3)];
+  const sin = Math.sin(0.3);
+  const cos = Math.cos(0.3);
   const side = 700;
   const skewed = transform(code, (x, y) => [Math.round((x - 330) * cos + (y - 350) * sin) + code.width / 2, Math.round((y - 350) * cos - (x - 330) * sin) + code.height / 2].map(Math.floor), [side, side]);
   let state = 7;

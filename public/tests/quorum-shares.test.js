@@ -25,7 +25,8 @@ test("splitting a key produces the shares of the test vector", async () => {
 });
 
 test("two splits share no values, and every coefficient is random", async () => {
-  const [one, other] = [await deal(readSecret(KEY), { threshold: 2, size: 2 }), await deal(readSecret(KEY), { threshold: 2, size: 2 })];
+  const one = await deal(readSecret(KEY), { threshold: 2, size: 2 });
+  const other = await deal(readSecret(KEY), { threshold: 2, size: 2 });
   assert.notEqual(one.prefix, other.prefix);
   /** @type {number[]} */
   const requests = [];

@@ -21,7 +21,9 @@ class Copies {
 }
 
 test("offline copy follows each change and opens during an outage", async () => {
-  const [fake, copies, uuid] = [new FakeVaultServer(), new Copies(), newUuid()];
+  const fake = new FakeVaultServer();
+  const copies = new Copies();
+  const uuid = newUuid();
   const server = new Server(fake.fetch);
   const vault = await Vault.open(uuid, server);
   await vault.add([SHOP]);
@@ -44,7 +46,8 @@ test("offline copy follows each change and opens during an outage", async () => 
 });
 
 test("without a copy, or if the server refuses, the vault does not open", async () => {
-  const [fake, uuid] = [new FakeVaultServer(), newUuid()];
+  const fake = new FakeVaultServer();
+  const uuid = newUuid();
   const server = new Server(fake.fetch);
   fake.next = ["away", "away"];
   await assert.rejects(Vault.open(uuid, server, new Copies()), { kind: "offline" });

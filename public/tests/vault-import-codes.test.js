@@ -12,7 +12,9 @@ const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const NOW = 1_700_000_000;
 
 /** The imported entries with the default settings at `NOW`, and with the counter 7 (RFC 4226, appendix D). */
-const [SHOP, STEAM, BANK] = ["Shop|ada|921300", "Steam|ada|R87JJ", "Bank|ada|162583"];
+const SHOP = "Shop|ada|921300";
+const STEAM = "Steam|ada|R87JJ";
+const BANK = "Bank|ada|162583";
 
 const link = (/** @type {string} */ label, rest = "") => `otpauth://totp/${label}?secret=${KEY}${rest}`;
 const content = (/** @type {string | Buffer} */ file) => contentOf(new Uint8Array(Buffer.from(file)));

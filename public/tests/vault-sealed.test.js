@@ -210,7 +210,8 @@ test("invalid legacy entry is rejected", async () => {
 });
 
 test("wrapped vault secret has the expected length and unwraps only with the same secret", async () => {
-  const [secret, other] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
+  const secret = new Uint8Array(32).fill(1);
+  const other = new Uint8Array(32).fill(2);
   const uuid = newUuid();
   const wrapped = await wrap(secret, uuid);
   assert.equal(wrapped.length, 64);

@@ -228,7 +228,8 @@ test("write whose response was lost is not applied twice", async () => {
   kept.next = ["lost", "away"];
   await assert.rejects(vault.add([fresh]), ApiError);
   assert.deepEqual(await vault.add([fresh]), { added: [], doubles: 1 });
-  const [entry, renamed] = [byIssuer(vault, "New"), { ...fresh, account: "ada" }];
+  const entry = byIssuer(vault, "New");
+  const renamed = { ...fresh, account: "ada" };
   kept.next = ["lost", "away"];
   await assert.rejects(vault.change(entry, renamed), ApiError);
   assert.equal((await vault.change(entry, renamed)).rev, 2);
@@ -259,7 +260,8 @@ test("write with an unknown outcome is reported as unconfirmed and triggers a re
   const { kept, vault } = await seedVault();
   const other = await open(kept);
   await other.remove(byIssuer(other, "AWS"));
-  const [github, bank] = [byIssuer(vault, "GitHub"), byIssuer(vault, "Bank")];
+  const github = byIssuer(vault, "GitHub");
+  const bank = byIssuer(vault, "Bank");
   const isUnconfirmed = (/** @type {any} */ error) => error instanceof ApiError && error.kind === "unconfirmed";
   kept.next = ["away"];
   await assert.rejects(vault.remove(github), isUnconfirmed);

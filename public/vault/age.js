@@ -18,7 +18,8 @@ import { chacha20poly1305 } from "./vendor/ciphers/chacha.js";
 const LOG_N = 18;
 
 /** Maximum chunk size and authentication tag size, in bytes. */
-const [CHUNK, TAG] = [64 << 10, 16];
+const CHUNK = 64 << 10;
+const TAG = 16;
 
 /** Groups: what is authenticated, with salt, logarithm of N, and encrypted file key; then its MAC. */
 const HEADER = /^(age-encryption\.org\/v1\n-> scrypt ([A-Za-z\d+/]{22}) ([1-9]\d?)\n([A-Za-z\d+/]{43})\n---) ([A-Za-z\d+/]{43})\n/u;
@@ -28,7 +29,9 @@ const MAX_HEADER = 200;
 
 /** @param {string} text @param {Unlock} unlock @returns {Promise<Bytes>} */
 export async function encrypt(text, unlock) {
-  const [fileKey, salt, nonce] = [random(), random(), random()];
+  const fileKey = random();
+  const salt = random();
+  const nonce = random();
   const wrapped = chacha20poly1305(await wrappingKey(unlock, salt, LOG_N), new Uint8Array(12)).encrypt(fileKey);
   const header = `age-encryption.org/v1\n-> scrypt ${base64(salt)} ${LOG_N}\n${base64(wrapped)}\n---`;
   const head = utf8(`${header} ${base64(await macOf(fileKey, header))}\n`);
@@ -47,7 +50,8 @@ export async function decrypt(file, unlock) {
   const key = await wrappingKey(unlock, fromBase64(salt), Number(work));
   const fileKey = tryDecrypt("password", () => chacha20poly1305(key, new Uint8Array(12)).decrypt(fromBase64(wrapped)));
   if (base64(await macOf(fileKey, header)) !== mac) throw new InputError("damaged");
-  const [nonce, content] = [file.slice(head.length, head.length + 16), file.subarray(head.length + 16)];
+  const nonce = file.slice(head.length, head.length + 16);
+  const content = file.subarray(head.length + 16);
   const payloadKey = await hkdf(fileKey, "payload", 32, nonce);
   return new TextDecoder().decode(tryDecrypt("damaged", () => mapChunks("decrypt", payloadKey, content, CHUNK + TAG)));
 }

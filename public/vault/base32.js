@@ -5,7 +5,9 @@ const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /** @param {Uint8Array} bytes */
 export function encode(bytes) {
-  let [text, buffer, bits] = ["", 0, 0];
+  let text = "";
+  let buffer = 0;
+  let bits = 0;
   for (const byte of bytes) {
     buffer = (buffer << 8) | byte;
     for (bits += 8; bits >= 5; bits -= 5) text += ALPHABET[(buffer >>> (bits - 5)) & 31];
@@ -23,7 +25,9 @@ export function encode(bytes) {
 export function decode(text) {
   if ([1, 3, 6].includes(text.length % 8)) return null;
   const bytes = new Uint8Array(Math.floor((text.length * 5) / 8));
-  let [i, buffer, bits] = [0, 0, 0];
+  let i = 0;
+  let buffer = 0;
+  let bits = 0;
   for (const char of text) {
     const value = ALPHABET.indexOf(char);
     if (value < 0) return null;

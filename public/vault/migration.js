@@ -79,7 +79,8 @@ function fields(message) {
   for (let i = 0; i < message.length; ) {
     const tag = varint(message, i);
     const value = varint(message, tag.end);
-    const [number, wire] = [Math.floor(tag.value / 8), tag.value % 8];
+    const number = Math.floor(tag.value / 8);
+    const wire = tag.value % 8;
     const end = wire === 2 ? value.end + value.value : value.end;
     if ((wire !== 0 && wire !== 2) || end > message.length) throw new InputError("migration");
     found.push([number, wire === 2 ? message.subarray(value.end, end) : value.value]);

@@ -22,7 +22,8 @@ const MAX_NAME = 200;
 const MAX_SECRET = 410;
 
 /** Five digits are refused, because some apps write Steam's codes as a TOTP of that length. */
-const [MIN_DIGITS, MAX_DIGITS] = [6, 10];
+const MIN_DIGITS = 6;
+const MAX_DIGITS = 10;
 
 /** The maximum period in seconds. */
 const MAX_PERIOD = 86_400;

@@ -123,7 +123,8 @@ function decode(text) {
  * @param {Otp} otp
  */
 export function format(otp) {
-  const [issuer, account] = [encode(otp.issuer), encode(otp.account)];
+  const issuer = encode(otp.issuer);
+  const account = encode(otp.account);
   const label = issuer ? `${issuer}:${account}` : account;
   const named = issuer ? `&issuer=${issuer}` : "";
   const factor = otp.type === "hotp" ? `counter=${otp.counter}` : `period=${otp.period}`;

@@ -148,7 +148,8 @@ impl App {
             }
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
-        let (clock, emails) = (Arc::clone(&platform.clock), services.emails.clone());
+        let clock = Arc::clone(&platform.clock);
+        let emails = services.emails.clone();
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
         let health = Health {
             store: Arc::new(StoreHealth::new(services.maintenance.clone()).with_shards_of(store.clone())),
@@ -164,7 +165,8 @@ impl App {
             tls: set_up_tls(config, certificate, &services, &mut tasks).await?,
             is_main: true,
         };
-        let (router, metrics_address) = (Router::new(), None);
+        let router = Router::new();
+        let metrics_address = None;
         let mut app = Self { router, metrics_address, services, store, health, mail, listener, tasks };
         app.set_up_routes(config, &platform);
         app.set_up_store_tasks(config, &platform).await?;
@@ -240,7 +242,8 @@ impl App {
     }
 
     async fn set_up_metrics(&mut self, address: SocketAddr, logger: Option<Logger>) -> Result<()> {
-        let (mail, maintenance) = (Arc::clone(&self.health.mail), self.services.maintenance.clone());
+        let mail = Arc::clone(&self.health.mail);
+        let maintenance = self.services.maintenance.clone();
         let router = metrics::router(move || {
             metrics::set(metrics::MAIL_UP, mail.is_up().into());
             ::metrics::counter!(metrics::DROPPED_LOG_LINES).absolute(logger.as_ref().map_or(0, Logger::dropped_lines));

@@ -158,7 +158,8 @@ async fn alive() -> Json<Alive> {
     ),
 )]
 async fn ready(State(health): State<Health>) -> (StatusCode, Json<Ready>) {
-    let (store, draining) = (health.store.check().await, health.draining.is_cancelled());
+    let store = health.store.check().await;
+    let draining = health.draining.is_cancelled();
     let status = if store.is_ok() && !draining { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     let mail = health.mail.is_up().into();
     let reason = store.as_ref().err().map(ToString::to_string);

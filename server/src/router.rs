@@ -74,7 +74,8 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let (asset_routes, assets) = assets::routes(&config.branding);
     let is_walkthrough_public = config.features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
-    let (site, gate) = (SiteData::new(&services.users, assets, walkthrough_is_home), services.gate.clone());
+    let site = SiteData::new(&services.users, assets, walkthrough_is_home);
+    let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);

@@ -154,7 +154,8 @@ pub fn add_factor(
     {
         account.forget_removed_credential(&credential);
     }
-    let (id, strength) = (factor.id, strength(&factor));
+    let id = factor.id;
+    let strength = strength(&factor);
     user.factors.push(factor);
     record_addition(user, &[id], now);
     // An attacker with mailbox access can trigger a notification during a recovery. Its link must not suspend the new
@@ -234,7 +235,8 @@ pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
 pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
-    let (required, had_second) = (required_strength_without(user, id), has_second_factor(user));
+    let required = required_strength_without(user, id);
+    let had_second = has_second_factor(user);
     revoke_factors(user, Some(actor), |factor| {
         factor.id == id || (required == FactorStrength::Mail && factor.kind == recovery_codes::KIND)
     });

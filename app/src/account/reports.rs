@@ -127,7 +127,8 @@ impl Reports {
     /// [`Refusal::LinkExpired`] if the link cannot restore an address.
     pub async fn begin_address_restore(&self, context: &SessionContext, token: &str) -> Result<Option<Session>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
-        let (id, now) = (ticket.user, self.backend.now());
+        let id = ticket.user;
+        let now = self.backend.now();
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
         self.users.index.reserve(UniqueKey::Address(&address), id, now).await?;

@@ -138,7 +138,8 @@ impl Accounts {
         now: Timestamp,
     ) -> Result<EmailAddress> {
         self.users.index.reserve(UniqueKey::Address(&address), context.session.user, now).await?;
-        let (handle, new_id) = (context.session.handle, self.backend.entropy.id::<FactorId>());
+        let handle = context.session.handle;
+        let new_id = self.backend.entropy.id::<FactorId>();
         let dropped = self
             .users
             .update(context, |user, tx| {
@@ -213,7 +214,8 @@ impl Accounts {
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
-        let (now, id) = (self.backend.now(), context.session.user);
+        let now = self.backend.now();
+        let id = context.session.user;
         let key = keys::user(id);
         let mut update = self.backend.records.update(&key, now);
         loop {

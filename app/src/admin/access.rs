@@ -83,7 +83,8 @@ impl Authorizer {
     ///
     /// `InvalidToken`, or `TooManyInvalidTokens` once the network is rate limited. A valid token is never limited.
     pub async fn for_token(&self, text: &str, network: Network) -> Result<AdminService> {
-        let (backend, value) = (&self.0.backend, text.parse::<AdminTokenValue>().ok());
+        let backend = &self.0.backend;
+        let value = text.parse::<AdminTokenValue>().ok();
         if let Some(value) = &value
             && let Some((user, _)) = self.0.users.repository.load(value.0.user, backend.now()).await?
             && let Some(grant) = user.role()

@@ -31,7 +31,8 @@ pub struct ApplicationView {
 
 impl From<&Application> for ApplicationView {
     fn from(application: &Application) -> Self {
-        let (client_id, fields) = (application.client_id.clone(), application.settings.clone().into());
+        let client_id = application.client_id.clone();
+        let fields = application.settings.clone().into();
         Self { client_id, public: application.is_public(), source: application.source, fields }
     }
 }
@@ -72,7 +73,8 @@ impl AdminService {
     /// Fails if the operator may not read accounts, or there is no such application or account.
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.require(ReadAccounts)?;
-        let (application, found) = (self.find_application(application).await?, self.find_account(account).await?);
+        let application = self.find_application(application).await?;
+        let found = self.find_account(account).await?;
         Ok((self.provider.explain(&application, &found.user), Provider::preview_claims(found.id, &found.user)?))
     }
 
@@ -87,8 +89,8 @@ impl AdminService {
     ) -> Result<ApplicationCredentials> {
         self.require(ManageAccounts)?;
         let client_id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
-        let (settings, secret) =
-            (self.validate_application(&client_id, fields).await?, (!is_public).then(|| self.new_secret()));
+        let settings = self.validate_application(&client_id, fields).await?;
+        let secret = (!is_public).then(|| self.new_secret());
         let application =
             Application::new(client_id, secret.as_ref().map(|it| it.expose().as_str()), Source::Store, settings);
         let key = Registry::key(&application.client_id);
@@ -115,7 +117,8 @@ impl AdminService {
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is public or not in the store.
     pub async fn replace_application_secret(&self, application: &str) -> Result<ApplicationCredentials> {
-        let (found, secret) = (self.find_stored_application(application).await?, self.new_secret());
+        let found = self.find_stored_application(application).await?;
+        let secret = self.new_secret();
         if found.is_public() {
             return Err(AdminRefusal::invalid("client_id").into());
         }

@@ -135,11 +135,13 @@ impl AdminService {
         query: &AuditQuery,
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
-        let (filter, audit) = (self.prepare_query(query).await?, self.users.audit.clone());
+        let filter = self.prepare_query(query).await?;
+        let audit = self.users.audit.clone();
         metrics::best_effort("audit event", audit.record(self.event(Action::AuditExported)).await);
         // The state is the cursor, and whether nothing was written yet. `None` ends the stream.
         let batches = stream::try_unfold(Some((None, true)), move |state| {
-            let (filter, audit) = (filter.clone(), audit.clone());
+            let filter = filter.clone();
+            let audit = audit.clone();
             async move {
                 let Some((cursor, is_first)) = state else { return Ok(None) };
                 let page = audit.page(&filter, Order::Ascending, cursor, EXPORT_BATCH).await?.map(AuditRecord::from);

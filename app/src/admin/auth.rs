@@ -53,7 +53,8 @@ impl AdminAuthenticator {
     pub fn new(backend: Arc<Backend>, admin: Admin) -> Self {
         let mut key = [0; 32];
         backend.entropy.fill(&mut key);
-        let (last_accepted, local_attempts) = (Mutex::new(None), Mutex::new(ThrottleState::NONE));
+        let last_accepted = Mutex::new(None);
+        let local_attempts = Mutex::new(ThrottleState::NONE);
         Self { backend, admin, key: LookupKey::new(Secret::new(key)), last_accepted, local_attempts }
     }
 
@@ -65,7 +66,8 @@ impl AdminAuthenticator {
     ///
     /// Fails if the network has sent too many wrong passwords, or the work queue is full.
     pub async fn authenticate(&self, network: Network, login: Login) -> Result<bool> {
-        let (backend, now) = (&self.backend, self.backend.now());
+        let backend = &self.backend;
+        let now = self.backend.now();
         let reject = |refusal: Refusal| {
             log(network, metrics::refusal_label(&refusal));
             Err(refusal.into())
@@ -127,7 +129,8 @@ impl AdminAuthenticator {
     async fn verify_password(&self, login: Login, slot: Box<dyn WorkSlot>) -> Result<bool> {
         let hash = |name: &str| self.key.hash("user", &[name.as_bytes()]);
         let same_user = hash(login.user.expose()) == hash(&self.admin.user);
-        let (expected, password) = (self.admin.password.clone(), login.password);
+        let expected = self.admin.password.clone();
+        let password = login.password;
         let work = move || expected.matches(password.expose().as_bytes());
         let same_password = slot.execute(work).await?;
         Ok(same_user & same_password)

@@ -34,7 +34,8 @@ impl AdminService {
     /// `InvalidFile` with the problems of the file.
     pub async fn import_tokens(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
         self.require(ManageAccounts)?;
-        let (language, now) = (i18n::current(), self.backend.now());
+        let language = i18n::current();
+        let now = self.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
         self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::from)?).await
@@ -54,7 +55,9 @@ impl AdminService {
         self.require(ManageAccounts)?;
         let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
         let mut problems = Vec::new();
-        let (mut serials, mut seeds, mut new_tokens) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        let mut serials = BTreeSet::new();
+        let mut seeds = BTreeSet::new();
+        let mut new_tokens = Vec::new();
         for token in tokens {
             let seed_key = self.hardware_tokens.seed_key(&token.state);
             let seed_owner = self.backend.records.load::<String>(&seed_key, self.backend.now()).await?;
@@ -86,8 +89,10 @@ impl AdminService {
 
     /// Fails with `Contended` if a concurrent import has taken the seed or the serial number.
     async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
-        let (records, now) = (&self.backend.records, self.backend.now());
-        let (seed_key, key) = (self.hardware_tokens.seed_key(&state), self.hardware_tokens.key(&serial));
+        let records = &self.backend.records;
+        let now = self.backend.now();
+        let seed_key = self.hardware_tokens.seed_key(&state);
+        let key = self.hardware_tokens.key(&serial);
         records.write(&seed_key, Expect::Absent, &serial, None, SideEffects::default(), now).await?;
         let owns_seed = records.load::<String>(&seed_key, now).await?.is_some_and(|(owner, _)| owner == serial);
         let mut update = records.update(&key, now);
@@ -146,7 +151,8 @@ impl AdminService {
             let tokens = &mut account_mut(user)?.hardware_tokens;
             tokens.retain(|token| token.serial != serial || !token.is_withdrawn);
             if tokens.iter().all(|token| token.serial != serial) {
-                let (factor, last_state) = (self.backend.entropy.id(), Secret::new(Vec::new()));
+                let factor = self.backend.entropy.id();
+                let last_state = Secret::new(Vec::new());
                 tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state, is_withdrawn: false });
             }
             Ok(self.notify(AccountChange::TokenAssigned(serial.to_owned())))

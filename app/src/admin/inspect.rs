@@ -97,8 +97,10 @@ impl AdminService {
     /// Fails if the operator may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.require(ReadAccounts)?;
-        let (found, now) = (self.find_account(account).await?, self.backend.now());
-        let (summary, user) = (self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?, &found.user);
+        let found = self.find_account(account).await?;
+        let now = self.backend.now();
+        let summary = self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?;
+        let user = &found.user;
         let factors =
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;

@@ -53,7 +53,8 @@ impl AdminService {
         let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
         let mut problems = Vec::new();
         let mut invitees = Vec::new();
-        let (mut addresses, mut names) = (BTreeSet::new(), BTreeSet::new());
+        let mut addresses = BTreeSet::new();
+        let mut names = BTreeSet::new();
         for (place, invitee) in rows {
             self.require_for(&invitee)?;
             let Invitee { address, user_name, .. } = &invitee;
@@ -110,7 +111,8 @@ impl AdminService {
     /// `NoInvitation` if the address has none. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke_invitation(&self, address: &EmailAddress) -> Result<()> {
         self.require(SupportAccounts)?;
-        let (key, now) = (self.users.invitations.key(address), self.backend.now());
+        let key = self.users.invitations.key(address);
+        let now = self.backend.now();
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut record: InvitationRecord = update.load().await?.ok_or(AdminRefusal::NoInvitation)?;

@@ -80,7 +80,8 @@ impl AdminService {
     ///
     /// Accounts are separate records, so the list is what stops two administrators from removing each other at once.
     pub(super) async fn step_down(&self, FoundAccount { id, user }: &FoundAccount) -> Result<()> {
-        let (key, now) = (administrators_key(), self.backend.now());
+        let key = administrators_key();
+        let now = self.backend.now();
         let mut update = self.backend.records.update(&key, now);
         while is_administrator(user) {
             let mut ids: Vec<UserId> = update.load().await?.unwrap_or_default();

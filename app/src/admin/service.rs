@@ -188,7 +188,8 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
-        let (found, now) = (self.find_target(ManageAccounts, account).await?, self.backend.now());
+        let found = self.find_target(ManageAccounts, account).await?;
+        let now = self.backend.now();
         self.users.index.reserve(UniqueKey::Address(new), found.id, now).await?;
         let replaced = AccountChange::AddressReplaced(new.masked());
         let old_address_notifications = self.users.notifier.prepare_for_operator(found.id, &found.user, &replaced)?;
@@ -352,7 +353,8 @@ impl AdminService {
         let now = self.backend.now();
         self.step_down(&found).await?;
         self.take_back_tokens(&found).await?;
-        let (id, key) = (found.id, keys::user(found.id));
+        let id = found.id;
+        let key = keys::user(found.id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let user: User = update.load().await?.ok_or(AdminRefusal::NoAccount)?;
@@ -448,7 +450,8 @@ impl AdminService {
         found: &FoundAccount,
         mut change: impl FnMut(&mut User) -> Result<Change>,
     ) -> Result<()> {
-        let (id, now) = (found.id, self.backend.now());
+        let id = found.id;
+        let now = self.backend.now();
         self.users.index.renew_entries(id, &found.user, now).await?;
         let changed = self.users.update_account_with(id, |user, tx| {
             // The account may have been given a role since it was found.

@@ -198,7 +198,8 @@ impl Problem {
         if error.classify() != serde_json::error::Category::Data {
             return Self::invalid_json(error);
         }
-        let (line, column) = (error.line(), error.column());
+        let line = error.line();
+        let column = error.column();
         let path = path_error.path().to_string();
         // serde's message may quote secret values, so extract only the field name.
         let message = error.to_string();

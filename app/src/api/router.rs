@@ -97,7 +97,8 @@ pub(super) fn merge(parts: Vec<Describe>) -> OpenApi {
 /// Returns the name of the first schema in `added` that differs from the schema of the same name in `current`. Merging
 /// would drop it.
 fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
-    let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
+    let current = current.components.as_ref()?;
+    let added = added.components.as_ref()?;
     let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| {
         current.schemas.get(*name).is_some_and(|existing| existing != *schema)
     };

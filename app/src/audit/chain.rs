@@ -69,7 +69,8 @@ impl Entry {
 
 impl Head {
     fn count(&mut self, event: &AuditEvent) {
-        let (day, count) = (self.days.entry(epoch_day(event.at)).or_default(), u64::from(event.count));
+        let day = self.days.entry(epoch_day(event.at)).or_default();
+        let count = u64::from(event.count);
         match event.action {
             Action::SignedIn | Action::AccountCreated | Action::RecoveryLinkRedeemed => day.sign_ins += count,
             Action::SignInFailed => day.failures += count,
@@ -98,23 +99,28 @@ impl AuditLog {
     }
 
     async fn append_batch(&self, slot: &str, events: &[&AuditEvent]) -> Result<(), InternalError> {
-        let (records, key, now) = (&self.backend.records, head_key(slot), self.backend.now());
+        let records = &self.backend.records;
+        let key = head_key(slot);
+        let now = self.backend.now();
         let ids: Vec<Key> = events.iter().map(|event| Key::ordered(slot, BY_TIME, &event.id)).collect();
         let mut update = records.update(&key, now);
         loop {
             // The head is loaded first: if another instance appends one of these events later, the write conflicts.
             let mut head: Head = update.load().await?.unwrap_or_default();
             let existing = records.store.load_each(&ids, now).await?;
-            let (mut effects, mut appended) = (SideEffects::default(), Vec::new());
+            let mut effects = SideEffects::default();
+            let mut appended = Vec::new();
             for (event, _) in events.iter().zip(existing).filter(|(_, existing)| existing.is_none()) {
-                let (sequence, key) = (head.next, entry_key(slot, head.next));
+                let sequence = head.next;
+                let key = entry_key(slot, head.next);
                 let encoded = rmp_serde::to_vec_named(event).map_err(|_| unreadable())?;
                 let entry = Entry { previous: head.hash, event: encoded.into() };
                 effects.records.push((key.clone(), Some(records.seal(&key, &entry)?)));
                 effects
                     .records
                     .extend(self.index_keys(slot, event).map(|key| (key, Some(sequence.to_be_bytes().into()))));
-                (head.next, head.hash) = (sequence + 1, entry.hash());
+                head.next = sequence + 1;
+                head.hash = entry.hash();
                 head.count(event);
                 appended.push((event, sequence, head.hash));
             }
@@ -144,7 +150,8 @@ impl AuditLog {
         let key = head_key(slot);
         let mut update = self.backend.records.update(&key, self.backend.now());
         let Some(mut head) = update.load::<Head>().await? else { return Ok(false) };
-        let (mut effects, mut unreadable) = (SideEffects::default(), Vec::new());
+        let mut effects = SideEffects::default();
+        let mut unreadable = Vec::new();
         for (sequence, record) in self.entries(slot, None).await? {
             // An unreadable entry is evidence, so it stays until a later one has expired.
             unreadable.push((entry_key(slot, sequence), None));
@@ -169,7 +176,8 @@ impl AuditLog {
         let today = epoch_day(self.backend.now());
         let sum = |day: i64| {
             let counts = || heads.iter().filter_map(|head| head.days.get(&day));
-            let (sign_ins, failures) = (counts().map(|it| it.sign_ins).sum(), counts().map(|it| it.failures).sum());
+            let sign_ins = counts().map(|it| it.sign_ins).sum();
+            let failures = counts().map(|it| it.failures).sum();
             (Timestamp::from_secs(day * 86_400), DailyCounts { sign_ins, failures })
         };
         Ok((today + 1 - COUNTED_DAYS..=today).map(sum).collect())

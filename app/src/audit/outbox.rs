@@ -61,7 +61,8 @@ impl AuditLog {
 
     /// Returns an event that happens now, in the current request.
     pub fn event(&self, action: Action, actor: Actor, network: Option<Network>) -> AuditEvent {
-        let (at, sequence) = (self.backend.now(), self.queue.sequence.fetch_add(1, Ordering::Relaxed));
+        let at = self.backend.now();
+        let sequence = self.queue.sequence.fetch_add(1, Ordering::Relaxed);
         let random: [u8; 16] = self.backend.entropy.id();
         AuditEvent {
             id: format!("{}{sequence:08x}{}", first_id_at(at), HEXLOWER.encode(&random[..6])),
@@ -179,7 +180,8 @@ impl AuditLog {
         let checks: Vec<_> = staged.iter().map(|staged| self.keep_or_aggregate(&staged.event)).collect();
         let kept: Vec<_> = stream::iter(checks).buffered(MAX_CONCURRENT_WRITES).try_collect().await?;
         self.append(kept.into_iter().flatten()).await?;
-        let (store, now) = (&self.backend.store, self.backend.now());
+        let store = &self.backend.store;
+        let now = self.backend.now();
         let deletions: Vec<_> = staged.iter().map(|staged| store.delete(&staged.key, Expect::Anything, now)).collect();
         stream::iter(deletions).buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<Vec<bool>>().await?;
         Ok(())

@@ -57,7 +57,9 @@ impl AuditLog {
     }
 
     async fn verify_chain(&self, slot: &str, head: &Head, result: &mut Verification) -> Result<(), InternalError> {
-        let (mut expected, mut previous, mut after) = (head.first, None, head.first.checked_sub(1));
+        let mut expected = head.first;
+        let mut previous = None;
+        let mut after = head.first.checked_sub(1);
         loop {
             let entries = self.entries(slot, after).await?;
             after = entries.last().map(|(sequence, _)| *sequence);
@@ -83,7 +85,8 @@ impl AuditLog {
                     result.report(slot, *sequence, "does not continue the chain");
                 }
                 indexed.extend(self.index_keys(slot, &event).filter(|_| !is_expired).map(|key| (key, *sequence)));
-                (previous, result.events) = (Some(entry.hash()), result.events + 1);
+                previous = Some(entry.hash());
+                result.events += 1;
             }
             self.verify_indexes(slot, &indexed, result).await?;
             if entries.len() < BATCH || expected >= head.next {

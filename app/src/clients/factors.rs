@@ -95,7 +95,8 @@ impl Caller {
     /// `Wrong`, `Replayed` or `Throttled`; `NotEnrolled` if there is no such user.
     pub async fn verify_totp(&self, id: &SubjectId, code: &Code) -> Result<()> {
         self.backend().check_restore_replay_window(self.now())?;
-        let (now, user) = (self.now(), self.user(Totp, id).await?);
+        let now = self.now();
+        let user = self.user(Totp, id).await?;
         let result = engine::count_and_verify(&user, &totp::KIND, &Submission::Code(code), now).await;
         if let Some(Refusal::Wrong { next, .. } | Refusal::Replayed { next, .. }) = shared_refusal(&result)
             && matches!(next, NextAttempt::At(until) if *until > now + limits::SUBJECT.max_wait)
@@ -126,7 +127,8 @@ impl Caller {
         let user = self.user(Totp, id).await?;
         user.load(&mut user.update()).await?;
         self.records.store.reset_attempts(&user.attempts()).await?;
-        let (client, network) = (self.client.id, self.network);
+        let client = self.client.id;
+        let network = self.network;
         tracing::info!(target: "postern::auth", %client, factor = %totp::KIND, result = "unblocked", %network);
         Ok(())
     }
@@ -246,7 +248,8 @@ impl Caller {
         response: &AuthenticationResponse,
     ) -> Result<CredentialId> {
         let attempt = async {
-            let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
+            let now = self.now();
+            let user = self.user(SecurityKeys, id).await?;
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::Authentication);
             let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } =
@@ -375,7 +378,8 @@ impl Caller {
     /// Same as [`finish_login`](Self::finish_login).
     pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &RawSignResponse) -> Result<()> {
         let attempt = async {
-            let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
+            let now = self.now();
+            let user = self.user(SecurityKeys, id).await?;
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::U2fAuthentication);
             let KeyAttempt { attempt: counted, keys, ceremony } =
@@ -433,7 +437,9 @@ impl Caller {
 
     /// Adds an attempt to the log, the metrics and the client's counters, and returns its outcome.
     async fn record_attempt<T>(&self, kind: UserKind, outcome: Result<T>) -> Result<T> {
-        let (client, network, factor) = (self.client.id, self.network, kind.factor());
+        let client = self.client.id;
+        let network = self.network;
+        let factor = kind.factor();
         let shared = shared_refusal(&outcome);
         let (result, problem) = match &outcome {
             Ok(_) => (metrics::PASSED, None),

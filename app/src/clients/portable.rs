@@ -143,7 +143,8 @@ impl Clients {
         if export.remaining.is_empty() {
             return Ok(None);
         }
-        let (now, records) = (self.backend.now(), &export.caller.records);
+        let now = self.backend.now();
+        let records = &export.caller.records;
         let page = export.remaining.split_off(export.remaining.len().saturating_sub(PAGE_SIZE));
         let users = page.into_iter().map(|key| async move {
             let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
@@ -170,10 +171,12 @@ impl Clients {
             Some(caller) => caller,
             None => self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run).await?,
         };
-        let (mut total, mut users) = (ImportSummary::default(), users.into_iter());
+        let mut total = ImportSummary::default();
+        let mut users = users.into_iter();
         while users.len() > 0 {
             let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
-            let (mut batch, mut outcome) = (ImportSummary::default(), Ok(()));
+            let mut batch = ImportSummary::default();
+            let mut outcome = Ok(());
             for result in join_all(imports).await {
                 match result {
                     Ok(imported) => batch += imported,
@@ -208,7 +211,9 @@ impl Clients {
     ) -> Result<Caller> {
         let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
         let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
-        let (slot, verifier, now) = (self.slot(key.as_str()), verifier(&secret), self.backend.now());
+        let slot = self.slot(key.as_str());
+        let verifier = verifier(&secret);
+        let now = self.backend.now();
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
         // Authentication already failed, so a stored client is either disabled or has a different secret.
@@ -230,13 +235,16 @@ impl Clients {
 }
 
 async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
-    let (uuid, now, is_totp) = (portable.uuid(), caller.now(), matches!(portable, PortableUser::Totp(_)));
+    let uuid = portable.uuid();
+    let now = caller.now();
+    let is_totp = matches!(portable, PortableUser::Totp(_));
     let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
     let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
     if caller.records.store.load(&user.key, now).await?.is_some() {
         return Ok(existing);
     }
-    let (mut states, mut left_out) = (Vec::new(), Vec::new());
+    let mut states = Vec::new();
+    let mut left_out = Vec::new();
     match portable {
         PortableUser::Totp(totp) => match totp_state(totp) {
             Ok(state) => states.push(state.write()),

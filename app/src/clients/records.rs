@@ -104,7 +104,8 @@ impl ClientSlot {
 
     /// Writes the client. Returns `false` on a conflict.
     pub async fn write(&self, client: &Client, expect: Expect) -> Result<bool, InternalError> {
-        let (records, now) = (&self.backend.records, self.backend.now());
+        let records = &self.backend.records;
+        let now = self.backend.now();
         Ok(records.write(&self.key, expect, client, expires_at(client), SideEffects::default(), now).await?.is_some())
     }
 
@@ -144,7 +145,9 @@ impl ClientSlot {
         audit: &AuditLog,
         event: AuditEvent,
     ) -> Result<bool, InternalError> {
-        let (records, now, mut effects) = (&self.backend.records, self.backend.now(), SideEffects::default());
+        let records = &self.backend.records;
+        let now = self.backend.now();
+        let mut effects = SideEffects::default();
         let staged = audit.stage(self.key.slot(), [event], &mut effects)?;
         let written = records.write(&self.key, Expect::Revision(revision), client, expires_at(client), effects, now);
         Ok(written.await?.map(|_| audit.commit(staged)).is_some())
@@ -175,7 +178,8 @@ impl ClientSlot {
 
     /// Appends a user's hashed ID to the client's list of throttled users.
     pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
-        let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
+        let log = Key::new(self.key.slot(), "waits");
+        let now = self.backend.now();
         let value = self.backend.records.seal(&log, &user.slot())?;
         let entry =
             LogEntry { log, value, capacity: MAX_THROTTLED, expires_at: Some(now + SUBJECT.max_escalated_wait) };
@@ -184,7 +188,8 @@ impl ClientSlot {
 
     /// Returns the hashed ID and backoff state of each user who is still throttled.
     pub async fn throttled(&self) -> Result<Vec<(String, ThrottleState)>, InternalError> {
-        let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
+        let log = Key::new(self.key.slot(), "waits");
+        let now = self.backend.now();
         let entries = self.backend.store.recent(&log, MAX_THROTTLED, now).await?;
         let slots = entries.iter().map(|entry| self.backend.records.open(&log, entry));
         let mut throttled = Vec::new();
@@ -256,7 +261,8 @@ impl Caller {
         keys: DerivedKeys,
         network: Network,
     ) -> Self {
-        let (store, entropy) = (Arc::clone(&slot.backend.store), Arc::clone(&slot.backend.entropy));
+        let store = Arc::clone(&slot.backend.store);
+        let entropy = Arc::clone(&slot.backend.entropy);
         let records = Records { store, sealer: Arc::new(Sealer::with_key(&keys.sealing)), entropy };
         let index = LookupKey::new(keys.index.clone());
         Self { factors: factors.clone(), client, slot, keys, records, index, network, source: None }

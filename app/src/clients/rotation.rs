@@ -67,7 +67,8 @@ enum NextStep {
 
 /// Begins or resumes a rotation.
 pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
-    let (started_at, mut rolled_back) = (from.now(), None);
+    let started_at = from.now();
+    let mut rolled_back = None;
     for _ in 0..MAX_WRITE_ATTEMPTS {
         match begin(from, to, rolled_back).await? {
             // Nothing to migrate: a rotated API key cannot create users.
@@ -287,7 +288,8 @@ impl Transfer<'_> {
     }
 
     async fn move_user(&self, old: &ClientUser<'_>) -> Result<()> {
-        let (now, store) = (self.from.now(), &self.from.records.store);
+        let now = self.from.now();
+        let store = &self.from.records.store;
         let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
@@ -329,7 +331,8 @@ impl Transfer<'_> {
 
 /// Locks or unlocks a user record for migration. Returns it, or `None` if it is missing or a tombstone.
 async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
-    let (state, now) = (is_frozen.then_some(TransferState::Leaving), user.caller.now());
+    let state = is_frozen.then_some(TransferState::Leaving);
+    let now = user.caller.now();
     for _ in 0..MAX_WRITE_ATTEMPTS {
         let found = user.caller.records.load::<User>(&user.key, now).await?;
         let Some((mut user_record, revision)) = found else { return Ok(None) };
@@ -348,7 +351,8 @@ async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(Us
 
 /// Copies the failure count, so that key rotation does not reset a user's backoff.
 async fn copy_attempts(from: &ClientUser<'_>, to: &ClientUser<'_>) -> Result<(), InternalError> {
-    let (now, store) = (from.caller.now(), &from.caller.records.store);
+    let now = from.caller.now();
+    let store = &from.caller.records.store;
     let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);
     let copied = if failures > 0 { store.throttle_state(&to.attempts(), now).await?.failures } else { 0 };
     for failure in copied + 1..=failures {

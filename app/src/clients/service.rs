@@ -199,7 +199,8 @@ impl Clients {
         let mut bytes = [0; 32];
         self.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
-        let (at, verifier) = (self.backend.now(), verifier(&secret));
+        let at = self.backend.now();
+        let verifier = verifier(&secret);
         let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
         activation.unsaved.extend(is_from_ui.then_some(verifier));
@@ -303,7 +304,8 @@ impl Clients {
         let rotation = rotation::rotate(&from, &to).await?;
         let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
         self.users.audit.record(event).await?;
-        let (client, to) = (from.client.id, to.client.id);
+        let client = from.client.id;
+        let to = to.client.id;
         let moved = rotation.totp_complete + rotation.keys_complete;
         let left = rotation.totp_incomplete + rotation.keys_incomplete;
         tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
@@ -516,7 +518,8 @@ impl Clients {
 
     /// Adds a client to its owner's API key index, and prunes expired entries.
     pub(super) async fn add_to_owner(&self, client: &Client) -> Result<()> {
-        let (index, now) = (self.owner_index(&client.address), self.backend.now());
+        let index = self.owner_index(&client.address);
+        let now = self.backend.now();
         let mut update = self.backend.records.update(&index, now);
         loop {
             let mut keys = Vec::new();

@@ -158,7 +158,8 @@ impl<'a> ClientUser<'a> {
         let is_removed = match (&self.caller.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
-                let (tombstone, now) = (User { subject, ..User::default() }, self.caller.now());
+                let tombstone = User { subject, ..User::default() };
+                let now = self.caller.now();
                 update.write(&tombstone, Some(now + TOMBSTONE_TTL), SideEffects::default()).await?.is_some()
             }
             _ => update.delete().await?,
@@ -212,7 +213,8 @@ impl<'a> ClientUser<'a> {
 
     /// Moves the index entry of a credential from another client to this user.
     pub async fn move_credential(&self, from: &Caller, credential: &State) -> Result<(), InternalError> {
-        let (key, now) = (index_key(self.caller, credential), self.caller.now());
+        let key = index_key(self.caller, credential);
+        let now = self.caller.now();
         let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
         self.records().write(&key, Expect::Anything, &entry, None, SideEffects::default(), now).await?;
         self.records().store.delete(&index_key(from, credential), Expect::Anything, now).await?;

@@ -321,7 +321,8 @@ impl Digest {
     }
 
     pub fn add(&mut self, notification: &Notification, now: Timestamp) {
-        (self.since, self.until) = (self.since.min(now), self.until.max(now));
+        self.since = self.since.min(now);
+        self.until = self.until.max(now);
         match self.counts.iter_mut().find(|(kind, _)| *kind == notification.kind) {
             Some((_, count)) => *count = count.saturating_add(1),
             None => self.counts.push((notification.kind, 1)),
@@ -340,7 +341,8 @@ impl Digest {
     /// Renders the digest in the language of the account.
     pub fn render(self, from: Sender<'_>, created_at: Timestamp) -> Email {
         i18n::with_language(self.language, || {
-            let (since, until) = (time::full(self.since), time::full(self.until));
+            let since = time::full(self.since);
+            let until = time::full(self.until);
             let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
             let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
             if self.has_more_sources {
@@ -350,7 +352,8 @@ impl Digest {
             for (kind, count) in self.counts {
                 content.list.push(t!("notification-occurrences", title = title(kind), count = count));
             }
-            let (to, requested_by) = (self.to, self.requested_by);
+            let to = self.to;
+            let requested_by = self.requested_by;
             content.render(from, Envelope { to, created_at, ttl: NOTIFICATION_LIFETIME, requested_by })
         })
     }

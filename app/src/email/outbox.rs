@@ -33,7 +33,8 @@ impl DemoOutbox {
     ///
     /// Fails if the store is unavailable.
     pub async fn deliver(&self, session: SessionHandle, email: &Email) -> Result<(), InternalError> {
-        let (log, now) = (Self::key(session), self.backend.now());
+        let log = Self::key(session);
+        let now = self.backend.now();
         let value = self.backend.records.seal(&log, email)?;
         let expires_at = Some(now + limits::VISITOR_SESSION_LIFETIME);
         Ok(self.backend.store.append(LogEntry { log, value, capacity: MAX_EMAILS, expires_at }, now).await?)

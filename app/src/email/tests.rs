@@ -36,7 +36,8 @@ fn envelope(ttl: Duration) -> Envelope {
 }
 
 fn changes() -> [AccountChange; 27] {
-    let (name, address) = (|| "<i>Old phone</i>".to_owned(), || "b\u{2026}@example.org".to_owned());
+    let name = || "<i>Old phone</i>".to_owned();
+    let address = || "b\u{2026}@example.org".to_owned();
     let effects = ReportEffects {
         sessions_ended: 2,
         suspended: vec![name()],
@@ -236,7 +237,8 @@ fn emails_are_fully_translated() {
         for (english, translated) in samples().iter().zip(with_language(language, samples)) {
             let html = translated.email.html.expose();
             assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
-            let (english_lines, lines) = (visible_lines(english.email.html.expose()), visible_lines(html));
+            let english_lines = visible_lines(english.email.html.expose());
+            let lines = visible_lines(html);
             // Only the name of the portal and the code may be the same in both languages.
             let untranslated = english_lines
                 .iter()

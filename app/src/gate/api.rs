@@ -220,7 +220,8 @@ impl ForwardAuth {
 
     /// Redirects a page load to the portal. Shows a page instead if that cannot help, or would discard a form.
     fn deny_navigation(&self, family: ProxyFamily, denial: &BrowserDenial, headers: &HeaderMap) -> ApiResult<Response> {
-        let (Self { gate, site, .. }, BrowserDenial { target, method, refusal, user }) = (self, denial);
+        let Self { gate, site, .. } = self;
+        let BrowserDenial { target, method, refusal, user } = denial;
         let host = target.host();
         if let GateRefusal::Unmatched(unmatched) = refusal {
             return Ok(page::no_rule(site, *unmatched, host).into_response());
@@ -250,7 +251,8 @@ impl ForwardAuth {
 
     /// Answers a script, a WebSocket or a non-browser client with a problem document.
     fn deny_with_problem(&self, denial: &BrowserDenial, headers: &HeaderMap) -> Response {
-        let (BrowserDenial { target, refusal, user, .. }, origin) = (denial, &self.site.origin);
+        let BrowserDenial { target, refusal, user, .. } = denial;
+        let origin = &self.site.origin;
         let who = user.as_ref().map(|user| format!("Signed in as {}. ", user.address)).unwrap_or_default();
         let groups = user.as_ref().map(|user| user.missing_groups.join(", ")).unwrap_or_default();
         let reason = match refusal {

@@ -206,7 +206,8 @@ impl Wording for AppPasswordWording {
 
 #[cfg(test)]
 pub fn samples(samples: &mut crate::ui::samples::Samples) {
-    let (now, hosts) = (crate::ui::samples::at(), ["calendar.example.org", "*.apps.example.org"].map(str::to_owned));
+    let now = crate::ui::samples::at();
+    let hosts = ["calendar.example.org", "*.apps.example.org"].map(str::to_owned);
     let refused = |refusal: Refusal| {
         let flash = FlashMessage::from(refusal).with("name", "Calendar").with("protected", "1");
         Some(flash.with("host", &hosts[0]).with("host", &hosts[1]))

@@ -142,7 +142,8 @@ impl Gate {
         let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))? else {
             return Ok(Identity::default());
         };
-        let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
+        let network = request.network;
+        let value = password.parse::<AppPasswordValue>().ok();
         if let Some(value) = &value
             && let Some(mut state) = self.authenticate_app_password(value, request, &requirements).await?
         {
@@ -202,7 +203,8 @@ impl Gate {
             password.last_use = Some(LastUse { at: now, network: request.network.to_string() });
             // After a conflict or on a full disk, a later request updates the time.
             let written = async {
-                let (key, expires_at) = (keys::user(value.user), self.users.repository.account_expiry(&user, now));
+                let key = keys::user(value.user);
+                let expires_at = self.users.repository.account_expiry(&user, now);
                 // This write extends the account's TTL, so its index entries must be renewed too.
                 if expires_at.is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
                     self.users.index.renew_entries(value.user, &user, now).await?;
@@ -222,7 +224,8 @@ impl Gate {
             pending: None,
             generation: Session::ANY_GENERATION,
         };
-        let (must_enrol, timeouts) = (self.users.lacks_second_factor(&user), self.backend.settings.session_timeouts);
+        let must_enrol = self.users.lacks_second_factor(&user);
+        let timeouts = self.backend.settings.session_timeouts;
         Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
     }
 }

@@ -82,7 +82,8 @@ impl Gate {
     /// Returns each host that a rule restricts by name, with the verdict for its shortest path that the account is
     /// entitled to.
     pub fn applications(&self, user: &User) -> Vec<ApplicationVerdict> {
-        let (settings, mut applications) = (self.settings(), Vec::new());
+        let settings = self.settings();
+        let mut applications = Vec::new();
         for rule in settings.rules.iter().filter(|rule| rule.requirement().is_some()) {
             for host in rule.hosts.iter().filter(|host| matches!(host, HostPattern::Exact(_))).map(HostPattern::name) {
                 for path in std::iter::once("/".to_owned()).chain(rule.paths.iter().map(ToString::to_string)) {

@@ -37,7 +37,8 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let (site, (request, gate)) = (site(), context::<Gate>()?);
+    let site = site();
+    let (request, gate) = context::<Gate>()?;
 
     // A ticket comes from the proxy, a return address from another page of the portal.
     let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
@@ -54,7 +55,8 @@ async fn load_page() -> UiResult {
     if !request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::SignIn));
     }
-    let (host, state) = (target.host(), request.state().await?);
+    let host = target.host();
+    let state = request.state().await?;
     let pass = match gate.issue_pass(&target, &method, &state) {
         Ok(pass) => pass,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
@@ -112,7 +114,8 @@ impl Interrupted {
 /// 256 counters, so that a session cannot create more records than that.
 async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> UiResult<u8> {
     let [bucket, ..] = gate.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
-    let (notes, key) = (Notes::new(Arc::clone(&gate.backend)), format!("{PAGE}/returns/{bucket}"));
+    let notes = Notes::new(Arc::clone(&gate.backend));
+    let key = format!("{PAGE}/returns/{bucket}");
     let count = notes.get::<u8>(context, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
     notes.put_with_ttl(context, &key, &count, REDIRECT_LOOP_WINDOW).await?;
     Ok(count)
@@ -125,7 +128,8 @@ async fn step_up(
     refusal: GateRefusal,
     page: &RefusalPage<'_>,
 ) -> UiResult {
-    let (host, required_strength) = (page.host, required_strength(refusal));
+    let host = page.host;
+    let required_strength = required_strength(refusal);
     let with = match refusal {
         GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
         _ => assurance::kinds_with_strength(state.user(), required_strength),
@@ -134,7 +138,8 @@ async fn step_up(
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
         return Ok(Reply::redirect(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?));
     }
-    let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
+    let needs_key = t!("gate-needs-key", host = host);
+    let account = (t!("gate-account"), Page::Account);
     let (heading, text, link) = if required_strength != FactorStrength::Key {
         (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), account)
     } else if assurance::required_strength(state.user()) >= FactorStrength::Key {
@@ -172,7 +177,8 @@ impl RefusalPage<'_> {
 
     /// Renders the 403 page for an account that the rule excludes.
     pub fn not_allowed(&self) -> Reply {
-        let (host, contact) = (self.host, support_contact(self.site.support.as_deref()));
+        let host = self.host;
+        let contact = support_contact(self.site.support.as_deref());
         let text = match self.user.map(|user| user.missing_groups.as_slice()).unwrap_or_default() {
             [] => t!("gate-ask-for-access", host = host, contact = contact),
             [group] => t!("gate-ask-for-access", "group", group = group.as_str(), contact = contact),

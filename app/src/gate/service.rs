@@ -100,7 +100,8 @@ impl Gate {
     pub fn new(users: Users, settings: GateSettings) -> Self {
         let origin = format!("{}/", users.backend.settings.origin).parse::<Target>();
         let portal_host = origin.map_or_else(|_| Arc::from(""), |origin| origin.host().into());
-        let (backend, settings) = (Arc::clone(&users.backend), Arc::new(RwLock::new(Arc::new(settings))));
+        let backend = Arc::clone(&users.backend);
+        let settings = Arc::new(RwLock::new(Arc::new(settings)));
         Self {
             tokens: Arc::new(Tokens::new(Arc::clone(&backend))),
             backend,
@@ -134,7 +135,8 @@ impl Gate {
         let level = state.level.min(pass.level);
         let address =
             check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
-        let (application, handle) = (request.target.host(), state.session.handle);
+        let application = request.target.host();
+        let handle = state.session.handle;
         let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
         let remember = |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(application));
         self.users.record_access(&mut state, access, remember).await?;

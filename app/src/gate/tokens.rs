@@ -170,8 +170,11 @@ impl Tokens {
     /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
     /// attacker who chose the nonce could otherwise intercept and redeem the code.
     pub async fn issue_code(&self, target: &Target, pass: PassCookie, nonce: String) -> Result<String, InternalError> {
-        let (code, now, records) = (self.random(), self.backend.now(), &self.backend.records);
-        let (key, grant) = (self.code_key(&code), Grant { nonce, pass, return_to: target.to_string() });
+        let code = self.random();
+        let now = self.backend.now();
+        let records = &self.backend.records;
+        let key = self.code_key(&code);
+        let grant = Grant { nonce, pass, return_to: target.to_string() };
         records.write(&key, Expect::Absent, &grant, Some(now + CODE_TTL), SideEffects::default(), now).await?;
         Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
     }

@@ -58,7 +58,8 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
     let serial_of = |package| text_at(package, &["DeviceInfo", "SerialNo"]);
     let mut serials: Vec<_> = packages.iter().filter_map(|package| serial_of(*package)).collect();
     serials.sort_unstable();
-    let (mut file, mut problems) = (SeedFile::default(), Vec::new());
+    let mut file = SeedFile::default();
+    let mut problems = Vec::new();
     for package in packages {
         let Some(key) = find(package, &["Key"]) else {
             file.skipped.push(FileProblem::new(serial_of(package).unwrap_or_default(), invalid("Key")));
@@ -153,7 +154,8 @@ impl<'a> Keys<'a> {
         if let Some(encoding) = format.and_then(|it| it.attribute("Encoding")).filter(|it| *it != "DECIMAL") {
             return Err(unsupported(encoding));
         }
-        let (period, counter) = (self.number(key, "TimeInterval")?, self.number(key, "Counter")?);
+        let period = self.number(key, "TimeInterval")?;
+        let counter = self.number(key, "Counter")?;
         let fields = SeedFields {
             serial,
             seed,

@@ -111,8 +111,9 @@ impl HardwareTokens {
     }
 
     async fn try_confirm(&self, context: &SessionContext, serial: &str, first: &Code, second: &Code) -> Result<String> {
-        let (id, handle, state) =
-            (context.session.user, context.session.handle, self.users.load_session_state(context).await?);
+        let id = context.session.user;
+        let handle = context.session.handle;
+        let state = self.users.load_session_state(context).await?;
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
@@ -124,7 +125,8 @@ impl HardwareTokens {
         if let (Attempt::Wait(until), _) = self.backend.store.attempt(&attempts, &policy, &attempts, state.now).await? {
             return Err(Refusal::Throttled { until }.into());
         }
-        let (kind, name) = (token.kind(), t!("hardware-token-name", serial = serial));
+        let kind = token.kind();
+        let name = t!("hardware-token-name", serial = serial);
         let confirmed = self.users.update(context, |user, tx| {
             let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, tx.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;

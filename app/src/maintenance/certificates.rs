@@ -89,7 +89,9 @@ impl Certificates {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
-        let (now, key, records) = (self.backend.now(), record_key("certificate-order"), &self.backend.records);
+        let now = self.backend.now();
+        let key = record_key("certificate-order");
+        let records = &self.backend.records;
         let expect = match records.load::<Timestamp>(&key, now).await? {
             None => Expect::Absent,
             // A lease from the future was written by a skewed clock: take it over.
@@ -131,7 +133,8 @@ impl Certificates {
         value: &T,
         ttl: Option<Duration>,
     ) -> Result<(), InternalError> {
-        let (now, key) = (self.backend.now(), record_key(name));
+        let now = self.backend.now();
+        let key = record_key(name);
         let expires_at = ttl.map(|ttl| now + ttl);
         self.backend.records.write(&key, Expect::Anything, value, expires_at, SideEffects::default(), now).await?;
         Ok(())

@@ -24,7 +24,8 @@ pub(crate) async fn open_store(
     settings: Settings,
 ) -> Result<(Backend, StoreIdentity), OpenError> {
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
-    let (store, now) = (&*adapters.store, adapters.clock.now());
+    let store = &*adapters.store;
+    let now = adapters.clock.now();
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
     let version_key = identity_key("version");
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
@@ -57,7 +58,9 @@ async fn open_secret(
     name: &str,
     initial: &[u8],
 ) -> Result<(StoredRecord, Zeroizing<Vec<u8>>), OpenError> {
-    let (store, key, now) = (&*adapters.store, identity_key(name), adapters.clock.now());
+    let store = &*adapters.store;
+    let key = identity_key(name);
+    let now = adapters.clock.now();
     let seal = |plaintext: &[u8]| sealer.seal(&key, plaintext, &*adapters.entropy);
     let LoadedRecord { mut value, revision } = load_or_create(store, &key, || seal(initial), now).await?;
     let plaintext = sealer.open(&key, &value).map_err(|_| OpenError::WrongMasterKey)?;

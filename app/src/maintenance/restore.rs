@@ -238,7 +238,9 @@ impl Restorer {
         if version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
             return Ok(());
         }
-        (merge.checkpoints, merge.position, merge.report.used_newer_store) = (history, scan.position(), true);
+        merge.checkpoints = history;
+        merge.position = scan.position();
+        merge.report.used_newer_store = true;
         if let Err(error) = master_keys::check_keys(store, &self.sealer, self.now).await {
             merge.report.problems.insert(error.to_string());
         }
@@ -423,7 +425,8 @@ impl RestorePlan {
             clear_log(store, checkpoints(), now).await?;
         }
         write_version(store, RESTORING, now).await?;
-        let (mut scan, mut seen) = (store.scan(Scope::Everything, now).await?, BTreeSet::new());
+        let mut scan = store.scan(Scope::Everything, now).await?;
+        let mut seen = BTreeSet::new();
         while let Some(page) = scan.next().await? {
             for (id, existing) in page.into_iter().filter(|value| value.key != version).map(map_entry) {
                 if seen.insert(id.clone()) {
@@ -434,7 +437,8 @@ impl RestorePlan {
         drop(scan);
         // Order matters for retries: missing accounts signal an incomplete import, and checkpoints signal a complete
         // one.
-        let (mut written, total) = (0, values.len());
+        let mut written = 0;
+        let total = values.len();
         let history: Values = values.extract_if(.., |(key, _), _| *key == checkpoints()).collect();
         let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == USER).collect();
         for stage in [values, accounts, history] {

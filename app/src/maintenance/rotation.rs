@@ -53,7 +53,8 @@ impl Maintenance {
         let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
         for _ in 0..MAX_PASSES {
-            let (mut pass, mut pages) = (RotationCounts::default(), std::pin::pin!(self.reseal(grace).await?));
+            let mut pass = RotationCounts::default();
+            let mut pages = std::pin::pin!(self.reseal(grace).await?);
             while let Some(page) = pages.try_next().await? {
                 pass += page;
                 on_progress(changed + pass.changed);
@@ -99,7 +100,8 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable.
     pub async fn retire_older_keys(&self, grace: Duration) -> Result<()> {
-        let (store, now) = (&*self.backend.store, self.backend.now());
+        let store = &*self.backend.store;
+        let now = self.backend.now();
         let newest = self.backend.records.sealer.ids().swap_remove(0);
         let retire = |keys: &mut Vec<KeyInUse>| {
             for key in keys.iter_mut().filter(|key| key.id != newest) {
@@ -146,7 +148,8 @@ impl Maintenance {
 
     /// Returns `false` if the value has changed since it was read.
     async fn reencrypt_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
-        let (records, store) = (&self.backend.records, &self.backend.store);
+        let records = &self.backend.records;
+        let store = &self.backend.store;
         match content {
             Content::Record(LoadedRecord { value, revision }, expires_at) => {
                 let ciphertext = records.reseal(key, &value)?;

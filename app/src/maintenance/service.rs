@@ -121,7 +121,8 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable, was replaced, moved or upgraded, or was emptied within the last minute.
     pub async fn check_identity(&self) -> Result<(), NotReady> {
-        let (store, now) = (&*self.backend.store, self.backend.now());
+        let store = &*self.backend.store;
+        let now = self.backend.now();
         for (key, expected) in &self.identity.records {
             match store.load(key, now).await? {
                 None => {
@@ -155,7 +156,8 @@ impl Maintenance {
     }
 
     async fn probe(&self) -> Result<(), NotReady> {
-        let (store, now) = (&*self.backend.store, self.backend.now());
+        let store = &*self.backend.store;
+        let now = self.backend.now();
         let mut value = [0; 16];
         self.backend.entropy.fill(&mut value);
         // Use a random store key, because instances may probe concurrently.

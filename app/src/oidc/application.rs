@@ -212,7 +212,8 @@ impl Application {
     /// address may differ (RFC 8252 §7.3), and only for a public client or a URI that was registered without one.
     pub(super) fn allows(&self, registered: &[String], uri: &str) -> bool {
         let is_other_port = |registered: &str| {
-            let (requested, registered) = (split_loopback(uri)?, split_loopback(registered)?);
+            let requested = split_loopback(uri)?;
+            let registered = split_loopback(registered)?;
             let is_same = (requested.host, requested.rest) == (registered.host, registered.rest);
             Some(is_same && (self.is_public() || !registered.has_port))
         };

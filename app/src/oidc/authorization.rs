@@ -73,10 +73,12 @@ impl Provider {
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
-        let (entropy, session) = (&*self.backend.entropy, &context.session);
+        let entropy = &*self.backend.entropy;
+        let session = &context.session;
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
-        let (redirect_uri, challenge) = (request.redirect_uri, request.challenge);
+        let redirect_uri = request.redirect_uri;
+        let challenge = request.challenge;
         let grant = Grant {
             id: code.grant,
             client_id: application.client_id.clone(),

@@ -66,7 +66,8 @@ impl Presented {
     fn parse(form: &Parameters) -> Result<(Self, TokenKind, &str), OAuthError> {
         match form.required("grant_type")? {
             "authorization_code" => {
-                let (code, redirect_uri) = (form.required("code")?, Hash::of(form.required("redirect_uri")?));
+                let code = form.required("code")?;
+                let redirect_uri = Hash::of(form.required("redirect_uri")?);
                 let verifier = form.optional("code_verifier")?;
                 if verifier.is_some_and(|verifier| !VERIFIER_LEN.contains(&verifier.len())) {
                     return Err(InvalidGrant.because("code_verifier must have 43 to 128 characters"));
@@ -130,7 +131,8 @@ impl Provider {
         let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
         // Loaded first, so that a failure uses nothing up.
-        let (keys, now) = (self.keys.load().await?, self.backend.now());
+        let keys = self.keys.load().await?;
+        let now = self.backend.now();
         let exchanged = self.grants.update(token.user, |grants, user| -> Result<(Grant, User), OAuthError> {
             let index =
                 grants.iter().position(|grant| grant.id == token.grant && grant.client_id == application.client_id);
@@ -169,14 +171,16 @@ impl Provider {
         grant: &Grant,
         user: &User,
     ) -> Result<Option<TokenResponse>> {
-        let (lookup, now) = (&self.backend.lookup, self.backend.now());
+        let lookup = &self.backend.lookup;
+        let now = self.backend.now();
         let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
         let [access_token, refresh_token] =
             [TokenKind::Access, TokenKind::Refresh].map(|kind| presented.successor(kind, &salt, lookup));
         let Some(stored) = grant.access_tokens.iter().find(|it| it.hash == access_token.hash()) else {
             return Ok(None);
         };
-        let (access_token, authentication) = (access_token.to_text(lookup), &grant.authentication);
+        let access_token = access_token.to_text(lookup);
+        let authentication = &grant.authentication;
         // OpenID Connect Core §2 and §3.1.3.6.
         let mut id_token = json!({
             "iss": self.issuer(),
@@ -210,8 +214,10 @@ impl Provider {
     pub async fn userinfo(&self, access_token: &str) -> Result<Claims> {
         let invalid = || InvalidToken.because("the access token is invalid, expired or revoked");
         let token = Token::parse(TokenKind::Access, access_token, &self.backend.lookup).ok_or_else(invalid)?;
-        let ((user, grants), now) = (self.grants.load(token.user).await?.ok_or_else(invalid)?, self.backend.now());
-        let (grant, hash) = (grants.iter().find(|grant| grant.id == token.grant).ok_or_else(invalid)?, token.hash());
+        let (user, grants) = self.grants.load(token.user).await?.ok_or_else(invalid)?;
+        let now = self.backend.now();
+        let grant = grants.iter().find(|grant| grant.id == token.grant).ok_or_else(invalid)?;
+        let hash = token.hash();
         let stored =
             grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
         let application = self.registry.find(&grant.client_id).await?;
@@ -225,7 +231,8 @@ impl Provider {
     /// # Errors
     /// Fails if the client is not authenticated, or `token` is missing.
     pub async fn revoke(&self, client: ClientCredentials<'_>) -> Result<()> {
-        let (application, text) = (self.authenticate_client(client).await?, client.form.required("token")?);
+        let application = self.authenticate_client(client).await?;
+        let text = client.form.required("token")?;
         let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
         let revoked = self.grants.update(token.user, |grants, _| {
@@ -241,7 +248,8 @@ impl Provider {
 
     /// Accepts the client id and secret in the header, in the form, or in both if they agree (RFC 6749 §2.3.1).
     async fn authenticate_client(&self, client: ClientCredentials<'_>) -> Result<Arc<Application>> {
-        let (form_id, form_secret) = (client.form.optional("client_id")?, client.form.optional("client_secret")?);
+        let form_id = client.form.optional("client_id")?;
+        let form_secret = client.form.optional("client_secret")?;
         let basic_id = client.basic.map(|(id, _)| form_decode(id));
         let id = match (basic_id.as_ref().map(|id| id.expose().as_str()), form_id) {
             (Some(basic), Some(form)) if basic != form => {

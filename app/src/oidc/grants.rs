@@ -63,7 +63,8 @@ impl Grants {
         id: UserId,
         mut change: impl FnMut(&mut Vec<Grant>, &User) -> T,
     ) -> Result<T, InternalError> {
-        let (key, now) = (key(id), self.backend.now());
+        let key = key(id);
+        let now = self.backend.now();
         let mut update = self.backend.records.update(&key, now);
         loop {
             let stored = self.load_for(&mut update).await?;
@@ -91,7 +92,8 @@ impl Grants {
     /// Removes the grants that are no longer valid. Their back-channel logouts are queued first, so that a crash can
     /// repeat a logout but not lose it.
     async fn end_invalid(&self, id: UserId) -> Result<(), InternalError> {
-        let (key, now) = (key(id), self.backend.now());
+        let key = key(id);
+        let now = self.backend.now();
         let mut update = self.backend.records.update(&key, now);
         loop {
             let grants = self.load_for(&mut update).await?;
@@ -99,7 +101,8 @@ impl Grants {
                 return Ok(());
             }
             // The account is read second, so that it has the session of every grant that was read.
-            let (user, mut applications) = (self.repository.load_or_default(id, now).await?, BTreeMap::new());
+            let user = self.repository.load_or_default(id, now).await?;
+            let mut applications = BTreeMap::new();
             for client_id in grants.iter().map(|grant| grant.client_id.clone()).collect::<BTreeSet<_>>() {
                 let application = InternalError::skip_unreadable(self.registry.find(&client_id).await)?;
                 applications.extend(application.map(|application| (client_id, application)));
@@ -156,7 +159,8 @@ fn is_same_sign_in(a: &Grant, b: &Grant) -> bool {
 /// Splits grants into those that are kept, in the order of their last use, and the least recently used beyond the limits.
 fn apply_limits(mut grants: Vec<Grant>) -> (Vec<Grant>, Vec<Grant>) {
     grants.sort_by_key(|grant| grant.last_exchange.map_or(grant.code.expires_at, |exchange| exchange.at));
-    let (mut kept, mut evicted) = (Vec::<Grant>::new(), Vec::new());
+    let mut kept = Vec::<Grant>::new();
+    let mut evicted = Vec::new();
     for grant in grants.into_iter().rev() {
         let peers = || kept.iter().filter(|other| other.is_redeemed() == grant.is_redeemed());
         let has_room = if grant.is_redeemed() {

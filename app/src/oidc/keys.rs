@@ -104,7 +104,9 @@ impl KeyPairs {
 
     /// Returns the public key as a JWK (RFC 7518 §6).
     fn jwk(&self, algorithm: Algorithm) -> Value {
-        let (kid, alg, encode) = (self.key_id(algorithm), algorithm.name(), |bytes| BASE64URL_NOPAD.encode(bytes));
+        let kid = self.key_id(algorithm);
+        let alg = algorithm.name();
+        let encode = |bytes| BASE64URL_NOPAD.encode(bytes);
         let PublicKeyComponents::<Vec<u8>> { n, e } = self.rsa.public().into();
         // An uncompressed point: one byte for its form, and two coordinates (SEC 1 §2.3.3).
         let (x, y) = self.ecdsa.public_key().as_ref()[1..].split_at(32);
@@ -213,7 +215,8 @@ impl SigningKeys {
         }
         let _generating = self.generating.lock().await;
         if self.load_existing().await?.is_none() {
-            let (records, now) = (&self.backend.records, self.backend.now());
+            let records = &self.backend.records;
+            let now = self.backend.now();
             let keys = vec![self.generate(now).await?];
             // If another instance was faster, its keys are used.
             records.write(&key(), Expect::Absent, &keys, None, SideEffects::default(), now).await?;
@@ -241,7 +244,8 @@ impl SigningKeys {
         audit: &AuditLog,
         event: AuditEvent,
     ) -> Result<Timestamp, InternalError> {
-        let (key, now) = (key(), self.backend.now());
+        let key = key();
+        let now = self.backend.now();
         let new = self.generate(now).await?;
         if drop_old {
             // Reads nothing, so that it also replaces a corrupt record.
@@ -272,7 +276,8 @@ impl SigningKeys {
         let generate = move || {
             let rsa = rsa::RsaPrivateKey::new(&mut rsa::rand_core::OsRng, RSA_BITS).ok()?.to_pkcs8_der().ok()?;
             let ecdsa = EcdsaKeyPair::generate_pkcs8(&signature::ECDSA_P256_SHA256_FIXED_SIGNING, &SystemRandom::new());
-            let (rsa, ecdsa) = (rsa.as_bytes().to_vec().into(), ecdsa.ok()?.as_ref().to_vec().into());
+            let rsa = rsa.as_bytes().to_vec().into();
+            let ecdsa = ecdsa.ok()?.as_ref().to_vec().into();
             Some(StoredKeys { id, signs_from, rsa, ecdsa }).filter(|keys| KeyPairs::parse(keys, None).is_some())
         };
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);

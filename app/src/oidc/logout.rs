@@ -88,7 +88,8 @@ impl LogoutQueue {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
-        let (store, now) = (&self.backend.store, self.backend.now());
+        let store = &self.backend.store;
+        let now = self.backend.now();
         while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
             let job =
                 InternalError::skip_unreadable(self.backend.records.open::<Job>(&key(), &leased.value).map(Some))?;

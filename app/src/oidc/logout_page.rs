@@ -37,7 +37,8 @@ struct LogoutRequest {
 
 /// Signs out without asking only if the request has an ID token of this very session, because any site can link here.
 async fn load_page() -> UiResult {
-    let ((request, provider), parameters) = (context::<Provider>()?, query_parameters());
+    let (request, provider) = context::<Provider>()?;
+    let parameters = query_parameters();
     let logout = provider.read_logout(&parameters, request.context.network).await?;
     let state = request.state().await?;
     let is_current = |hint: &IdTokenHint| {
@@ -128,7 +129,8 @@ impl Provider {
         hint: &IdTokenHint,
         context: &SessionContext,
     ) -> Result<(), InternalError> {
-        let (id, user) = (hint.sub, self.users.repository.load_or_default(hint.sub, self.backend.now()).await?);
+        let id = hint.sub;
+        let user = self.users.repository.load_or_default(hint.sub, self.backend.now()).await?;
         let Some(handle) = Grant::session_of(&hint.sid, &user) else { return Ok(()) };
         let Some(origin) = user.session_origin(handle) else { return Ok(()) };
         if !origin.device.is_some_and(|device| context.browser.devices.contains(&device)) {

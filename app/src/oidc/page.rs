@@ -140,8 +140,10 @@ impl Flow<'_> {
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
-        let (site, settings) = (&self.request.app, &self.application.settings);
-        let (application, query) = (settings.name.clone(), parameters.authorization_query());
+        let site = &self.request.app;
+        let settings = &self.application.settings;
+        let application = settings.name.clone();
+        let query = parameters.authorization_query();
         let id = self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id());
         let pending = PendingAuthorization { id, application, query, requested_at: self.requested_at };
         let address = ReturnAddress::new(site, Destination::Authorization(pending))?;
@@ -164,7 +166,8 @@ impl Flow<'_> {
         };
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
-        let (site, name) = (&self.request.app, &self.application.settings.name);
+        let site = &self.request.app;
+        let name = &self.application.settings.name;
         if *is_form_post {
             let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
             return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);
@@ -180,7 +183,8 @@ impl Flow<'_> {
 
 /// Returns a page that goes on to an application. After one of the portal's forms, CSP `form-action` blocks a redirect.
 pub(super) fn return_notice(name: &str, href: String) -> Notice {
-    let (heading, text) = (t!("oidc-returning", name = name), t!("oidc-returning", "text"));
+    let heading = t!("oidc-returning", name = name);
+    let text = t!("oidc-returning", "text");
     Notice { follow: Follow::Automatically, ..Notice::new(heading, text, t!("gate-open", host = name), href) }
 }
 
@@ -197,7 +201,8 @@ fn completed_page(site: &Site, application: &Application) -> Reply {
 
 /// Renders the page for a request that names no registered redirect URI.
 fn error_page(site: &Site, OAuthError { code, description, .. }: &OAuthError) -> Reply {
-    let (contact, error) = (support_contact(site.support.as_deref()), format!("{}: {description}", code.name()));
+    let contact = support_contact(site.support.as_deref());
+    let error = format!("{}: {description}", code.name());
     let text = t!("oidc-bad-request", "text", contact = contact, error = error);
     let notice =
         Notice::new(t!("oidc-bad-request"), text, t!("gate-home"), format!("{}{}", site.origin, Page::Overview));

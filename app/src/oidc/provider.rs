@@ -42,7 +42,8 @@ pub(super) struct IdTokenHint {
 impl Provider {
     pub(crate) fn new(users: Users) -> Self {
         let backend = Arc::clone(&users.backend);
-        let (registry, keys) = (Arc::new(Registry::new(backend.clone())), Arc::new(SigningKeys::new(backend.clone())));
+        let registry = Arc::new(Registry::new(backend.clone()));
+        let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
         let grants =
             Arc::new(Grants::new(backend.clone(), users.repository.clone(), registry.clone(), logouts.clone()));
@@ -130,7 +131,8 @@ impl Provider {
     /// Returns the applications that have a start page, and whether the account can open them.
     pub(crate) async fn applications(&self, user: &User) -> Result<Vec<ApplicationVerdict>, InternalError> {
         let verdict = |application: &Arc<Application>| {
-            let (name, url) = (application.settings.name.clone(), application.start_url()?);
+            let name = application.settings.name.clone();
+            let url = application.start_url()?;
             Some(ApplicationVerdict { name, url, access: self.explain(application, user) })
         };
         Ok(self.registry.list().await?.iter().filter_map(verdict).collect())

@@ -115,7 +115,9 @@ impl Registry {
         let OAuthError { code, description, value } = error;
         let client_id = &application.client_id;
         tracing::info!(target: "postern::oidc", client_id, error = code.name(), description, %network, "refused");
-        let (backend, at, log) = (&self.backend, self.backend.now(), refusals_key(client_id));
+        let backend = &self.backend;
+        let at = self.backend.now();
+        let log = refusals_key(client_id);
         let store = async {
             if let Count::Within(_) =
                 backend.count_by_network(network, "oidc-refusals", &REFUSALS_PER_NETWORK, at).await?
@@ -123,7 +125,8 @@ impl Registry {
                 let value = value.as_ref().map(|value| value.chars().take(MAX_VALUE_CHARS).collect());
                 let refusal =
                     RefusedRequest { at, error: code.name().to_owned(), description: description.clone(), value };
-                let (value, expires_at) = (backend.records.seal(&log, &refusal)?, Some(at + REFUSAL_RETENTION));
+                let value = backend.records.seal(&log, &refusal)?;
+                let expires_at = Some(at + REFUSAL_RETENTION);
                 backend.store.append(LogEntry { log, value, capacity: MAX_REFUSALS, expires_at }, at).await?;
             }
             Ok::<_, InternalError>(())

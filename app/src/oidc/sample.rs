@@ -39,7 +39,8 @@ pub(super) fn application(origin: &str) -> Application {
 
 async fn load_page() -> UiResult {
     let (request, provider) = context::<Provider>()?;
-    let (context, notes) = (&request.context, Notes::new(provider.backend.clone()));
+    let context = &request.context;
+    let notes = Notes::new(provider.backend.clone());
     let url = format!("{}{PAGE}", provider.issuer());
     // A real application stores a random verifier in its own session.
     let verifier = provider.backend.lookup.name("sample verifier", &context.session.handle.to_string());

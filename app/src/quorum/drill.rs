@@ -86,7 +86,8 @@ mod tests {
         let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
         let key = DrillKey::from_share(&text(&example["shares"][0]).parse().expect("valid share"));
         let drill = &example["drill"];
-        let (id, challenge) = (text(&drill["id"]).parse().expect("valid id"), text(&drill["challenge"]));
+        let id = text(&drill["id"]).parse().expect("valid id");
+        let challenge = text(&drill["challenge"]);
         assert_eq!(key.public_key(), text(&drill["public_key"]));
         assert_eq!(key.sign(&id, &challenge), text(&drill["signature"]));
         let verified = |challenge| verify(&key.public_key(), &id, challenge, &text(&drill["signature"]));

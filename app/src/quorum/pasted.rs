@@ -46,7 +46,8 @@ pub fn is_armored(text: &str) -> bool {
 /// Rewraps an armored age file to the canonical 64 columns. Returns `text` unchanged unless it has exactly one BEGIN
 /// and one END marker.
 pub(super) fn normalize_armor(text: &str) -> String {
-    let (begin, end) = (format!("BEGIN {ARMOR_LABEL}"), format!("END {ARMOR_LABEL}"));
+    let begin = format!("BEGIN {ARMOR_LABEL}");
+    let end = format!("END {ARMOR_LABEL}");
     let [has_one_begin, has_one_end] = [&begin, &end].map(|marker| text.matches(marker.as_str()).count() == 1);
     let content = text.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end)).map(|(content, _)| content);
     let Some(content) = content.filter(|_| has_one_begin && has_one_end && text.len() <= MAX_PASTED_BYTES) else {

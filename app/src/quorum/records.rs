@@ -205,7 +205,8 @@ impl Session {
 
     /// Returns the error that reconstruction would fail with, if it is known without decrypting any shares.
     pub(super) fn known_refusal(&self) -> Option<QuorumRefusal> {
-        let (provided, threshold) = (self.provided(), self.group.threshold);
+        let provided = self.provided();
+        let threshold = self.group.threshold;
         if !self.waiting.is_empty() {
             None
         } else if provided < usize::from(threshold) {

@@ -237,12 +237,15 @@ impl Quorum {
         }
         let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
         self.check_not_retired(&share.group).await?;
-        let (now, identity) = (self.now(), Identity::generate());
-        let (id, public_key): (QuorumId, _) = (self.backend.entropy.id(), identity.to_public());
+        let now = self.now();
+        let identity = Identity::generate();
+        let id: QuorumId = self.backend.entropy.id();
+        let public_key = identity.to_public();
         let expires_at = now + Duration::from_secs(ttl_secs);
         let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
-        let (key, event) = (session_key(&id), self.event(Action::QuorumRequested, network, share.group.prefix()));
+        let key = session_key(&id);
+        let event = self.event(Action::QuorumRequested, network, share.group.prefix());
         self.audit.write(&self.backend.records.update(&key, now), &session, Some(expires_at), Some(event)).await?;
         self.write_tombstone(&id, expires_at).await?;
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
@@ -357,7 +360,8 @@ impl Quorum {
         private_key: &str,
         is_redeal: bool,
     ) -> Result<SharedSecret> {
-        let (now, key) = (self.now(), session_key(id));
+        let now = self.now();
+        let key = session_key(id);
         let mut is_counted = false;
         let mut update = self.backend.records.update(&key, now);
         loop {
@@ -434,7 +438,8 @@ impl Quorum {
     }
 
     async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<()>) -> Result<()> {
-        let (now, key) = (self.now(), session_key(id));
+        let now = self.now();
+        let key = session_key(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
@@ -504,7 +509,8 @@ impl Quorum {
             .await?;
             self.write_tombstone(id, expires_at).await?;
         }
-        let (key, now) = (retired_key(&session.group), self.now());
+        let key = retired_key(&session.group);
+        let now = self.now();
         let event = self.event(Action::QuorumRedealt, network, session.group.prefix());
         self.audit.write(&self.backend.records.update(&key, now), id, None, Some(event)).await?;
         // Another session may have replaced the shares first.
@@ -547,9 +553,12 @@ impl Quorum {
         let (threshold, _) = validate_threshold(threshold, custodians.len())?;
         let parse = |(i, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(i + 1));
         let custodians = custodians.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
-        let (id, now): (DrillId, _) = (self.backend.entropy.id(), self.now());
+        let id: DrillId = self.backend.entropy.id();
+        let now = self.now();
         let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
-        let (key, expires_at, effects) = (drill_key(&id), Some(now + DRILL_RETENTION), SideEffects::default());
+        let key = drill_key(&id);
+        let expires_at = Some(now + DRILL_RETENTION);
+        let effects = SideEffects::default();
         self.backend.records.write(&key, Expect::Absent, &drill, expires_at, effects, now).await?;
         Ok((id, drill))
     }
@@ -561,7 +570,8 @@ impl Quorum {
 
     /// Issues a new challenge and resets every custodian's response status.
     pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Result<Drill> {
-        let (challenge, now) = (self.new_challenge(), self.now());
+        let challenge = self.new_challenge();
+        let now = self.now();
         let restart = |drill: &mut Drill| {
             drill.challenge.clone_from(&challenge);
             drill.started_at = now;
@@ -600,7 +610,8 @@ impl Quorum {
         change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
     ) -> Result<Drill> {
         self.check_network_limit(&DRILL_UPDATE_LIMIT, network).await?;
-        let (now, key) = (self.now(), drill_key(id));
+        let now = self.now();
+        let key = drill_key(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut drill = update.load::<Drill>().await?.ok_or(QuorumRefusal::NoDrill)?;

@@ -160,7 +160,8 @@ mod tests {
         let group = Group { id: [5; 16], threshold: 3, size: 5, commitment: commitment(&payload) };
         let share = |index: u8| {
             let value = |(i, byte): (usize, &u8)| {
-                let (linear, square) = (i.to_le_bytes()[0].wrapping_mul(37), 0xca ^ i.to_le_bytes()[0]);
+                let linear = i.to_le_bytes()[0].wrapping_mul(37);
+                let square = 0xca ^ i.to_le_bytes()[0];
                 byte ^ product(linear, index) ^ product(square, product(index, index))
             };
             let bytes = payload.iter().enumerate().map(value).collect();
@@ -177,7 +178,8 @@ mod tests {
         let key = vec![0x42; 32];
         let text = data_encoding::BASE32_NOPAD.encode(&key);
         let secret: SharedSecret = text.parse().expect("valid secret");
-        let (mut seen, mut equal) = (BTreeSet::new(), 0);
+        let mut seen = BTreeSet::new();
+        let mut equal = 0;
         for number in 0..40 {
             for share in split(&secret, (2, 3), [number; 16], &[number; 16]) {
                 let bytes = &share.bytes.expose()[19..];

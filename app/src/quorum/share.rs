@@ -146,7 +146,8 @@ fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, Shar
         return Some(Err(ShareError::Version));
     }
     let (header, bytes) = body.split_at(HEADER_BYTES);
-    let (mut id, mut commitment) = ([0; 16], [0; 32]);
+    let mut id = [0; 16];
+    let mut commitment = [0; 32];
     id.copy_from_slice(&header[1..17]);
     commitment.copy_from_slice(&header[20..]);
     let group = Group { id, threshold: header[17], size: header[18], commitment };
@@ -187,8 +188,8 @@ mod tests {
     }
 
     fn eq_ignoring_prefix_case(text: &str, line: &str) -> bool {
-        let ((prefix, rest), (expected_prefix, expected_rest)) =
-            (text.split_once('$').unwrap_or_default(), line.split_once('$').expect("valid share"));
+        let (prefix, rest) = text.split_once('$').unwrap_or_default();
+        let (expected_prefix, expected_rest) = line.split_once('$').expect("valid share");
         prefix.eq_ignore_ascii_case(expected_prefix) && rest == expected_rest
     }
 

@@ -73,7 +73,8 @@ impl SharedSecret {
     pub(super) fn from_payload(payload: &[u8]) -> Option<Self> {
         let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
         let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
-        let (digits, period) = (header[SALT_BYTES + 1], header[SALT_BYTES + 2]);
+        let digits = header[SALT_BYTES + 1];
+        let period = header[SALT_BYTES + 2];
         Self::new(algorithm, digits, period.into(), key.to_vec()).ok()
     }
 

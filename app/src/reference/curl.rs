@@ -13,7 +13,8 @@ pub(super) fn command(
     operation: &Value,
     body: Option<&Value>,
 ) -> String {
-    let (mut url, mut options) = (text(&document.0["servers"][0]["url"]) + path, Vec::new());
+    let mut url = text(&document.0["servers"][0]["url"]) + path;
+    let mut options = Vec::new();
     let needs_credentials = requires_authentication(operation);
     for scheme in document.security_schemes(operation) {
         let name = text(&scheme["name"]);
@@ -26,7 +27,8 @@ pub(super) fn command(
         }
     }
     for parameter in list(&operation["parameters"]).filter(|parameter| parameter["required"] == true) {
-        let (name, example) = (text(&parameter["name"]), text(&parameter["example"]));
+        let name = text(&parameter["name"]);
+        let example = text(&parameter["example"]);
         if parameter["in"] == "path" {
             url = url.replace(&format!("{{{name}}}"), &example);
         } else if parameter["in"] == "query" {

@@ -52,16 +52,19 @@ fn section(document: Document<'_>, tag: &Value) -> AnyView {
 }
 
 fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value) -> AnyView {
-    let (id, request) = (text(&operation["operationId"]), &operation["requestBody"]);
+    let id = text(&operation["operationId"]);
+    let request = &operation["requestBody"];
     let parameters = parameters(document, operation);
     let example = request.pointer(JSON_SCHEMA).map(|schema| document.example(schema));
     let curl = curl::command(document, method, path, operation, example.as_ref());
     let parameter_views = parameters.iter().map(|parameter| {
         let kind = format!("in the {}, {}", text(&parameter["in"]), document.kind(&parameter["schema"]));
-        let (name, description) = (text(&parameter["name"]), text(&parameter["description"]));
+        let name = text(&parameter["name"]);
+        let description = text(&parameter["description"]);
         member(Member { name, kind, is_required: parameter["required"] == true, description, members: Vec::new() })
     });
-    let (mut responses, mut problems) = (Vec::new(), Vec::new());
+    let mut responses = Vec::new();
+    let mut problems = Vec::new();
     for (status, response) in entries(&operation["responses"]) {
         match response.pointer(PROBLEM_TYPES) {
             Some(types) => problems.push(problem_links(status, types)),
@@ -153,8 +156,8 @@ fn problem(kind: &Kind) -> AnyView {
 fn request_form(id: &str, method: String, path: String, parameters: &[Value], example: Option<Value>) -> AnyView {
     let field = |parameter: &Value| {
         let name = text(&parameter["name"]);
-        let (field_id, kind) =
-            (format!("{id}-{name}"), if parameter["type"] == "apiKey" { "password" } else { "text" });
+        let field_id = format!("{id}-{name}");
+        let kind = if parameter["type"] == "apiKey" { "password" } else { "text" };
         view! {
             <div class="field">
                 <label for=field_id.clone()>{name.clone()}</label>

@@ -124,7 +124,8 @@ mod tests {
 
     #[test]
     fn device_cookie_round_trips_and_malformed_ids_are_ignored() {
-        let (device, other) = (DeviceId::from([7; 16]), DeviceId::from([8; 16]));
+        let device = DeviceId::from([7; 16]);
+        let other = DeviceId::from([8; 16]);
         let set_cookie = device_cookie(&[device, other], true).to_string();
         assert!(
             set_cookie.starts_with("__Host-postern-device=")

@@ -60,7 +60,8 @@ impl EncryptedSessionStore {
 
     /// Returns the hashed id of a session, and its encrypted data and expiry time.
     fn encrypt(&self, record: &Record) -> Result<(Id, Vec<u8>)> {
-        let (id, Backend { records, entropy, .. }) = (hash_id(&record.id), &*self.backend);
+        let id = hash_id(&record.id);
+        let Backend { records, entropy, .. } = &*self.backend;
         let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
         let plaintext = plaintext.map_err(|error| Error::Encode(error.to_string()))?;
         Ok((id, records.sealer.seal(&record_key(id), &plaintext, &**entropy)))

@@ -156,7 +156,8 @@ impl Submissions {
     ///
     /// Fails if the store is unavailable.
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
-        let (key, now) = (self.submitter_key(session_id), self.backend.now());
+        let key = self.submitter_key(session_id);
+        let now = self.backend.now();
         let ciphertext = self.backend.records.seal(&key, &handle)?;
         self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + TOKEN_TTL)), now).await?;
         Ok(())

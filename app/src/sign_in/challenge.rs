@@ -44,7 +44,9 @@ impl<'a> Challenge<'a> {
     /// Returns the challenge for the current request.
     pub fn new(request: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
         let site = &request.app;
-        let (factors, origin, support) = (catalog(), &site.origin, site.support.as_deref());
+        let factors = catalog();
+        let origin = &site.origin;
+        let support = site.support.as_deref();
         Self {
             flow,
             choices,
@@ -150,7 +152,8 @@ impl<'a> Challenge<'a> {
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
-        let (label, is_locked) = (self.factors.label(&choice.kind), choice.next_attempt == NextAttempt::Never);
+        let label = self.factors.label(&choice.kind);
+        let is_locked = choice.next_attempt == NextAttempt::Never;
         let name = choice.name.clone().filter(|name| *name != label.name);
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
         let content = view! {
@@ -194,7 +197,8 @@ pub fn verification_routes<F: crate::ui::ServerForm>(
 #[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
 async fn send_challenge() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());
+    let page = expect_context::<Page>();
+    let kind = expect_context::<FactorKind>();
     let sent = sign_in.send_challenge(&request.context, &kind).await;
     if sent.is_ok() {
         remember_return_address(&request, &sign_in, page).await;

@@ -53,7 +53,8 @@ async fn load_page() -> UiResult {
 
 async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
     let flash = request.flash(PAGE).await?.unwrap_or_default();
-    let (support, now) = (request.app.support.as_deref(), request.app.now());
+    let support = request.app.support.as_deref();
+    let now = request.app.now();
     if let Some(pending) = sign_in.pending(&request.context).await? {
         if pending.needs_recovery {
             let text = t!("recovery-ask-for-link", contact = support_contact(support));
@@ -77,7 +78,8 @@ async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
 
 /// Returns the address with which this browser last signed in, as long as that account knows the browser.
 async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let (records, https) = (&sign_in.users.backend.records, request.app.is_https());
+    let records = &sign_in.users.backend.records;
+    let https = request.app.is_https();
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
     // A damaged account must not keep this browser from signing in to another one.

@@ -23,7 +23,8 @@ async fn load_page() -> UiResult {
         return Err(Refusal::NoSession.into());
     }
     let flash = request.flash(PAGE).await?.unwrap_or_default();
-    let (origin, now) = (request.app.origin.clone(), request.app.now());
+    let origin = request.app.origin.clone();
+    let now = request.app.now();
     let next = next_page();
     let page = view! { <PasskeyOfferPage flash next origin now /> };
     Ok(Reply::page(t!("passkey-create"), &["countdown.js", "security-key.js"], page))

@@ -126,7 +126,10 @@ fn second_steps(samples: &mut Samples) {
     let used = |fresh_at| Some(Refusal::Replayed { fresh_at, next: UNTHROTTLED });
     let throttled = || Some(Refusal::Throttled { until: soon });
     let invalid = |reason| Some(Refusal::BadAssertion(reason));
-    let (app, token, recovery, key) = (totp::KIND, hotp::KIND, recovery_codes::KIND, security_key::KIND);
+    let app = totp::KIND;
+    let token = hotp::KIND;
+    let recovery = recovery_codes::KIND;
+    let key = security_key::KIND;
     for (name, kind, refusal) in [
         ("app", &app, None),
         ("app-missing", &app, Some(Refusal::Missing)),
@@ -209,8 +212,9 @@ fn step_ups(samples: &mut Samples) {
     let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), false, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
     let email = |is_sent, refusal| {
-        let (to, expires_at, resend_at) =
-            (ADDRESS.to_owned(), at() + Duration::from_secs(272), at() + Duration::from_secs(18));
+        let to = ADDRESS.to_owned();
+        let expires_at = at() + Duration::from_secs(272);
+        let resend_at = at() + Duration::from_secs(18);
         let delivery = Some(if is_sent {
             Delivery::Sent(SentCode { to, digits: 6, expires_at, resend_at, next_attempt: NextAttempt::Left(4) })
         } else {

@@ -264,7 +264,8 @@ impl SignIn {
         state: &SessionState,
         needs_email: bool,
     ) -> Result<Vec<Choice>> {
-        let (id, user) = (state.session.user, state.user());
+        let id = state.session.user;
+        let user = state.user();
         if state.has_second_factor() && !needs_email {
             return self.choices(context, id, user, state.now).await;
         }
@@ -303,7 +304,8 @@ impl SignIn {
         kind: FactorKind,
         now: Timestamp,
     ) -> Result<Option<Choice>> {
-        let (method, factors) = (self.method(&kind)?, confirmed_factors(user, &kind).collect::<Vec<_>>());
+        let method = self.method(&kind)?;
+        let factors = confirmed_factors(user, &kind).collect::<Vec<_>>();
         let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
         let name = (others.is_empty() && method.is_renamable()).then(|| factor.name.clone());
         let digits = method.code_digits(&factor.state)?;

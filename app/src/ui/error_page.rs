@@ -61,7 +61,8 @@ impl ErrorPage {
             Self::PageTooOld => message!("error-page-too-old"),
             Self::SessionExpired => message!("error-session-expired"),
             Self::SignedOut => {
-                let (idle, lifetime) = (time::timeout(timeouts.idle), time::timeout(timeouts.max_lifetime));
+                let idle = time::timeout(timeouts.idle);
+                let lifetime = time::timeout(timeouts.max_lifetime);
                 Message::new(t!("error-signed-out"), t!("error-signed-out", "text", idle = idle, lifetime = lifetime))
             }
             Self::Ended => message!("error-ended"),

@@ -71,7 +71,8 @@ pub fn with_rail(
     outcome: Option<Outcome>,
     content: AnyView,
 ) -> Result<AnyView> {
-    let (cards, session) = (cards(state, current_page, outcome), session_view(state)?);
+    let cards = cards(state, current_page, outcome);
+    let session = session_view(state)?;
     Ok(view! { <RailLayout cards=cards session=session here=current_page.path()>{content}</RailLayout> }.into_any())
 }
 

@@ -314,7 +314,8 @@ impl<H> Endpoint<H> {
 
 impl Endpoint<PageHandler> {
     fn into_route(self) -> MethodRouter<Site> {
-        let (is_compressed, page) = (self.handler.is_compressed, Arc::new(self));
+        let is_compressed = self.handler.is_compressed;
+        let page = Arc::new(self);
         let route = get(move |State(site): State<Site>, request: Request| page.render(site, request));
         if is_compressed { route.layer(CompressionLayer::new().quality(CompressionLevel::Fastest)) } else { route }
     }
@@ -325,7 +326,8 @@ impl Endpoint<PageHandler> {
             Ok(session) => session,
             Err(reply) => return reply.into_response(),
         };
-        let (uri, request) = (parts.uri.clone(), Request::from_parts(parts, body));
+        let uri = parts.uri.clone();
+        let request = Request::from_parts(parts, body);
         let view = move || {
             Suspend::new(async move {
                 self.provide_context(&site, session);

@@ -26,7 +26,8 @@ pub struct Samples(pub Vec<(String, String)>);
 impl Samples {
     /// Renders a view as the page at `path`. `name` is the snapshot name.
     pub fn add<V: IntoAny>(&mut self, name: impl Display, path: impl Display, view: impl FnOnce() -> V) {
-        let (name, here) = (name.to_string(), path.to_string());
+        let name = name.to_string();
+        let here = path.to_string();
         let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));

@@ -136,7 +136,8 @@ pub(crate) fn log(context: &SessionContext, factor: &FactorKind, event: AuthEven
 
 /// Emits the log line. `problem` is the error code if the request was rejected.
 fn log_outcome(context: &SessionContext, factor: &FactorKind, result: &str, problem: Option<&str>) {
-    let (user, network) = (&context.session.user, context.network);
+    let user = &context.session.user;
+    let network = context.network;
     tracing::info!(target: "postern::auth", %user, %factor, result, problem, %network);
 }
 

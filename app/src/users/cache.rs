@@ -69,7 +69,8 @@ mod tests {
     #[test]
     fn cache_hit_requires_same_key_and_latest_ciphertext() {
         let cache = RecordCache::default();
-        let (ada, bob) = (Key::new("ada", "holder"), Key::new("bob", "holder"));
+        let ada = Key::new("ada", "holder");
+        let bob = Key::new("bob", "holder");
         cache.insert(&ada, vec![1], &"Ada");
         assert_eq!(cache.get(&ada, &[1]), Some("Ada"));
         // An attacker with write access to the store could copy one account's record over another's.

@@ -155,12 +155,14 @@ impl Directory {
             (.., status) => status.map_or(Term::All, Term::Status),
         };
         let matches = |FoundAccount { user, .. }: &FoundAccount| {
-            let (words, groups) = (account_words(user), user.account.as_ref().map(|account| &account.groups));
+            let words = account_words(user);
+            let groups = user.account.as_ref().map(|account| &account.groups);
             wanted.iter().all(|wanted| words.iter().any(|word| word.starts_with(wanted)))
                 && filter.group.as_ref().is_none_or(|group| groups.is_some_and(|groups| groups.contains(group)))
                 && filter.status.is_none_or(|status| status.applies_to(user))
         };
-        let (index, mut items) = (self.index(&term), Vec::new());
+        let index = self.index(&term);
+        let mut items = Vec::new();
         for _ in 0..MAX_EXAMINED.div_ceil(limit) {
             let page = self.ids(&index, cursor, limit).await?;
             let accounts = try_join_all(page.items.iter().map(|id| self.load(*id))).await?;
@@ -241,8 +243,10 @@ impl Directory {
     }
 
     async fn refresh(&self, id: UserId) -> Result<(), InternalError> {
-        let (records, slot) = (&self.backend.records, slot_of(id));
-        let (counts_key, key) = (counts_key(&slot), Key::new(&slot, format_args!("directory/{id}")));
+        let records = &self.backend.records;
+        let slot = slot_of(id);
+        let counts_key = counts_key(&slot);
+        let key = Key::new(&slot, format_args!("directory/{id}"));
         let mut update = records.update(&counts_key, self.backend.now());
         // Repeats after a write too, because the account may have changed since it was read.
         loop {
@@ -257,7 +261,9 @@ impl Directory {
                 let indexes = entry.iter().flat_map(|entry| entry.indexes.iter().map(|index| (index, &entry.position)));
                 indexes.map(|(index, position)| Key::ordered(&slot, index, position)).collect()
             };
-            let (old_keys, new_keys, mut effects) = (keys(&old), keys(&new), SideEffects::default());
+            let old_keys = keys(&old);
+            let new_keys = keys(&new);
+            let mut effects = SideEffects::default();
             effects.records.extend(old_keys.difference(&new_keys).map(|key| (key.clone(), None)));
             effects.records.extend(new_keys.difference(&old_keys).map(|key| (key.clone(), Some(Vec::new()))));
             effects.records.push((key.clone(), new.as_ref().map(|entry| records.seal(&key, entry)).transpose()?));
@@ -275,7 +281,8 @@ impl Directory {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn remove_expired(&self) -> Result<(), InternalError> {
-        let (index, mut cursor) = (self.index(&Term::All), None);
+        let index = self.index(&Term::All);
+        let mut cursor = None;
         while self.backend.settings.unused_account_ttl.is_some() {
             let Paged { items, next } = self.ids(&index, cursor, MAX_EXAMINED).await?;
             self.refresh_all(items).await?;
@@ -292,7 +299,8 @@ impl Directory {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn rebuild(&self) -> Result<(), InternalError> {
-        let (store, now) = (&self.backend.store, self.backend.now());
+        let store = &self.backend.store;
+        let now = self.backend.now();
         // All at once, because one batch of a sorted scan belongs to a single partition.
         self.refresh_all(store.slots(USER, now).await?.iter().filter_map(|slot| slot.parse().ok())).await?;
         Ok(store.delete(&Self::incomplete_key(), Expect::Anything, now).await.map(drop)?)
@@ -309,7 +317,9 @@ impl Directory {
     }
 
     fn entry(&self, FoundAccount { id, user }: &FoundAccount) -> Option<Entry> {
-        let (account, address, words) = (user.account.as_ref()?, address_of(user).ok()?, account_words(user));
+        let account = user.account.as_ref()?;
+        let address = address_of(user).ok()?;
+        let words = account_words(user);
         let mut terms = vec![Term::All];
         terms.extend(address.iter().chain(account.address_history()).map(Term::Address));
         terms.extend(words.iter().flat_map(|word| [Term::Word(word), Term::Prefix(word)]));

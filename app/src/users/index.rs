@@ -220,7 +220,8 @@ impl AccountIndex {
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn repair(&self) -> Result<usize> {
-        let (now, mut added) = (self.backend.now(), 0);
+        let now = self.backend.now();
+        let mut added = 0;
         let mut scan = self.backend.store.scan(Scope::Named(USER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             let repairs = stream::iter(values).map(|value| self.repair_entries(value, now));
@@ -233,7 +234,8 @@ impl AccountIndex {
     async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Result<usize> {
         let user = self.backend.records.decrypt_scanned::<User>(&value)?.filter(|user| user.account.is_some());
         let (Some(user), Ok(id)) = (user, value.key.slot().parse::<UserId>()) else { return Ok(0) };
-        let (address, credentials) = (address_of(&user)?, credentials(&user)?);
+        let address = address_of(&user)?;
+        let credentials = credentials(&user)?;
         let address = address.iter().map(UniqueKey::Address);
         let mut added = 0;
         for unique in address.chain(credentials.iter().map(|id| UniqueKey::Credential(id))) {
@@ -311,7 +313,8 @@ impl AccountIndex {
     /// Releases a former email address for sign-up; `owner` is `None` for operators. Fails with
     /// [`Refusal::AddressNotReserved`], or for owners with [`Refusal::AddressReplaced`] while the change can be undone.
     pub(crate) async fn free_address(&self, address: &EmailAddress, owner: Option<UserId>) -> Result<()> {
-        let (unique, now) = (UniqueKey::Address(address), self.backend.now());
+        let unique = UniqueKey::Address(address);
+        let now = self.backend.now();
         let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {

@@ -69,7 +69,9 @@ impl Indexer {
             let changes = events.iter().map(|staged| &staged.event).filter(|event| !ignored.contains(&event.action));
             changes.filter_map(AuditEvent::subject_id).collect()
         };
-        let (sign_in, sign_out, access) = (Action::SignedIn, Action::SignedOut, Action::ApplicationOpened);
+        let sign_in = Action::SignedIn;
+        let sign_out = Action::SignedOut;
+        let access = Action::ApplicationOpened;
         if let Some(follower) = self.follower.get() {
             let changed = subjects_except(&[sign_in, access]).into_iter();
             let calls: Vec<_> = changed.map(|id| follower.on_account_changed(id)).collect();

@@ -111,7 +111,9 @@ impl Invitations {
 
     /// Records that there are invitations until `expires_at`.
     pub async fn open_period(&self, expires_at: Timestamp) -> Result<(), InternalError> {
-        let (records, effects, now) = (&self.backend.records, SideEffects::default(), self.backend.now());
+        let records = &self.backend.records;
+        let effects = SideEffects::default();
+        let now = self.backend.now();
         records.write(&period_key(), Expect::Anything, &expires_at, Some(expires_at), effects, now).await.map(drop)
     }
 

@@ -228,7 +228,8 @@ impl Users {
 
     /// Returns the audit event for something that a session does to its own account.
     pub(crate) fn session_event(&self, action: Action, user: &User, context: &SessionContext) -> AuditEvent {
-        let (id, level) = (context.session.user, assurance::level(user, context.session.handle).number());
+        let id = context.session.user;
+        let level = assurance::level(user, context.session.handle).number();
         let event = self.audit.event(action, Actor::account(ActorKind::Session, id, user), Some(context.network));
         AuditEvent { level: (level > 0).then_some(level), ..event.about(id, user) }
     }
@@ -492,7 +493,8 @@ impl Users {
         address: &EmailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let ((ttl, max_entries), value) = (TOMBSTONE_LOG_LIMITS, id.to_string().into_bytes());
+        let (ttl, max_entries) = TOMBSTONE_LOG_LIMITS;
+        let value = id.to_string().into_bytes();
         self.backend
             .store
             .append(LogEntry { log: deletions_key(), value, capacity: max_entries, expires_at: Some(now + ttl) }, now)

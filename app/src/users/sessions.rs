@@ -103,7 +103,8 @@ impl Users {
         if !remember(&mut state.user) {
             return Ok(());
         }
-        let (id, now) = (state.session.user, state.now);
+        let id = state.session.user;
+        let now = state.now;
         let write = async {
             let key = keys::user(id);
             let mut update = self.backend.records.update(&key, now);
@@ -137,7 +138,8 @@ impl Users {
             return Err(Refusal::TooManySessions { until }.into());
         }
         let entropy = &*self.backend.entropy;
-        let (handle, user) = (entropy.id(), entropy.id());
+        let handle = entropy.id();
+        let user = entropy.id();
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
         Ok(Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
@@ -442,11 +444,9 @@ pub(crate) fn restored_address(pending: &PendingSignIn, user: &User, now: Timest
 
 /// Returns the start time, browser and network of a session, for the account's record.
 pub(crate) fn session_origin(signed_in_context: &SessionContext) -> SessionOrigin {
-    let (at, browser, network) = (
-        signed_in_context.session.started_at,
-        signed_in_context.browser.name.clone(),
-        signed_in_context.network.to_string(),
-    );
+    let at = signed_in_context.session.started_at;
+    let browser = signed_in_context.browser.name.clone();
+    let network = signed_in_context.network.to_string();
     SessionOrigin {
         at,
         seen_at: at,

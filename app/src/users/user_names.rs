@@ -110,7 +110,8 @@ impl UserNames {
         new: &Owner,
         expires_at: Option<Timestamp>,
     ) -> Result<bool, InternalError> {
-        let (key, invitee) = (self.key(name), Owner::Invitee(address.normalized()));
+        let key = self.key(name);
+        let invitee = Owner::Invitee(address.normalized());
         let mut update = self.backend.records.update(&key, self.backend.now());
         while update.load::<Owner>().await?.is_none_or(|owner| owner == *new || owner == invitee) {
             if update.write(new, expires_at, SideEffects::default()).await?.is_some() {

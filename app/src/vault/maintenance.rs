@@ -42,12 +42,16 @@ impl Vaults {
     ///
     /// Fails if the store is unavailable.
     pub async fn sweep(&self) -> Result<usize, InternalError> {
-        let (now, store) = (self.backend.now(), &*self.backend.store);
+        let now = self.backend.now();
+        let store = &*self.backend.store;
         let idle_cutoff = self.idle_cutoff(now).await?;
-        let (key, records) = (last_count_key(), &self.backend.records);
+        let key = last_count_key();
+        let records = &self.backend.records;
         let last_count = records.load::<Timestamp>(&key, now).await?;
         let reserved = self.quota.begin_count(store).await?;
-        let (mut usage, mut deleted, mut seen) = (0, 0, HashSet::new());
+        let mut usage = 0;
+        let mut deleted = 0;
+        let mut seen = HashSet::new();
         let mut scan = store.scan(Scope::Named(VAULT.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             for value in values {
@@ -76,7 +80,8 @@ impl Vaults {
 
     /// Returns the last-use cutoff for deleting idle vaults, or `None` if none can expire yet.
     async fn idle_cutoff(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
-        let (records, key) = (&self.backend.records, expiry_enabled_key());
+        let records = &self.backend.records;
+        let key = expiry_enabled_key();
         let Some(ttl) = self.unused_ttl else {
             records.store.delete(&key, Expect::Anything, now).await?;
             return Ok(None);
@@ -142,7 +147,8 @@ impl Vaults {
         keys: &VaultKeys,
         mut record: LoadedRecord,
     ) -> Result<Vec<StoredValue>, InternalError> {
-        let (records, now) = (&self.backend.records, self.backend.now());
+        let records = &self.backend.records;
+        let now = self.backend.now();
         for _ in 0..MAX_WRITE_ATTEMPTS {
             let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
             let pages = vault.map_or_else(Vec::new, |vault: VaultRecord| vault.pages);

@@ -114,7 +114,8 @@ mod tests {
 
     #[tokio::test]
     async fn small_reservations_do_not_update_shared_counter() {
-        let (store, quota) = (MemoryStore::default(), Quota::new(LIMIT));
+        let store = MemoryStore::default();
+        let quota = Quota::new(LIMIT);
         for _ in 0..10 {
             assert!(quota.reserve(&store, 100).await.expect("store is available"));
         }
@@ -128,7 +129,8 @@ mod tests {
 
     #[tokio::test]
     async fn reservation_succeeds_exactly_up_to_limit() {
-        let (store, quota) = (MemoryStore::default(), Quota::new(LIMIT));
+        let store = MemoryStore::default();
+        let quota = Quota::new(LIMIT);
         assert!(quota.reserve(&store, LIMIT - 1_500).await.expect("store is available"));
         assert!(quota.reserve(&store, 1_200).await.expect("store is available"));
         assert!(!quota.reserve(&store, 301).await.expect("store is available"));
@@ -139,7 +141,8 @@ mod tests {
 
     #[tokio::test]
     async fn change_during_recount_is_not_counted_twice() {
-        let (store, quota) = (MemoryStore::default(), Quota::new(1_000));
+        let store = MemoryStore::default();
+        let quota = Quota::new(1_000);
         let before = quota.begin_count(&store).await.expect("store is available");
         assert!(quota.reserve(&store, 300).await.expect("store is available"));
         quota.correct(&store, before, 300).await.expect("store is available");

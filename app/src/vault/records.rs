@@ -147,7 +147,8 @@ impl Contents {
     /// Appends new entries and renames existing ones in place; for duplicates, the last name wins. Returns whether
     /// anything changed.
     pub fn put(&mut self, entries: &[Entry]) -> bool {
-        let (end, mut added) = (self.0.len(), 0..);
+        let end = self.0.len();
+        let mut added = 0..;
         let mut positions = self.positions();
         let mut position =
             |entry| *positions.entry(EncSecret::expose(entry)).or_insert_with(|| (end, added.next().unwrap_or(0)));
@@ -215,7 +216,8 @@ impl Contents {
             let record = record(self.into_entries(), Vec::new());
             return PageChanges { record, new: Vec::new(), obsolete: old_pages.to_vec() };
         }
-        let (mut pages, mut new) = (Vec::with_capacity(self.0.len()), Vec::new());
+        let mut pages = Vec::with_capacity(self.0.len());
+        let mut new = Vec::new();
         for page in self.merge_dirty_pages() {
             if let Some(number) = page.number {
                 pages.push(number);
@@ -252,7 +254,8 @@ pub(super) fn random(entropy: &dyn Entropy) -> u64 {
 
 /// Divides entries into pages of at most [`PAGE_BYTES`].
 fn split(entries: Vec<Entry>) -> Vec<Vec<Entry>> {
-    let (mut pages, mut bytes) = (Vec::<Vec<Entry>>::new(), 0);
+    let mut pages = Vec::<Vec<Entry>>::new();
+    let mut bytes = 0;
     for entry in entries {
         bytes += entry.bytes();
         match pages.last_mut() {

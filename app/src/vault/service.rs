@@ -83,7 +83,8 @@ impl Vaults {
     ///
     /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] once the network is rate limited.
     pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
-        let (keys, now) = (self.keys(user), self.backend.now());
+        let keys = self.keys(user);
+        let now = self.backend.now();
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         let Some(vault) = self.load(&keys, &mut update, now).await? else {
@@ -113,8 +114,10 @@ impl Vaults {
         entries: Vec<Entry>,
         may_create: bool,
     ) -> Result<AddOutcome> {
-        let (keys, now) = (self.keys(user), self.backend.now());
-        let (mut is_counted, mut charged) = (false, 0);
+        let keys = self.keys(user);
+        let now = self.backend.now();
+        let mut is_counted = false;
+        let mut charged = 0;
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         loop {
@@ -154,7 +157,8 @@ impl Vaults {
     ///
     /// Fails if the entry no longer exists, or the storage quota or per-network growth limit is exceeded.
     pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
-        let (keys, now) = (self.keys(user), self.backend.now());
+        let keys = self.keys(user);
+        let now = self.backend.now();
         let mut charged = 0;
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
@@ -174,7 +178,8 @@ impl Vaults {
     ///
     /// Fails if the store is unavailable or the vault cannot be decrypted.
     pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
-        let (keys, now) = (self.keys(user), self.backend.now());
+        let keys = self.keys(user);
+        let now = self.backend.now();
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         loop {

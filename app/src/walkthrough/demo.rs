@@ -35,7 +35,8 @@ impl Demo {
 /// Provides the contents of the demo panels as context, if the page has a session.
 async fn load_panels() -> UiResult<()> {
     let Ok(RequestContext { context, .. }) = request() else { return Ok(()) };
-    let (outbox, authenticator) = (expect_context::<DemoOutbox>(), expect_context::<DemoAuthenticator>());
+    let outbox = expect_context::<DemoOutbox>();
+    let authenticator = expect_context::<DemoAuthenticator>();
     provide_context(DemoEmails(outbox.emails(context.session.handle).await?.into()));
     provide_context(DemoCodes(authenticator.codes_for_form(&context, browser_id()).await?.into()));
     Ok(())

@@ -33,7 +33,8 @@ async fn load_walkthrough(title: String) -> UiResult {
     let request = request()?;
     let state = request.state().await?;
     let can_save = state.address()?.is_some() && state.account().is_none();
-    let (cards, session) = (cards(&state, Page::Walkthrough, None), session_view(&state)?);
+    let cards = cards(&state, Page::Walkthrough, None);
+    let session = session_view(&state)?;
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save is_demo=request.app.demo /> }))
 }
 

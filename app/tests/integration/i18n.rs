@@ -66,7 +66,8 @@ fn all_languages_have_the_same_messages_and_arguments() {
 
 #[test]
 fn every_message_is_used() {
-    let (messages, sources) = (messages(Language::English), sources());
+    let messages = messages(Language::English);
+    let sources = sources();
     let mut mentioned: BTreeSet<&str> = sources.split('"').collect();
     mentioned.extend(messages.values().flatten().map(String::as_str));
     let unused: Vec<_> = messages.keys().filter(|id| !id.split('.').all(|part| mentioned.contains(part))).collect();
@@ -76,7 +77,8 @@ fn every_message_is_used() {
 /// The `fl!` macro does not detect missing arguments if a call passes none.
 #[test]
 fn messages_with_variables_are_never_used_without_arguments() {
-    let (messages, sources) = (messages(Language::English), sources());
+    let messages = messages(Language::English);
+    let sources = sources();
     for (call, attribute) in [("t!(", ""), ("message!(", ""), ("message!(", ".text")] {
         for (arguments, _) in sources.split(call).filter_map(|rest| rest.split_once(')')) {
             let id = arguments.trim_matches('"').replace(r#"",""#, ".") + attribute;

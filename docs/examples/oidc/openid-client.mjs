@@ -13,7 +13,8 @@ const config = await client.discovery(new URL(ISSUER), "CLIENT_ID", "CLIENT_SECR
 });
 
 /** Sign-ins that have begun, and the tokens of those that have ended, by the value of their cookie. */
-const [signIns, sessions] = [new Map(), new Map()];
+const signIns = new Map();
+const sessions = new Map();
 
 const escape = (value) => String(value).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 const cookie = (request, name) => request.headers.cookie?.match(new RegExp(`(?:^|; )${name}=([^;]*)`))?.[1];
@@ -40,7 +41,10 @@ async function home({ tokens }) {
 }
 
 async function signIn({ url: { searchParams: options } }) {
-  const [id, verifier, state, nonce] = [randomUUID(), client.randomPKCECodeVerifier(), client.randomState(), client.randomNonce()];
+  const id = randomUUID();
+  const verifier = client.randomPKCECodeVerifier();
+  const state = client.randomState();
+  const nonce = client.randomNonce();
   const acr = `urn:postern:level:${options.get("level") ?? 2}`;
   signIns.set(id, { verifier, state, nonce, acr, isPopup: options.has("popup") });
   const url = client.buildAuthorizationUrl(config, {
@@ -95,7 +99,8 @@ const routes = {
 };
 
 createServer(async (request, response) => {
-  const [url, session] = [new URL(ORIGIN + request.url), cookie(request, "session")];
+  const url = new URL(ORIGIN + request.url);
+  const session = cookie(request, "session");
   const route = routes[`${request.method} ${url.pathname}`];
   if (!route) return response.writeHead(404).end();
   try {

@@ -78,7 +78,8 @@ const enrolment = {
 
 async function signIn(name, response) {
   if (!users.has(name)) users.set(name, { name, keysUuid: randomUUID() });
-  const [id, user] = [randomUUID(), users.get(name)];
+  const id = randomUUID();
+  const user = users.get(name);
   sessions.set(id, { user, isSignedIn: !user.totpUuid && (await listKeys(user)).length === 0 });
   response.setHeader("set-cookie", `shop=${id}; HttpOnly; SameSite=Strict; Path=/`);
 }

@@ -6,10 +6,13 @@ import { decryptedJson, openGcm, pbkdf2 } from "./password.js";
 export const name = "andOTP";
 
 /** The lengths of the parts before the ciphertext, in bytes. The first is the number of iterations, big-endian. */
-const [COUNT, SALT, NONCE] = [4, 12, 12];
+const COUNT = 4;
+const SALT = 12;
+const NONCE = 12;
 
 /** Iteration range across versions: 1,000 to 5,000, later 140,000 to 160,000. */
-const [MIN_ROUNDS, MAX_ROUNDS] = [1000, 160_000];
+const MIN_ROUNDS = 1000;
+const MAX_ROUNDS = 160_000;
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ bytes, json }) {
@@ -26,7 +29,8 @@ export async function read({ bytes, json }, unlock) {
 
 /** @param {Uint8Array<ArrayBuffer>} bytes @param {import("./password.js").Unlock | undefined} unlock */
 async function decrypt(bytes, unlock) {
-  const [salt, sealed] = [bytes.slice(COUNT, COUNT + SALT), bytes.slice(COUNT + SALT)];
+  const salt = bytes.slice(COUNT, COUNT + SALT);
+  const sealed = bytes.slice(COUNT + SALT);
   const key = await pbkdf2(unlock, salt, "SHA-1", iterationsOf(bytes));
   return decryptedJson(await openGcm(key, sealed.slice(0, NONCE), sealed.slice(NONCE)));
 }

@@ -45,7 +45,8 @@ async function readBackup(backup, unlock) {
   // After a restore, the app can write secrets that the backup's master key does not decrypt.
   const secrets = await Promise.all(ids.map((id) => decrypt(master, jsonOf(jsonOf(backup.get(id) ?? "")?.key)).catch(() => null)));
   return collect([...ids.entries()], ([index, id]) => {
-    const [token, secret] = [objectOf(backup.get(id + SETTINGS)), secrets[index]];
+    const token = objectOf(backup.get(id + SETTINGS));
+    const secret = secrets[index];
     // Version 2 stores the next counter.
     const fields = { ...fieldsOf({ ...token, secret: [...(secret ?? [])] }), counter: token.counter };
     return secret ? fields : { ...fields, error: new InputError("damaged") };

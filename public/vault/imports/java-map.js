@@ -6,7 +6,8 @@ import { InputError } from "../error.js";
 const HEADER = /^\xac\xed\0\x05sr\0\x11java\.util\.HashMap.*?xp.*?w\x08.{8}/su;
 const MAX_HEADER = 128;
 
-const [TC_STRING, TC_ENDBLOCKDATA] = [0x74, 0x78];
+const TC_STRING = 0x74;
+const TC_ENDBLOCKDATA = 0x78;
 
 /** @param {Uint8Array} bytes */
 export function isJavaMap(bytes) {

@@ -10,7 +10,8 @@ import { argon2id, decryptedJson, openCbc, openGcm, pbkdf2 } from "./password.js
 
 export const name = "Stratum";
 
-const [CURRENT, LEGACY] = ["AUTHENTICATORPRO", "AuthenticatorPro"];
+const CURRENT = "AUTHENTICATORPRO";
+const LEGACY = "AuthenticatorPro";
 const COST = { memory: 64 * 1024, passes: 3, lanes: 4 };
 const LEGACY_ITERATIONS = 64_000;
 

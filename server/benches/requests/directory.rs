@@ -31,7 +31,9 @@ pub async fn measure() {
     for postern in [Postern::redis(), Postern::embedded().await] {
         let postern = postern.with_account().await;
         let (services, store) = postern.services().await;
-        let (admin, template, mut present) = (&services.admin, account_values(&*store).await, (1, 0));
+        let admin = &services.admin;
+        let template = account_values(&*store).await;
+        let mut present = (1, 0);
         let person: UserId = admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
         for (accounts, events) in SIZES {
             copy_account(&*store, &template, accounts - present.0).await;
@@ -39,7 +41,8 @@ pub async fn measure() {
             add_events(&services, person, events - present.1).await;
             present = (accounts, events);
 
-            let (everybody, everything) = (AccountQuery::default(), AuditQuery::default());
+            let everybody = AccountQuery::default();
+            let everything = AuditQuery::default();
             let listed = admin.accounts(&everybody, None).await.expect("a page").items;
             let search = AccountQuery { search: Some(listed[1].address.address.clone()), ..AccountQuery::default() };
             let of_person = AuditQuery { account: Some(person.to_string()), ..AuditQuery::default() };
@@ -50,10 +53,12 @@ pub async fn measure() {
                 median_ms(50, async || admin.audit_events(&of_person, None).await.expect("a page").items.len()).await,
             ];
 
-            let (started_at, before) = (Instant::now(), anonymous_mib());
+            let started_at = Instant::now();
+            let before = anonymous_mib();
             let export = admin.export_audit_log(&everything, ExportFormat::Jsonl).await.expect("an export");
             let peak = export.try_fold(before, async |peak, _| Ok(peak.max(anonymous_mib()))).await.expect("a store");
-            let (export, growth) = (started_at.elapsed().as_secs_f64(), peak - before);
+            let export = started_at.elapsed().as_secs_f64();
+            let growth = peak - before;
             let (kind, bytes) = postern.redis.as_ref().map_or_else(
                 || {
                     (

@@ -82,7 +82,8 @@ async fn handle(
         Cryptography::None => {}
         Cryptography::VerifyP256 => floor.key.verify(&SIGNED_MESSAGE, &floor.signature).expect("its own signature"),
         Cryptography::SignRs256 => {
-            let (random, mut signature) = (SystemRandom::new(), [0; RSA_BITS / 8]);
+            let random = SystemRandom::new();
+            let mut signature = [0; RSA_BITS / 8];
             floor.rsa_key.sign(&RSA_PKCS1_SHA256, &random, &SIGNED_MESSAGE, &mut signature).expect("a signature");
         }
     }

@@ -83,7 +83,8 @@ impl Server {
                         if let Some(BodyFromResponse(build)) = request.extensions_mut().remove() {
                             *request.body_mut() = build(&previous_body);
                         }
-                        let (sent_at, response) = (Instant::now(), connection.send(request).await);
+                        let sent_at = Instant::now();
+                        let response = connection.send(request).await;
                         latencies.push(Some(sent_at.elapsed()));
                         // The MFA API answers a wrong code with 401.
                         assert!(matches!(response.status(), StatusCode::OK | StatusCode::UNAUTHORIZED), "{response:?}");
@@ -100,7 +101,8 @@ impl Server {
     /// that a slow server cannot hide its backlog (coordinated omission).
     pub async fn run_at_rate(&self, requests: &[Request<Bytes>], per_second: f64) -> Measurement {
         let connections = self.connect(OPEN_LOOP_CONNECTIONS as usize).await;
-        let (start, interval) = (Instant::now(), Duration::from_secs_f64(1.0 / per_second));
+        let start = Instant::now();
+        let interval = Duration::from_secs_f64(1.0 / per_second);
         let schedule = (0..).map(move |number| start + interval * number);
         let schedule = Arc::new(Mutex::new(schedule.take_while(move |due| *due < start + OPEN_LOOP_DURATION)));
         let client = |(mut connection, request): (Connection, Request<Bytes>)| {
@@ -126,10 +128,13 @@ impl Server {
         F: Future<Output = Vec<Option<Duration>>> + Send + 'static,
     {
         let own_pids: Vec<_> = self.instances.iter().map(|(child, _)| child.id()).collect();
-        let (start, cpu, redis_cpu) = (Instant::now(), cpu_time(&own_pids), cpu_time(&self.redis_pids));
+        let start = Instant::now();
+        let cpu = cpu_time(&own_pids);
+        let redis_cpu = cpu_time(&self.redis_pids);
         let generator_cpu = cpu_time(&[std::process::id()]);
         let results = clients.collect::<JoinSet<_>>().join_all().await.concat();
-        let (elapsed, cpu) = (start.elapsed().as_secs_f64(), cpu_time(&own_pids).saturating_sub(cpu));
+        let elapsed = start.elapsed().as_secs_f64();
+        let cpu = cpu_time(&own_pids).saturating_sub(cpu);
         let redis_cpu = cpu_time(&self.redis_pids).saturating_sub(redis_cpu);
         let generator_cpu = cpu_time(&[std::process::id()]).saturating_sub(generator_cpu);
         let mut latencies: Vec<_> = results.iter().flatten().collect();

@@ -49,7 +49,8 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
     for store in STORES {
         let title = format!("{}, {store}, against the gate", USERINFO.name);
         if is_selected(&title) {
-            let (portal, gate) = (Portal::start(store, 1, None).await, Portal::start(store, 1, Some(&GATE)).await);
+            let portal = Portal::start(store, 1, None).await;
+            let gate = Portal::start(store, 1, Some(&GATE)).await;
             let checks = GATE.prepare(&gate.process, &gate.mail, 0).await;
             compare(&title, &portal, &USERINFO, &gate.server, async |_| checks.clone()).await;
         }
@@ -108,16 +109,18 @@ async fn compare(
     baseline: &Server,
     equivalent: impl AsyncFn(&[RequestSequence]) -> Vec<RequestSequence>,
 ) {
-    let (mut ours, mut theirs) = (Vec::new(), Vec::new());
+    let mut ours = Vec::new();
+    let mut theirs = Vec::new();
     for round in 0..=ROUNDS {
         let requests = benchmark.prepare(&portal.process, &portal.mail, round).await;
         let baseline_requests = equivalent(&requests).await;
         ours.push(portal.server.run_load(requests, CONNECTIONS).await);
         theirs.push(baseline.run_load(baseline_requests, CONNECTIONS).await);
     }
-    let (Measurement { per_second, p50, p99, cpu, .. }, theirs) =
-        (Measurement::median(&ours[1..]), Measurement::median(&theirs[1..]));
-    let (ratio, memory) = (per_second / theirs.per_second, portal.server.resident_mb());
+    let Measurement { per_second, p50, p99, cpu, .. } = Measurement::median(&ours[1..]);
+    let theirs = Measurement::median(&theirs[1..]);
+    let ratio = per_second / theirs.per_second;
+    let memory = portal.server.resident_mb();
     println!(
         "| {title} | {per_second:.0} | {:.0} | {ratio:.2} | {p50:.1} ms | {p99:.1} ms | {cpu:.0} µs | {:.0} µs | \
          {memory:.0} MB |",

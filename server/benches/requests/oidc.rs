@@ -27,7 +27,8 @@ pub async fn refresh_requests(postern: &Process, mail: &SmtpServer, round: usize
 
 pub async fn userinfo_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
     let (application, responses) = authorize_users(postern, mail, round).await;
-    let (mut connection, mut sequences) = (Connection::open(postern.address).await, Vec::new());
+    let mut connection = Connection::open(postern.address).await;
+    let mut sequences = Vec::new();
     for response in responses {
         let request = Request::get("/oidc/userinfo").header(HOST, &application.portal_host);
         let request = request.header(AUTHORIZATION, format!("Bearer {}", field(&response, "access_token")));
@@ -40,7 +41,9 @@ pub async fn userinfo_requests(postern: &Process, mail: &SmtpServer, round: usiz
 
 /// Signs new users in to a new application. Returns it with each user's token response.
 async fn authorize_users(postern: &Process, mail: &SmtpServer, round: usize) -> (Application, Vec<Bytes>) {
-    let (mut connection, mut users, mut responses) = (Connection::open(postern.address).await, Vec::new(), Vec::new());
+    let mut connection = Connection::open(postern.address).await;
+    let mut users = Vec::new();
+    let mut responses = Vec::new();
     for number in round * USERS_PER_ROUND..(round + 1) * USERS_PER_ROUND {
         let user = users.push_mut(User::new(postern, mail, u32::try_from(number).expect("few")));
         user.sign_up(&mut connection).await;

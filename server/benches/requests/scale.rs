@@ -32,7 +32,8 @@ pub async fn measure(sizes: &[String]) {
         postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
         postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
         let postern = postern.with_account().await;
-        let (template, mut accounts) = (account_values(&*postern.process.store().await).await, 1);
+        let template = account_values(&*postern.process.store().await).await;
+        let mut accounts = 1;
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
             copy_account(&*postern.process.store().await, &template, size - accounts).await;
             postern.services().await.0.users.directory.rebuild().await.expect("a store");
@@ -57,7 +58,8 @@ async fn measure_expiry(sessions: usize) {
     let mut postern = Postern::embedded().await;
     postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
     postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
-    let (entropy, mail) = (&SystemEntropy as &dyn Entropy, SmtpServer::start().await);
+    let entropy = &SystemEntropy as &dyn Entropy;
+    let mail = SmtpServer::start().await;
     let first_visits =
         BENCHMARKS.iter().find(|benchmark| benchmark.name == "GET /, first visit").expect("it is measured");
     for _ in 0..2 {
@@ -103,7 +105,9 @@ async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     };
     let backup = run(postern, &["backup", path]);
     let restore = run(&Postern::without_store(), &["restore", path]);
-    let (started_at, mail, mut rounds) = (Instant::now(), SmtpServer::start().await, Vec::new());
+    let started_at = Instant::now();
+    let mail = SmtpServer::start().await;
+    let mut rounds = Vec::new();
     let mut rotate_keys = postern.process.command(&["rotate-keys"]);
     let mut rotate_keys =
         rotate_keys.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
@@ -164,7 +168,8 @@ pub fn dataset_bytes(redis: &RedisServer) -> u64 {
 pub async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let now = SystemClock.now();
     let slots = store.slots("holder", now).await.expect("the store responds");
-    let (mut scan, mut found) = (store.scan(Scope::Everything, now).await.expect("a scan"), Vec::new());
+    let mut scan = store.scan(Scope::Everything, now).await.expect("a scan");
+    let mut found = Vec::new();
     while let Some(values) = scan.next().await.expect("values") {
         found.extend(values.into_iter().filter(|value| {
             value.key.slot() == slots[0] && !value.key.name().starts_with("audit")
@@ -176,7 +181,8 @@ pub async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
 
 /// Writes `count` copies of an account with unique ids and email addresses. The copies do not support sign-in.
 pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
-    let (now, entropy) = (SystemClock.now(), Arc::new(SystemEntropy) as Arc<dyn Entropy>);
+    let now = SystemClock.now();
+    let entropy = Arc::new(SystemEntropy) as Arc<dyn Entropy>;
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
     for offset in (0..count).step_by(BATCH_SIZE) {
         let copies = (offset..count.min(offset + BATCH_SIZE)).flat_map(|_| {

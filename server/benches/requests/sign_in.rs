@@ -63,9 +63,11 @@ enum Step {
 }
 
 async fn for_each(portal: &Portal, users: Vec<User>, step: Step, connections: usize) -> (Vec<User>, Measurement) {
-    let (pending, done) = (Arc::new(Mutex::new(users)), Arc::new(Mutex::new(Vec::new())));
+    let pending = Arc::new(Mutex::new(users));
+    let done = Arc::new(Mutex::new(Vec::new()));
     let client = |mut connection: Connection| {
-        let (pending, done) = (Arc::clone(&pending), Arc::clone(&done));
+        let pending = Arc::clone(&pending);
+        let done = Arc::clone(&done);
         async move {
             let next = || pending.lock().unwrap_or_else(PoisonError::into_inner).pop();
             let mut latencies = Vec::new();

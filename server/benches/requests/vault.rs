@@ -33,7 +33,8 @@ pub async fn start() -> Option<Server> {
 /// Creates a key for each sequence, and returns as many requests with wrong codes for it. The codes differ, because
 /// Vault rejects a repeated one without checking it.
 pub async fn prepare(vault: &Server, like: &[RequestSequence]) -> Vec<RequestSequence> {
-    let (address, mut connection) = (vault.address(), vault.connect(1).await.remove(0));
+    let address = vault.address();
+    let mut connection = vault.connect(1).await.remove(0);
     let mut sequences = Vec::new();
     for sequence in like {
         let name = fastrand::u64(..);

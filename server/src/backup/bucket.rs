@@ -54,7 +54,8 @@ impl Bucket {
     /// Continues after a failure and returns the last error.
     pub async fn copy(&self, dir: &Path) -> Result<usize, BucketError> {
         let remote_sizes = self.list_object_sizes().await?;
-        let (mut upload_count, mut last_error) = (0, None);
+        let mut upload_count = 0;
+        let mut last_error = None;
         let journals = files::list_journals(dir)?.into_iter().map(|(_, path)| path);
         for path in files::list_backups(dir)?.into_iter().chain(journals) {
             match self.upload_file(&path, &remote_sizes).await {

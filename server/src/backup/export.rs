@@ -33,7 +33,8 @@ pub(crate) struct Contents {
 
 impl Export {
     pub async fn begin(services: &Services, is_move: bool) -> Result<Self> {
-        let (now, sealer) = (SystemClock.now(), services.maintenance.backup_sealer());
+        let now = SystemClock.now();
+        let sealer = services.maintenance.backup_sealer();
         let (position, pages) = services.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),

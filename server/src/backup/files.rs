@@ -146,10 +146,12 @@ pub fn prune(dir: &Path, retention: Retention, created: &Path) -> io::Result<()>
 /// creation times, newest first, with `None` if unknown.
 fn retained(created: &[Option<Timestamp>], retention: Retention) -> BTreeSet<usize> {
     let mut retained: BTreeSet<_> = (0..retention.newest.min(created.len())).collect();
-    let (mut weeks, mut months) = (Vec::new(), Vec::new());
+    let mut weeks = Vec::new();
+    let mut months = Vec::new();
     for (number, created) in created.iter().enumerate().filter_map(|(number, created)| Some((number, (*created)?))) {
         // Weeks begin on Monday, and 1 January 1970 was a Thursday.
-        let (week, month) = ((created.unix_secs() / 86_400 + 3) / 7, created.rfc3339()[..7].to_owned());
+        let week = (created.unix_secs() / 86_400 + 3) / 7;
+        let month = created.rfc3339()[..7].to_owned();
         if weeks.len() < retention.weeks && !weeks.contains(&week) {
             weeks.push(week);
             retained.insert(number);

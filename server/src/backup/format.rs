@@ -143,7 +143,8 @@ impl<R: BufRead> Decoder<R> {
 fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
-    let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
+    let length = u64::from(u32::from_be_bytes(length));
+    let mut bytes = Vec::new();
     input.take(length).read_to_end(&mut bytes)?;
     if bytes.len() as u64 == length { Ok(bytes) } else { Err(FormatError::Corrupt) }
 }

@@ -179,7 +179,8 @@ impl JournalReader {
     /// Opens a file. Returns `None` if its header is incomplete.
     pub(super) fn open(path: &Path) -> Result<Option<Self>, FormatError> {
         let mut input = BufReader::new(File::open(path)?);
-        let (mut line, mut since) = ([0; MAGIC.len()], [0; 8]);
+        let mut line = [0; MAGIC.len()];
+        let mut since = [0; 8];
         match input.read_exact(&mut line).and_then(|()| input.read_exact(&mut since)) {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(None),
             read => read?,
@@ -210,7 +211,8 @@ impl JournalReader {
     fn read_entry(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
         let Some(length) = self.read_length()? else { return Ok(None) };
         let bytes = self.read_up_to(length)?;
-        let (is_incomplete, mut rest) = (bytes.len() < length as usize, bytes.as_slice());
+        let is_incomplete = bytes.len() < length as usize;
+        let mut rest = bytes.as_slice();
         let decoded = rmp_serde::from_read::<_, Entry>(&mut rest);
         let entry = match (decoded, is_incomplete, rest.is_empty()) {
             (Ok(entry), false, true) => entry,
@@ -285,7 +287,8 @@ mod tests {
     fn read(bytes: &[u8]) -> Result<(usize, bool), FormatError> {
         let mut file = tempfile::NamedTempFile::new()?;
         file.write_all(bytes)?;
-        let (mut reader, mut count) = (JournalReader::open(file.path())?.expect("a header"), 0);
+        let mut reader = JournalReader::open(file.path())?.expect("a header");
+        let mut count = 0;
         while reader.next(|hash, encrypted_hash| seal(hash) == encrypted_hash)?.is_some() {
             count += 1;
         }

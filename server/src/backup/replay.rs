@@ -46,7 +46,8 @@ pub enum ReplayError {
 impl Replay {
     /// Creates a replay without changes, positioned at the backup.
     pub fn new(backup: &Header) -> Self {
-        let (records, logs) = (HashMap::new(), HashMap::new());
+        let records = HashMap::new();
+        let logs = HashMap::new();
         Self { as_of: backup.created_at, position: backup.position, is_truncated: false, records, logs }
     }
 
@@ -83,7 +84,8 @@ impl Replay {
                 if entry.number != next || until.is_some_and(|until| entry.at > until) {
                     return Ok(());
                 }
-                (self.as_of, self.position) = (entry.at, Some(next));
+                self.as_of = entry.at;
+                self.position = Some(next);
                 next += 1;
                 entry.changes.into_iter().for_each(|change| self.apply(change, self.as_of));
             }
@@ -118,7 +120,8 @@ impl Replay {
                 log.newest_first.insert(0, value);
                 log.newest_first.truncate(capacity);
                 log.supersedes_backup |= log.newest_first.len() == capacity;
-                (log.capacity, log.expires_at) = (capacity, expires_at);
+                log.capacity = capacity;
+                log.expires_at = expires_at;
             }
         }
     }
@@ -193,7 +196,9 @@ mod tests {
 
     #[test]
     fn replay_restores_account_close_to_expiry() {
-        let (records, logs, as_of) = (HashMap::new(), HashMap::new(), Timestamp::from_secs(0));
+        let records = HashMap::new();
+        let logs = HashMap::new();
+        let as_of = Timestamp::from_secs(0);
         let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
         let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
         let content = Content::Record(record, Some(Timestamp::from_secs(60)));

@@ -87,7 +87,8 @@ pub async fn mail(config: &Config) -> Result<String> {
         return Ok("not configured; the demo shows emails at /outbox".to_owned());
     };
     mail::probe(config).await?;
-    let (server, from) = (&settings.server, &settings.from.email);
+    let server = &settings.server;
+    let from = &settings.from.email;
     Ok(format!("{}:{} accepts emails from {from}", server.host, server.port))
 }
 

@@ -71,14 +71,16 @@ fn generate(host: &str) -> Result<[String; 3], rcgen::Error> {
     ca.distinguished_name.push(DnType::CommonName, "Postern development");
     ca.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     ca.key_usages = vec![KeyUsagePurpose::KeyCertSign];
-    (ca.not_before, ca.not_after) = (now - Duration::days(1), now + VALIDITY);
+    ca.not_before = now - Duration::days(1);
+    ca.not_after = now + VALIDITY;
     let ca_key = KeyPair::generate()?;
     let ca_certificate = ca.self_signed(&ca_key)?;
 
     let mut certificate = CertificateParams::new([host, "localhost", "127.0.0.1", "::1"].map(str::to_owned))?;
     certificate.distinguished_name.push(DnType::CommonName, host);
     certificate.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-    (certificate.not_before, certificate.not_after) = (ca.not_before, ca.not_after);
+    certificate.not_before = ca.not_before;
+    certificate.not_after = ca.not_after;
     certificate.use_authority_key_identifier_extension = true;
     let key = KeyPair::generate()?;
     let certificate = certificate.signed_by(&key, &Issuer::new(ca, ca_key))?;

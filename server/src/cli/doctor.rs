@@ -128,7 +128,8 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
 
 /// Lists what somebody without an account or an invitation can do.
 fn check_public_access(config: &Config) -> Finding {
-    let (features, is_public) = (config.features, |availability| availability == Availability::Everyone);
+    let features = config.features;
+    let is_public = |availability| availability == Availability::Everyone;
     let is_sign_up_open = matches!(config.sign_up, SignUp::Open);
     let abilities = [
         (is_sign_up_open, "create an account (sign_up)"),
@@ -229,7 +230,8 @@ async fn check_proxy(config: &Config) -> Result<Finding> {
     let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
     let response =
         client.get(format!("{origin}{PATH}")).header(PROOF_HEADER, BASE64URL_NOPAD.encode(&proof)).send().await?;
-    let (status, host) = (response.status(), origin.authority());
+    let status = response.status();
+    let host = origin.authority();
     ensure!(status != StatusCode::MISDIRECTED_REQUEST, "Host is not {host}, so all pages return 421; preserve Host");
     let Ok(report) = response.json().await else {
         let causes = "it is another server, or the portal is down or has another version or master key";

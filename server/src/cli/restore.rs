@@ -117,7 +117,8 @@ impl Restore<'_> {
         }
         let Header { created, version, .. } = &header;
         println!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
-        let (as_of, position) = (replay.as_of, replay.position);
+        let as_of = replay.as_of;
+        let position = replay.position;
         if position != header.position {
             println!("the journal continues it until {as_of}");
         }
@@ -192,7 +193,8 @@ impl Restore<'_> {
     /// Restores into Redis, which cannot rename a set of keys atomically.
     async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
         let open_store = store::open(self.config).await?;
-        let (target, as_of) = (open_store.store(), snapshot.as_of);
+        let target = open_store.store();
+        let as_of = snapshot.as_of;
         store::check_no_instances(&*target).await?;
         let exists = !target.is_empty_except(&[], self.now).await?;
         if exists && !self.args.replace {
@@ -204,7 +206,8 @@ impl Restore<'_> {
 
     /// Builds a new embedded store and renames it into place, so that an interruption leaves the old store intact.
     async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String)> {
-        let (dir, as_of) = (&self.config.data_dir, snapshot.as_of);
+        let dir = &self.config.data_dir;
+        let as_of = snapshot.as_of;
         let mut existing = None;
         if store::exists(self.config) {
             ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());

@@ -53,7 +53,9 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
     let socket = bind("address", config.address).await?;
 
-    let (drain, draining, shutdown) = (config.drain, app.health.draining.clone(), app.shutdown_token());
+    let drain = config.drain;
+    let draining = app.health.draining.clone();
+    let shutdown = app.shutdown_token();
     tokio::spawn(async move {
         termination.recv().await;
         if !drain.is_zero() {

@@ -48,8 +48,11 @@ pub(super) fn section() -> Field<ConfiguredApps> {
 
 impl ConfiguredApps {
     fn add(&mut self, values: &mut ValueReader<'_>, table: &DeTable<'_>, offset: usize) {
-        let (mut fields, earlier_errors) = (ApplicationFields::default(), values.errors.0.len());
-        let (mut client_id, mut secret, mut is_public) = (None, None, false);
+        let mut fields = ApplicationFields::default();
+        let earlier_errors = values.errors.0.len();
+        let mut client_id = None;
+        let mut secret = None;
+        let mut is_public = false;
         for (name, value) in table {
             let key = &format!("{KEY}.{}", name.get_ref());
             match (name.get_ref().as_ref(), value.get_ref()) {
@@ -98,8 +101,8 @@ impl ConfiguredApps {
                 self.applications.push(Application::new(client_id, secret, Source::ConfigFile, settings));
             }
             Err(field) => {
-                let (key, message) =
-                    (format!("{KEY}.{}", field.name()), format!("missing or invalid. {}", field.expectation()));
+                let key = format!("{KEY}.{}", field.name());
+                let message = format!("missing or invalid. {}", field.expectation());
                 values.error(&key, find(field.name()).unwrap_or(offset), message);
             }
         }

@@ -67,7 +67,9 @@ impl RulesParser<'_> {
     fn parse(mut self) -> Option<Rules> {
         let earlier_errors = self.values.errors.0.len();
         // `origins` holds the number and offset that each rule has in the file.
-        let (mut rules, mut origins, mut number) = (Vec::<Option<Rule>>::new(), Vec::new(), 0);
+        let mut rules = Vec::<Option<Rule>>::new();
+        let mut origins = Vec::new();
+        let mut number = 0;
         for (key, value) in &self.values.file.parse(self.values.errors) {
             let (DeValue::Array(items), "rule") = (value.get_ref(), key.get_ref().as_ref()) else {
                 self.values.error(key.get_ref(), key.span().start, "expected [[rule]]");
@@ -78,7 +80,8 @@ impl RulesParser<'_> {
                     self.values.error("rule", item.span().start, "expected a table");
                     continue;
                 };
-                let (rule, previous) = (self.rule(table, item.span().start), rules.last_mut().and_then(Option::as_mut));
+                let rule = self.rule(table, item.span().start);
+                let previous = rules.last_mut().and_then(Option::as_mut);
                 number += 1;
                 if !previous.zip(rule.as_ref()).is_some_and(|(previous, rule)| previous.absorb(rule)) {
                     rules.push(rule);
@@ -99,7 +102,10 @@ impl RulesParser<'_> {
 
     fn rule(&mut self, table: &DeTable<'_>, offset: usize) -> Option<Rule> {
         let mut rule = Rule { hosts: Vec::new(), paths: Vec::new(), methods: Vec::new(), access: Access::Public };
-        let (mut is_public, mut level, mut fresh, mut allowed_members) = (false, None, None, Vec::new());
+        let mut is_public = false;
+        let mut level = None;
+        let mut fresh = None;
+        let mut allowed_members = Vec::new();
         for (key, value) in table {
             let key = key.get_ref().as_ref();
             match key {

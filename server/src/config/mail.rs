@@ -78,7 +78,8 @@ pub(super) fn section() -> Field<Mail> {
 
 /// The demo shows codes to whoever requests them, so it must not be reachable from other machines.
 fn validate_demo(reader: &mut Reader) -> Option<Mail> {
-    let (origin, address) = (reader.origin()?, reader.address()?);
+    let origin = reader.origin()?;
+    let address = reader.address()?;
     let reason = match (origin.is_loopback(), address.ip().to_canonical().is_loopback()) {
         (true, true) => return Some(Mail::Demo),
         (false, _) => format!("for localhost only, not for {origin}"),

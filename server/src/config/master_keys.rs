@@ -68,7 +68,8 @@ pub(super) fn read(path: &Path) -> io::Result<Option<Vec<MasterBytes>>> {
 /// Generates a key file in `directory`. It is written under a temporary name and then linked, so an existing key is
 /// never overwritten and concurrent processes agree on one.
 pub(super) fn generate(directory: &Path, path: &Path, entropy: &dyn Entropy) -> io::Result<()> {
-    let (mut key, mut suffix) = ([0; 32], [0; 8]);
+    let mut key = [0; 32];
+    let mut suffix = [0; 8];
     entropy.fill(&mut key);
     entropy.fill(&mut suffix);
     let encoded = Secret::new(BASE64.encode(Secret::new(key).expose()));

@@ -23,7 +23,8 @@ settings! {
 pub(super) fn section() -> Field<SessionTimeouts> {
     SessionSection::section().validate(|SessionSection { idle, max_lifetime }, reader| {
         if self::max_lifetime(reader).is_some_and(|max_lifetime| idle > max_lifetime) {
-            let (idle, max_lifetime) = (humantime::format_duration(idle), humantime::format_duration(max_lifetime));
+            let idle = humantime::format_duration(idle);
+            let max_lifetime = humantime::format_duration(max_lifetime);
             reader.error(IDLE_TIMEOUT, format!("{idle} exceeds {MAX_LIFETIME}, which is {max_lifetime}"));
         }
         Some(SessionTimeouts { idle, max_lifetime })

@@ -35,7 +35,8 @@ pub struct ConfigSources {
 impl ConfigSources {
     /// Collects the process environment and combines it with the parsed CLI arguments.
     pub(crate) fn from_process(file: Option<PathBuf>, flags: Vec<(&'static str, String)>) -> Self {
-        let (mut variables, mut non_utf8_variables) = (Vec::new(), Vec::new());
+        let mut variables = Vec::new();
+        let mut non_utf8_variables = Vec::new();
         let environment = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
         for (name, value) in environment.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
             match value.into_string() {
@@ -110,7 +111,8 @@ impl Merger {
     /// Overrides a value. An empty variable or flag counts as unset, because shells and Compose produce one from an
     /// undefined variable. An empty secret, or an empty scalar in the file, is probably an unfilled placeholder.
     fn set(&mut self, setting: &'static Setting, text: &str, source: Source) {
-        let (is_empty, is_in_file) = (text.trim().is_empty(), matches!(source, Source::File { .. }));
+        let is_empty = text.trim().is_empty();
+        let is_in_file = matches!(source, Source::File { .. });
         let is_secret = setting.secrecy == Secrecy::Secret || setting.file_for.is_some();
         if is_empty && (is_secret || (is_in_file && !setting.is_list)) {
             self.reader.errors.add(&setting.name, &source, "value is empty; set one or remove the setting");
@@ -134,7 +136,8 @@ impl Merger {
 
     fn add_table(&mut self, file: &TomlFile, prefix: &str, table: &DeTable<'_>) {
         for (key, value) in table {
-            let (name, source) = (format!("{prefix}{}", key.get_ref()), file.source(key.span().start));
+            let name = format!("{prefix}{}", key.get_ref());
+            let source = file.source(key.span().start);
             let section = format!("{name}.");
             let is_section = self.settings.iter().any(|setting| setting.name.starts_with(&section));
             match (self.settings.iter().find(|setting| setting.name == name), value.get_ref()) {

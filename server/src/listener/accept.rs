@@ -62,7 +62,8 @@ pub struct Listener {
 impl Listener {
     /// Returns the options of a plain HTTP listener for metrics or redirects.
     pub fn auxiliary(caps: ConnectionCaps) -> Self {
-        let (limits, proxies) = (ConnectionLimits::default(), TrustedProxies::new(&[]));
+        let limits = ConnectionLimits::default();
+        let proxies = TrustedProxies::new(&[]);
         Self { caps, limits, proxies, tls: None, is_main: false }
     }
 
@@ -168,12 +169,14 @@ impl Acceptor {
         if self.registry.is_near_limit()
             && let Some(suppressed) = self.near_limit_log.permit()
         {
-            let (open, limit) = (self.registry.count(), self.registry.caps().total);
+            let open = self.registry.count();
+            let limit = self.registry.caps().total;
             tracing::warn!(open, limit, suppressed, "connections are near their limit (limits.connections)");
         }
         // Nagle's algorithm would delay small writes such as server-sent events.
         let _ = stream.set_nodelay(true);
-        let (server, tls) = (Arc::clone(&self.server), self.tls.clone());
+        let server = Arc::clone(&self.server);
+        let tls = self.tls.clone();
         self.connections.spawn(async move {
             let _permit = permit;
             let Some(tls) = tls else { return server.serve(Box::new(stream), Protocol::Http1, peer, activity).await };
@@ -197,7 +200,8 @@ impl Acceptor {
             let _ = stream.into_std().and_then(|mut stream| stream.write_all(TOO_MANY_CONNECTIONS));
         }
         if let Some(suppressed) = self.rejection_log.permit() {
-            let (open, ConnectionCaps { total: limit, per_network }) = (self.registry.count(), self.registry.caps());
+            let open = self.registry.count();
+            let ConnectionCaps { total: limit, per_network } = self.registry.caps();
             tracing::warn!(%network, open, limit, per_network, suppressed, "connection rejected: limit reached");
         }
     }

@@ -69,7 +69,8 @@ struct RenewalPlan {
 impl AcmeClient {
     /// Runs the certificate renewal loop.
     pub async fn run(self: Arc<Self>) {
-        let (mut plan, log_limit) = (None, RateLimit::default());
+        let mut plan = None;
+        let log_limit = RateLimit::default();
         loop {
             let delay = self.renew_if_due(&mut plan, &log_limit).await.unwrap_or_else(|error| {
                 tracing::error!(error = format!("{error:#}"), "no certificate was issued");
@@ -81,8 +82,10 @@ impl AcmeClient {
 
     /// Loads the stored certificate, and orders one if it is missing or due. Returns the delay until the next call.
     async fn renew_if_due(&self, plan: &mut Option<RenewalPlan>, log_limit: &RateLimit) -> Result<Duration> {
-        let (host, now) = (&self.resolver.host, SystemClock.now());
-        let (mut is_valid, mut interval) = (false, ORDER_INTERVAL);
+        let host = &self.resolver.host;
+        let now = SystemClock.now();
+        let mut is_valid = false;
+        let mut interval = ORDER_INTERVAL;
         if let Some(stored) = self.store.load().await?
             && stored.host == *host
             && stored.directory == self.settings.directory
@@ -189,7 +192,8 @@ impl AcmeClient {
 
 /// Returns the CA's explanations for failed challenges.
 async fn challenge_errors(order: &mut Order) -> String {
-    let (mut reasons, mut authorizations) = (Vec::new(), order.authorizations());
+    let mut reasons = Vec::new();
+    let mut authorizations = order.authorizations();
     while let Some(Ok(mut authorization)) = authorizations.next().await {
         if let Ok(state) = authorization.refresh().await {
             reasons.extend(state.challenges.iter().filter_map(|challenge| challenge.error.as_ref()?.detail.clone()));

@@ -232,7 +232,8 @@ mod tests {
 
     #[test]
     fn connection_with_slow_headers_counts_as_idle() {
-        let (activity, since) = (Activity::new(), Instant::now());
+        let activity = Activity::new();
+        let since = Instant::now();
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
         assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));

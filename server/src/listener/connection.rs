@@ -63,7 +63,9 @@ impl Server {
     ) {
         let stream = TokioIo::new(TimeoutStream::new(stream, Arc::clone(&activity), self.limits));
         let service = service_fn({
-            let (server, activity, next_number) = (Arc::clone(&self), Arc::clone(&activity), AtomicUsize::new(1));
+            let server = Arc::clone(&self);
+            let activity = Arc::clone(&activity);
+            let next_number = AtomicUsize::new(1);
             move |request: Request<Incoming>| {
                 let in_flight = InFlight::begin(&activity, next_number.fetch_add(1, Ordering::Relaxed));
                 Arc::clone(&server).respond(request.map(Body::new), protocol, peer, in_flight)

@@ -213,7 +213,8 @@ mod tests {
         };
         let write = |path: &Path, text: &str| std::fs::write(path, text).expect("a file");
         let error = |host| format!("{:#}", Certificate::read(&files, host).expect_err("an error"));
-        let (first, second) = (generate_pair(), generate_pair());
+        let first = generate_pair();
+        let second = generate_pair();
         write(&certificate, &first.0);
         write(&key, &first.1);
         let tls = CertificateResolver::load(Some(&files), "a.example", &[]).expect("a certificate");

@@ -50,7 +50,9 @@ impl Mailer for Outbox {
                           set smtp.url, or get API keys with `postern clients create`";
             return Err(DeliveryError::Permanent(reason.to_owned()));
         }
-        let (to, subject, body) = (&email.to, email.subject.expose(), email.text.expose().trim_end());
+        let to = &email.to;
+        let subject = email.subject.expose();
+        let body = email.text.expose().trim_end();
         let text = format!("\n--- Demo email to {to} ---\nSubject: {subject}\n\n{body}\n--- End of email ---\n\n");
         let text = text.replace(|c: char| c.is_control() && c != '\n', "");
         // A paused terminal blocks the writer.

@@ -51,7 +51,8 @@ impl RequestBody {
 
     /// Treats the body as empty, and never waits for it.
     pub const fn ignore(&mut self) {
-        (self.timeout, self.can_drain) = (None, false);
+        self.timeout = None;
+        self.can_drain = false;
     }
 
     /// Reads the body into memory, without trusting `Content-Length`. `reserve` is called with the new length before
@@ -91,7 +92,8 @@ impl RequestBody {
     pub async fn drain(self) -> bool {
         let Some(mut stream) = self.stream.filter(|stream| !stream.is_end_stream()) else { return true };
         let discard = async {
-            let (declared, mut received) = (stream.size_hint().lower(), 0);
+            let declared = stream.size_hint().lower();
+            let mut received = 0;
             while declared.max(received) <= MAX_DRAIN_BYTES {
                 match stream.next().await {
                     Some(Ok(chunk)) => received += chunk.len() as u64,
@@ -121,7 +123,8 @@ impl Default for LargeBodyLimiter {
     fn default() -> Self {
         let [requests, responses] =
             [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
-        let (large_limit, small_limit) = (MAX_VAULT_BODY_BYTES, MAX_BODY_BYTES);
+        let large_limit = MAX_VAULT_BODY_BYTES;
+        let small_limit = MAX_BODY_BYTES;
         Self { large_limit, small_limit, requests, responses, in_flight: Semaphore::new(MAX_LARGE_REQUESTS) }
     }
 }
@@ -189,7 +192,8 @@ mod tests {
 
     /// Allows one concurrent request, and two maximum-size requests and responses per network.
     fn test_limiter() -> LargeBodyLimiter {
-        let (requests, responses) = (Quota::new(40, 20), Quota::new(40, 20));
+        let requests = Quota::new(40, 20);
+        let responses = Quota::new(40, 20);
         LargeBodyLimiter { large_limit: 10, small_limit: 5, requests, responses, in_flight: Semaphore::new(1) }
     }
 
@@ -270,7 +274,8 @@ mod tests {
 
     #[tokio::test]
     async fn requests_over_concurrency_limit_are_queued() {
-        let (limiter, in_flight) = (test_limiter(), AtomicUsize::new(0));
+        let limiter = test_limiter();
+        let in_flight = AtomicUsize::new(0);
         let work = async || {
             assert_eq!(in_flight.fetch_add(1, Ordering::SeqCst), 0);
             tokio::task::yield_now().await;

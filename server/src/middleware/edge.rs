@@ -83,7 +83,8 @@ impl Edge {
             // axum clones a route's service for every request, so this one is a single pointer.
             let shared = Arc::new((Arc::clone(&edge), route));
             service_fn(move |request: Request| {
-                let (shared, is_safe) = (Arc::clone(&shared), request.method().is_safe());
+                let shared = Arc::clone(&shared);
+                let is_safe = request.method().is_safe();
                 let response = async move { shared.0.respond(request, &shared.1).await }.boxed();
                 let response =
                     if is_safe { response.left_future() } else { RunToCompletion::new(response).right_future() };
@@ -94,7 +95,8 @@ impl Edge {
 
     async fn respond(&self, request: Request, route: &Route) -> Response {
         let (mut parts, body) = request.into_parts();
-        let (client, path) = (self.proxies.client(&parts), parts.uri.path());
+        let client = self.proxies.client(&parts);
+        let path = parts.uri.path();
         let summary = Summary {
             start: Instant::now(),
             method: parts.method.clone(),
@@ -193,7 +195,8 @@ impl Edge {
             headers::add(response.headers_mut(), summary.uri.path(), self.site.is_https());
         }
         if self.has_metrics {
-            let (route, status) = (summary.route().to_owned(), response.status().as_str().to_owned());
+            let route = summary.route().to_owned();
+            let status = response.status().as_str().to_owned();
             counter!(REQUESTS, "method" => summary.method(), "route" => route.clone(), "status" => status).increment(1);
             histogram!(REQUEST_DURATION, "route" => route).record(summary.start.elapsed());
         }
@@ -220,8 +223,11 @@ impl Summary {
 
     /// Writes the access log.
     fn log(&self, response: &Response) {
-        let (method, route, status) = (self.method(), self.route(), response.status().as_u16());
-        let (network, duration_ms) = (self.network, milliseconds(self.start.elapsed()));
+        let method = self.method();
+        let route = self.route();
+        let status = response.status().as_u16();
+        let network = self.network;
+        let duration_ms = milliseconds(self.start.elapsed());
         tracing::info!(target: "postern::http", method, route, status, %network, duration_ms, "request");
     }
 }

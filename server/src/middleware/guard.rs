@@ -33,7 +33,8 @@ impl Guard {
     /// Returns the response if the request is rejected.
     pub fn check(&self, request: &Parts, format: ErrorFormat) -> Option<Response> {
         let Parts { method, uri, headers, .. } = request;
-        let (target, host) = (uri.path_and_query().map_or("/", |target| target.as_str()), requested_host(request));
+        let target = uri.path_and_query().map_or("/", |target| target.as_str());
+        let host = requested_host(request);
         // Some proxies append the query of the original request to a forward auth request.
         if target.len() > MAX_TARGET_BYTES && !FORWARD_AUTH_PATHS.contains(&uri.path()) {
             return Some(StatusCode::URI_TOO_LONG.into_response());

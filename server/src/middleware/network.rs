@@ -50,7 +50,8 @@ impl Proxies {
     }
 
     fn report(&self, client: Client, request: &Parts) {
-        let (headers, peer) = (&request.headers, client.address);
+        let headers = &request.headers;
+        let peer = client.address;
         if !client.via_trusted_proxy
             && headers.contains_key(FORWARDED_FOR)
             && let Some(suppressed) = self.logs.untrusted.permit()
@@ -64,7 +65,8 @@ impl Proxies {
         counter!(UNKNOWN_CLIENTS, "reason" => header_error.name()).increment(1);
         if let Some(suppressed) = self.logs.header_error.permit() {
             let reason = header_error.name();
-            let (real_ip, forwarded) = (headers.contains_key(REAL_IP), headers.contains_key(header::FORWARDED));
+            let real_ip = headers.contains_key(REAL_IP);
+            let forwarded = headers.contains_key(header::FORWARDED);
             tracing::warn!(
                 proxy = %client.address, reason, has_x_real_ip = real_ip, has_forwarded = forwarded, suppressed,
                 "a trusted proxy sent no client IP in X-Forwarded-For; its clients share one rate limit"

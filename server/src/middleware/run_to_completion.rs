@@ -47,7 +47,8 @@ mod tests {
 
     #[tokio::test]
     async fn future_completes_after_it_is_dropped() {
-        let ((start, started), (finish, finished)) = (oneshot::channel(), oneshot::channel());
+        let (start, started) = oneshot::channel();
+        let (finish, finished) = oneshot::channel();
         let handler = async move {
             started.await.expect("the test continues");
             finish.send(()).expect("the test waits");

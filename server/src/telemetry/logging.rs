@@ -116,7 +116,8 @@ pub(crate) struct FlushGuard(Option<WorkerGuard>);
 impl Drop for FlushGuard {
     fn drop(&mut self) {
         // If the buffer is full, `WorkerGuard` prints to the blocked stdout, which would keep the process from exiting.
-        let (guard, (done, flushed)) = (self.0.take(), mpsc::channel::<()>());
+        let guard = self.0.take();
+        let (done, flushed) = mpsc::channel::<()>();
         std::thread::spawn(move || drop((guard, done)));
         let _ = flushed.recv_timeout(FLUSH_TIMEOUT);
     }

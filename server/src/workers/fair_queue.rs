@@ -260,7 +260,8 @@ mod tests {
     #[test]
     fn network_and_subject_limits_apply_until_slot_is_released() {
         let mut queue = FairQueue::new(QueueLimits { per_network: 3, per_subject: 2, ..HIGH_LIMITS });
-        let (a, b) = (order(Creation, 1, "a"), order(Creation, 1, "b"));
+        let a = order(Creation, 1, "a");
+        let b = order(Creation, 1, "b");
         add(&mut queue, a.clone(), "a1");
         add(&mut queue, a.clone(), "a2");
         assert_eq!(queue.reserve(&a), Err(WorkError::ShareExceeded), "subject limit");

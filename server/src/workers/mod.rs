@@ -243,7 +243,8 @@ mod tests {
         let (release, release_receiver) = mpsc::channel::<()>();
         let (log_sender, log) = mpsc::channel();
         {
-            let (first, second) = (log_sender.clone(), log_sender.clone());
+            let first = log_sender.clone();
+            let second = log_sender.clone();
             let mut running = std::pin::pin!(workers.execute(order(1), move || {
                 start_sender.send(()).expect("receiver is open");
                 let _ = release_receiver.recv();

@@ -206,7 +206,8 @@ impl TestApp {
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
         let stop = app.shutdown_token();
-        let (router, services) = (Arc::new(app.router.clone()), Arc::clone(&app.services));
+        let router = Arc::new(app.router.clone());
+        let services = Arc::clone(&app.services);
         let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
         self.running.push(Running { router, services, stop, task });
         address

@@ -123,7 +123,8 @@ impl Browser {
             Some(router) => call_router(&router, request).await?,
             None => self.client.execute(request).await?,
         };
-        let (status, headers) = (raw_response.status().as_u16(), raw_response.headers().clone());
+        let status = raw_response.status().as_u16();
+        let headers = raw_response.headers().clone();
         let response = TestResponse { status, headers, body: raw_response.text().await?, path };
         for cookie in response.cookies() {
             let (pair, attributes) = cookie.split_once(';').unwrap_or((&cookie, ""));

@@ -119,7 +119,8 @@ impl OpenApi {
 }
 
 fn matches_template(template: &str, path: &str) -> bool {
-    let (parts, segments) = (template.split('/'), path.split('/'));
+    let parts = template.split('/');
+    let segments = path.split('/');
     parts.clone().count() == segments.clone().count()
         && parts.zip(segments).all(|(pattern, part)| pattern.starts_with('{') || pattern == part)
 }

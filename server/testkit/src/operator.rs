@@ -39,7 +39,8 @@ impl Postern {
     }
 
     pub fn redis() -> Self {
-        let (mut postern, redis) = (Self::without_store(), RedisServer::start());
+        let mut postern = Self::without_store();
+        let redis = RedisServer::start();
         postern.process.set("POSTERN_REDIS_URL", &redis.url());
         Self { redis: Some(redis), ..postern }
     }

@@ -27,7 +27,8 @@ impl Phone {
     }
 
     pub fn code_at(&self, unix_secs: u64) -> String {
-        let (algorithm, digits) = (self.field("algorithm", "SHA1"), self.field("digits", "6"));
+        let algorithm = self.field("algorithm", "SHA1");
+        let digits = self.field("digits", "6");
         let period = format!("{}s", self.field("period", "30"));
         self.run_oathtool(&[
             &format!("--totp={algorithm}"),

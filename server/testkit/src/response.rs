@@ -91,7 +91,8 @@ impl TestResponse {
 
     /// Returns the text of every element that matches a selector.
     pub fn texts(&self, selector: &str) -> Vec<String> {
-        let (html, selector) = (self.html(), select(selector));
+        let html = self.html();
+        let selector = select(selector);
         html.select(&selector).map(visible_text).collect()
     }
 
@@ -107,7 +108,8 @@ impl TestResponse {
 
     /// Returns an attribute of every element that matches a selector.
     pub fn attributes(&self, selector: &str, name: &str) -> Vec<String> {
-        let (html, selector) = (self.html(), select(selector));
+        let html = self.html();
+        let selector = select(selector);
         html.select(&selector).filter_map(|found| found.attr(name)).map(str::to_owned).collect()
     }
 

@@ -134,7 +134,8 @@ impl Service {
         body: Value,
         headers: &[(&'static str, String)],
     ) -> TestResponse {
-        let (key, secret) = (self.key.clone(), self.secret.clone());
+        let key = self.key.clone();
+        let secret = self.secret.clone();
         self.send(method, route, body, |request| {
             let request = request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret);
             headers.iter().fold(request, |request, (name, value)| request.header(*name, value))

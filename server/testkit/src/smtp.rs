@@ -380,7 +380,8 @@ impl Handler for SmtpHandler {
     }
 
     fn data_start(&mut self, _: &str, _: &str, _: bool, to: &[String]) -> Response {
-        (self.to, self.raw) = (to.to_vec(), Vec::new());
+        self.to = to.to_vec();
+        self.raw = Vec::new();
         response::OK
     }
 

@@ -21,7 +21,8 @@ impl Terminal {
 
     /// Returns the output up to and including the next occurrence of `text`.
     pub fn read_until(&mut self, text: &str) -> String {
-        let (screen, mut output) = (self.0.stdout.as_mut().expect("piped output"), Vec::new());
+        let screen = self.0.stdout.as_mut().expect("piped output");
+        let mut output = Vec::new();
         while !output.ends_with(text.as_bytes()) {
             let mut byte = [0];
             let read = screen.read_exact(&mut byte);

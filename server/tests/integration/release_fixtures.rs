@@ -91,7 +91,9 @@ impl Key {
     }
 
     fn sign(&self, options: &TestResponse) -> Value {
-        let (count, verifies_user, user_handle) = (self.count, self.verifies_user, self.user_handle.clone());
+        let count = self.count;
+        let verifies_user = self.verifies_user;
+        let user_handle = self.user_handle.clone();
         let mut key = Authenticator { count, verifies_user, user_handle, ..Authenticator::new(self.seed) };
         key.get(&options.expect(200), ORIGIN, |_| {})
     }
@@ -129,7 +131,8 @@ impl Portal {
     }
 
     async fn pass_email_step(&self, browser: &mut Browser, address: &str) -> TestResponse {
-        let (mut inbox, page) = (self.mail.inbox(address), browser.open("/sign-in").await);
+        let mut inbox = self.mail.inbox(address);
+        let page = browser.open("/sign-in").await;
         let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
         page.page(200, "Enter the code from the email");
         browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await
@@ -238,7 +241,8 @@ async fn generate(folder: &Path) {
     let application = serde_json::from_slice(&added).expect("credentials");
     let mut accounts = Vec::new();
     for kind in ["email-code", "totp", "hotp", "totp-token", "hotp-token", "security-key", "passkey", "recovery-code"] {
-        let (address, mut browser) = (format!("{kind}@example.org"), portal.browser());
+        let address = format!("{kind}@example.org");
+        let mut browser = portal.browser();
         portal.pass_email_step(&mut browser, &address).await.page(200, "Your account");
         let factor = portal.enrol(&mut browser, &address, kind).await;
         let (subject, refresh_token) = portal.authorize(&mut browser, &application).await;
@@ -272,7 +276,8 @@ async fn verify(folder: &Path, source: Source) {
     println!("{source:?} in {}", folder.display());
     let manifest = fs::read(folder.join(MANIFEST_FILE)).expect("a manifest");
     let Manifest { master_key, application, jwks, accounts } = serde_json::from_slice(&manifest).expect("a manifest");
-    let (mut portal, is_restored) = (Portal::new(&master_key, UPGRADED_AT).await, source == Source::Backup);
+    let mut portal = Portal::new(&master_key, UPGRADED_AT).await;
+    let is_restored = source == Source::Backup;
     for name in if is_restored { &[BACKUP_FILE][..] } else { &STORE_FILES } {
         let file = File::open(folder.join(format!("{name}.gz"))).expect("a fixture");
         save(GzDecoder::new(file), &portal.process.data_dir().join(name));

@@ -81,15 +81,20 @@ struct Outcome {
 /// Creates accounts and consumes codes on one instance while `disrupt` runs. Then counts lost accounts, and codes that
 /// can be replayed on another.
 async fn run_under_load(url: &str, wait_replicas: u32, disrupt: impl FnOnce() + Send + 'static) -> Outcome {
-    let (store, other) = (connect_store(url, wait_replicas).await, connect_store(url, 0).await);
+    let store = connect_store(url, wait_replicas).await;
+    let other = connect_store(url, 0).await;
     for code in 0..CODE_COUNT {
         write_with_retry(&*other, record(format!("code-{code}"), Expect::Absent, b"fresh")).await;
     }
-    let (accounts, used) = (Arc::new(Mutex::new(Vec::new())), Arc::new(Mutex::new(BTreeSet::new())));
+    let accounts = Arc::new(Mutex::new(Vec::new()));
+    let used = Arc::new(Mutex::new(BTreeSet::new()));
     let stop = Arc::new(AtomicBool::new(false));
     let workers: Vec<_> = (0..WORKERS)
         .map(|worker| {
-            let (store, accounts, used, stop) = (store.clone(), accounts.clone(), used.clone(), stop.clone());
+            let store = store.clone();
+            let accounts = accounts.clone();
+            let used = used.clone();
+            let stop = stop.clone();
             tokio::spawn(async move {
                 for iteration in 0.. {
                     let code = worker + WORKERS * iteration;
@@ -181,7 +186,8 @@ fn is_primary(node: &RedisServer) -> bool {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn planned_cluster_failover_loses_no_writes() {
     let nodes = Arc::new(RedisServer::start_replicated_cluster());
-    let (url, deployment) = (cluster_url(&nodes), nodes.clone());
+    let url = cluster_url(&nodes);
+    let deployment = nodes.clone();
     let outcome = run_under_load(&url, 0, move || {
         assert_eq!(deployment[3].cli(&["cluster", "failover"]), "OK");
         block_until(|| is_primary(&deployment[3]) && !is_primary(&deployment[0]));
@@ -194,7 +200,8 @@ async fn planned_cluster_failover_loses_no_writes() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn paused_cluster_node_fails_over_and_no_code_is_accepted_twice() {
     let nodes = Arc::new(RedisServer::start_replicated_cluster());
-    let (url, deployment) = (cluster_url(&nodes), nodes.clone());
+    let url = cluster_url(&nodes);
+    let deployment = nodes.clone();
     let outcome = run_under_load(&url, 1, move || {
         deployment[0].pause();
         block_until(|| is_primary(&deployment[3]) || is_primary(&deployment[6]));

@@ -107,7 +107,8 @@ async fn flood_of_wrong_secrets_is_rate_limited_in_bounded_memory() {
     let counts = Arc::new(StatusCounts::default());
     flood(&service, WARM_UP_REQUESTS, &counts).await;
 
-    let (mut resident, stop) = (vec![postern.resident_kib()], Arc::new(AtomicBool::new(false)));
+    let mut resident = vec![postern.resident_kib()];
+    let stop = Arc::new(AtomicBool::new(false));
     let poller = poll_health(postern.address, Arc::clone(&stop));
     for _ in 0..ROUNDS {
         flood(&service, REQUESTS_PER_ROUND, &counts).await;

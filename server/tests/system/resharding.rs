@@ -30,7 +30,8 @@ impl<'a> Migration<'a> {
     /// Starts to migrate the slot of an existing key, and moves that key.
     fn begin(nodes: &'a [RedisServer], key: &str) -> Self {
         let owner = nodes.iter().position(|node| node.cli(&["exists", key]) == "1").expect("the key exists");
-        let (source, target) = (&nodes[owner], &nodes[(owner + 1) % nodes.len()]);
+        let source = &nodes[owner];
+        let target = &nodes[(owner + 1) % nodes.len()];
         let slot = source.cli(&["cluster", "keyslot", key]);
         assert_eq!(target.cli(&["cluster", "setslot", &slot, "importing", &source.cli(&["cluster", "myid"])]), "OK");
         assert_eq!(source.cli(&["cluster", "setslot", &slot, "migrating", &target.cli(&["cluster", "myid"])]), "OK");
@@ -82,14 +83,19 @@ async fn sessions_work_during_and_after_the_migration_of_one() {
 async fn resharding_under_load_fails_no_call_and_mixes_up_no_reply() {
     let nodes = RedisServer::start_cluster_of_three();
     let store = Arc::new(RedisStore::connect(&url(&nodes)).await.expect("a connection"));
-    let (mut workers, stop) = (JoinSet::new(), CancellationToken::new());
+    let mut workers = JoinSet::new();
+    let stop = CancellationToken::new();
     for worker in 0..8 {
-        let (store, stop, key) = (Arc::clone(&store), stop.clone(), Key::new(worker, "record"));
+        let store = Arc::clone(&store);
+        let stop = stop.clone();
+        let key = Key::new(worker, "record");
         store.write(Write::new(key.clone(), Expect::Absent, Vec::new(), None), NOW).await.expect("a write");
         workers.spawn(async move {
-            let (mut round, mut is_last_round) = (0_u64, false);
+            let mut round = 0_u64;
+            let mut is_last_round = false;
             while !is_last_round {
-                (round, is_last_round) = (round + 1, stop.is_cancelled());
+                round += 1;
+                is_last_round = stop.is_cancelled();
                 let value = format!("{key} {round}").into_bytes();
                 store
                     .write(Write::new(key.clone(), Expect::Anything, value.clone(), None), NOW)

@@ -127,7 +127,8 @@ impl Portal {
             waiting.len() == WAITING_USERS
         })
         .await;
-        let (mut load, observations) = (JoinSet::new(), Arc::default());
+        let mut load = JoinSet::new();
+        let observations = Arc::default();
         for (number, browser) in browsers.into_iter().enumerate() {
             load.spawn(send_users(browser, number, Arc::clone(&observations)));
         }
@@ -171,7 +172,8 @@ impl Portal {
             assert!(stopped.is_err_and(|error| error.is_cancelled()), "a user got an unexpected response");
         }
         let Observations { used, outage, .. } = std::mem::take(&mut *self.observations.lock().expect("nobody panics"));
-        let (codes, mut damage) = (used.len(), Damage::default());
+        let codes = used.len();
+        let mut damage = Damage::default();
         for UsedCode { before, after } in used {
             let replayed = after.replay(&self.processes).await;
             if replayed != Some(false) {
@@ -214,7 +216,8 @@ async fn killed_primary_causes_no_damage() {
 async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
     let mut portal = Portal::start("1").await;
     portal.use_codes().await;
-    let (server, sentinel) = (&portal.redis.servers[0], &portal.redis.sentinels[0]);
+    let server = &portal.redis.servers[0];
+    let sentinel = &portal.redis.sentinels[0];
     server.pause();
     sentinel.pause();
     portal.await_service().await;

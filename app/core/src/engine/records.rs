@@ -282,7 +282,8 @@ mod tests {
 
     #[tokio::test]
     async fn delete_fails_if_record_changed_since_load() {
-        let (records, key) = (records(), Key::new("slot", record_sizes::SIZES[0].0));
+        let records = records();
+        let key = Key::new("slot", record_sizes::SIZES[0].0);
         add_one(&records, 0).await.expect("a sum");
         let mut update = records.update(&key, NOW);
         update.load::<u32>().await.expect("a record");
@@ -295,14 +296,16 @@ mod tests {
 
     #[tokio::test]
     async fn load_each_preserves_key_order() {
-        let (records, keys) = (records(), ["note", record_sizes::SIZES[0].0].map(|name| Key::new("slot", name)));
+        let records = records();
+        let keys = ["note", record_sizes::SIZES[0].0].map(|name| Key::new("slot", name));
         add_one(&records, 0).await.expect("a sum");
         assert_eq!(records.load_each::<u32>(&keys, NOW).await.expect("a store"), [None, Some(1)]);
     }
 
     #[test]
     fn scanned_value_is_skipped_unless_it_is_a_readable_record() {
-        let (records, key) = (records(), Key::new("slot", "holder"));
+        let records = records();
+        let key = Key::new("slot", "holder");
         let record = |value| Content::Record(LoadedRecord { value, revision: Revision(1) }, None);
         let sealed = records.seal(&key, &7).expect("a record");
         for (content, expected) in [(record(sealed), Some(7)), (record(vec![0]), None), (Content::Sum(7), None)] {

@@ -22,7 +22,8 @@ fn wrong(next: NextAttempt) -> Refusal {
 
 #[tokio::test]
 async fn correct_code_resets_failures_logs_event_and_updates_user() {
-    let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + BACKOFF);
+    let context = Context::new(&[code(1), code(2), code(3)]).await;
+    let later = NOW + BACKOFF;
     refusal(submit(&context, 0, NOW).await);
     let verified = submit(&context, 2, later).await.expect("a success");
     assert_eq!((verified.id, verified.kind, verified.confirmed_now), (id(2), CODE, false));
@@ -46,7 +47,8 @@ async fn replay_is_detected_when_user_has_multiple_factors() {
 
 #[tokio::test]
 async fn wrong_codes_trigger_backoff_then_lockout_per_factor_kind() {
-    let (context, until) = (Context::new(&[code(1)]).await, NOW + BACKOFF);
+    let context = Context::new(&[code(1)]).await;
+    let until = NOW + BACKOFF;
     for next in [NextAttempt::Left(2), NextAttempt::Left(1), NextAttempt::At(until)] {
         assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(next));
     }

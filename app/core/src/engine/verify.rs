@@ -65,7 +65,8 @@ pub async fn count_attempt<D: VerificationContext>(
     kind: &FactorKind,
     now: Timestamp,
 ) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
-    let (counter_key, policy) = (attempts_key(context.user_key(), kind), context.policy(now));
+    let counter_key = attempts_key(context.user_key(), kind);
+    let policy = context.policy(now);
     for _ in 0..MAX_WRITE_ATTEMPTS {
         match context.records().store.attempt(&counter_key, &policy, context.user_key(), now).await? {
             (Attempt::Allowed(attempt), stored) => {
@@ -217,7 +218,8 @@ async fn verify_and_consume<D: VerificationContext>(
             Ok(Outcome::NotEnrolled)
         };
     };
-    let (id, name) = (record.id, record.name.clone());
+    let id = record.id;
+    let name = record.name.clone();
     let notice = factor.notice(&record.state, submission)?;
     let state = match verdict {
         Verdict::Correct { state } => state,

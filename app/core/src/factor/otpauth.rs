@@ -50,7 +50,8 @@ impl Provisioning {
     fn build(oath_key: &OathKey, kind: &str, (issuer, account): (&str, &str), moving_factor: (&str, u64)) -> Self {
         let (parameter, value) = moving_factor;
         let key = Secret::new(BASE32_NOPAD.encode(oath_key.secret.expose()));
-        let (issuer, account) = (label_part(issuer), label_part(account));
+        let issuer = label_part(issuer);
+        let account = label_part(account);
         let uri = Secret::new(format!(
             "otpauth://{kind}/{issuer}:{account}?secret={}&issuer={issuer}&algorithm={}&digits={}&{parameter}={value}",
             key.expose(),
@@ -100,7 +101,8 @@ fn qr_svg(uri: &Secret<String>) -> Secret<String> {
 /// Returns a QR code as a PNG with one bit per pixel, where 1 is white.
 fn qr_png(text: &str) -> Option<Vec<u8>> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
-    let (width, colors) = (code.width(), code.to_colors());
+    let width = code.width();
+    let colors = code.to_colors();
     let side = (width + 2 * QUIET_ZONE) * SCALE;
     let row_bytes = side.div_ceil(8);
     let mut pixels = vec![0xff; row_bytes * side];

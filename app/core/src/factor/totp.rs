@@ -55,7 +55,8 @@ impl Setting {
         digits: Option<u8>,
         (field, period): (&str, Option<u64>),
     ) -> Result<Self, Refusal> {
-        let (algorithm, digits) = (Algorithm::parse_or_default(algorithm)?, checked_digits(digits)?);
+        let algorithm = Algorithm::parse_or_default(algorithm)?;
+        let digits = checked_digits(digits)?;
         let period = period.unwrap_or(Self::default().period);
         if !(30..=60).contains(&period) {
             return Err(Refusal::BadSetting(field.to_owned()));

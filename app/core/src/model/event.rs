@@ -221,7 +221,8 @@ mod tests {
     #[test]
     fn summary_limits_events_per_kind() {
         let event = |at, kind| {
-            let (factor, source) = (FactorKind::new("email"), EventSource::Operator);
+            let factor = FactorKind::new("email");
+            let source = EventSource::Operator;
             Event { at: Timestamp::from_secs(at), kind, factor, source }
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();

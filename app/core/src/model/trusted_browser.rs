@@ -57,7 +57,8 @@ impl TrustedBrowsers {
     /// Rotates a browser's device id from `cookie_ids` to `new_id`.
     pub fn renew(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId, now: Timestamp) {
         for browser in self.0.iter_mut().filter(|browser| cookie_ids.contains(&browser.device)) {
-            (browser.device, browser.last_used) = (new_id, now);
+            browser.device = new_id;
+            browser.last_used = now;
         }
     }
 
@@ -105,7 +106,8 @@ mod tests {
     fn trust_survives_id_rotation_and_oldest_browser_is_evicted() {
         let mut browsers = TrustedBrowsers::default();
         (1..=21).for_each(|number| browsers.add(browser(number, 1_000)));
-        let (new_id, now) = (DeviceId::from([99; 16]), Timestamp::from_secs(2_000));
+        let new_id = DeviceId::from([99; 16]);
+        let now = Timestamp::from_secs(2_000);
         browsers.renew(&[DeviceId::from([2; 16])], new_id, now);
         let devices: Vec<DeviceId> = browsers.live(TTL, now).map(|browser| browser.device).collect();
         assert_eq!((devices.len(), devices[0]), (20, new_id));

@@ -525,7 +525,8 @@ pub trait Store: Send + Sync + 'static {
 
     /// Returns the slots that have a live record of this name, sorted.
     async fn slots(&self, name: &str, now: Timestamp) -> Result<Vec<String>> {
-        let (mut scan, mut slots) = (self.scan(Scope::Named(name.to_owned()), now).await?, BTreeSet::new());
+        let mut scan = self.scan(Scope::Named(name.to_owned()), now).await?;
+        let mut slots = BTreeSet::new();
         while let Some(values) = scan.next().await? {
             slots.extend(values.into_iter().map(|value| value.key.slot().to_owned()));
         }

@@ -116,7 +116,8 @@ impl Permit {
     ///
     /// Returns the limit that would be exceeded, and leaves the permit unchanged.
     pub fn resize(&mut self, units: usize) -> Result<(), QuotaExceeded> {
-        let (quota, site) = (&self.quota, self.network.and_then(|network| network.site()));
+        let quota = &self.quota;
+        let site = self.network.and_then(|network| network.site());
         let resized = |count: usize| (count - self.units).saturating_add(units);
         let mut usage = quota.usage.lock().unwrap_or_else(PoisonError::into_inner);
         if self.network.is_some_and(|network| resized(usage.networks.get(&network)) > quota.per_network) {

@@ -187,7 +187,8 @@ mod tests {
             if (5..50).contains(&n) {
                 assert_eq!(POLICY.attempt(after, now), (after, Attempt::Wait(after.not_before)));
             }
-            (state, now) = (after, after.not_before);
+            state = after;
+            now = after.not_before;
         }
         assert_eq!(POLICY.attempt(state, now), (state, Attempt::Blocked));
     }

@@ -162,7 +162,8 @@ mod tests {
 
     #[test]
     fn recovery_codes_use_current_argon2_params() {
-        let (entropy, now) = (SeededEntropy::new(1), Timestamp::from_secs(1_000_000_000));
+        let entropy = SeededEntropy::new(1);
+        let now = Timestamp::from_secs(1_000_000_000);
         let new_set = generate_code_set(|bytes| entropy.fill(bytes));
         let state = new_set.state(hash_secret, now).expect("a state");
         assert_eq!((state.cost, state.created_at), (Argon2Params::CURRENT, now));

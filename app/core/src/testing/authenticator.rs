@@ -163,7 +163,8 @@ impl Authenticator {
     /// Returns the public key, for ES256 on P-256 (RFC 9053 §2.1).
     fn public_key(&self) -> Cbor {
         let point = self.key().verifying_key().to_sec1_point(false);
-        let (x, y) = (point.x().expect("a point").to_vec(), point.y().expect("a point").to_vec());
+        let x = point.x().expect("a point").to_vec();
+        let y = point.y().expect("a point").to_vec();
         let int = Cbor::Integer;
         let members = [(1, int(2)), (3, int(-7)), (-1, int(1)), (-2, Cbor::Bytes(x)), (-3, Cbor::Bytes(y))];
         Cbor::Map(members.into_iter().map(|(name, value)| (Cbor::Integer(name), value)).collect())

@@ -45,7 +45,9 @@ mod tests {
 
     #[test]
     fn seeded_output_is_deterministic_and_non_repeating() {
-        let (one, two, other) = (SeededEntropy::new(1), SeededEntropy::new(1), SeededEntropy::new(2));
+        let one = SeededEntropy::new(1);
+        let two = SeededEntropy::new(1);
+        let other = SeededEntropy::new(2);
         let draw = |from: &SeededEntropy| {
             let mut bytes = [0; 48];
             from.fill(&mut bytes);

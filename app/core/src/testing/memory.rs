@@ -327,7 +327,8 @@ impl Store for MemoryStore {
         let expires_at = now + policy.ttl;
         if !matches!(outcome, Attempt::Allowed(_)) {
             if let Some((state, expiry)) = rows.counts.get_mut(count) {
-                (*state, *expiry) = (after, (*expiry).min(expires_at));
+                *state = after;
+                *expiry = (*expiry).min(expires_at);
             }
             return Ok((outcome, None));
         }

@@ -126,7 +126,8 @@ impl U2fRegistrationDraft {
             ..
         } = &self;
         let client = self.client_data.to_string();
-        let (app, client_hash) = (hash(app_id), hash(&client));
+        let app = hash(app_id);
+        let client_hash = hash(&client);
         let signed = [&[0], app.as_slice(), &client_hash, key_handle, public_key].concat();
         let signature: Signature = SigningKey::from_slice(attester).expect("a private key").sign(&signed);
         let length = [u8::try_from(key_handle.len()).expect("a length")];

@@ -35,7 +35,8 @@ proptest! {
         change in 1..=u8::MAX,
         suffix in proptest::collection::vec(any::<u8>(), 1..9),
     ) {
-        let (sealer, record_key) = (Sealer::with_key(&Secret::new([7; 32])), Key::new("ada", "holder"));
+        let sealer = Sealer::with_key(&Secret::new([7; 32]));
+        let record_key = Key::new("ada", "holder");
         let sealed = sealer.seal(&record_key, &plaintext, &SeededEntropy::new(1));
         let index = index.index(sealed.len());
         let mut changed = sealed.clone();

@@ -151,7 +151,8 @@ fn bare_key_defaults_to_totp_and_oversized_input_is_rejected() {
 
 /// Returns the provisioning URI and key.
 fn provisioning(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> Provisioning {
-    let (secret, account) = (key.secret.clone(), account.clone());
+    let secret = key.secret.clone();
+    let account = account.clone();
     match *moving_factor {
         MovingFactor::Time { period } => {
             let setting = totp::Setting { algorithm: key.algorithm, digits: key.digits, period };

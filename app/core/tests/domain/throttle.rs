@@ -77,14 +77,18 @@ proptest! {
         policy in policy(),
         events in proptest::collection::vec(event(), 1..80),
     ) {
-        let (mut now, mut state) = (NOW, ThrottleState::NONE);
+        let mut now = NOW;
+        let mut state = ThrottleState::NONE;
         // Expected state: the consecutive failures and the unskewed start of the current backoff.
-        let (mut failures, mut since) = (0, NOW);
+        let mut failures = 0;
+        let mut since = NOW;
         for event in events {
             let mut clock = now;
             match event {
                 Event::Success => {
-                    (state, failures, since) = (ThrottleState::NONE, 0, now);
+                    state = ThrottleState::NONE;
+                    failures = 0;
+                    since = now;
                     continue;
                 }
                 Event::Attempt(later) => now = now + Duration::from_millis(later),
@@ -103,7 +107,8 @@ proptest! {
                     prop_assert!(clock >= retry_at, "{:?} is allowed {:?} before its wait ends", event, clock.until(retry_at));
                     prop_assert_eq!((number, after.failures), (failures + 1, failures + 1));
                     // After a clock-skewed attempt, the backoff restarts from the correct time.
-                    (failures, since) = (failures + 1, now);
+                    failures += 1;
+                    since = now;
                 }
                 Attempt::Wait(until) => {
                     prop_assert_eq!(after.failures, failures, "an attempt inside a wait is not counted");

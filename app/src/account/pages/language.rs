@@ -16,7 +16,8 @@ pub fn routes() -> Routes {
 /// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.
 #[server(prefix = "/forms", endpoint = "language", protocol = HtmlForm)]
 async fn choose_language(language: String, page: String) -> UiResult {
-    let (accounts, site) = (expect_context::<Accounts>(), site());
+    let accounts = expect_context::<Accounts>();
+    let site = site();
     let language = language.parse().map_err(|_| UiError::BadRequest)?;
     // Set the cookie even if the account update is rejected because the session has ended.
     if let Some(context) = current_session().await?.context()

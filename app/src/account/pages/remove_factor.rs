@@ -37,7 +37,8 @@ async fn load_page() -> UiResult {
     };
     // Removing the last second factor keeps the session alive, because email verification is then sufficient.
     let ends_session = required > FactorStrength::Mail && state.relies_only_on(id);
-    let (name, label) = (record.name.clone(), catalog().label(&record.kind));
+    let name = record.name.clone();
+    let label = catalog().label(&record.kind);
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
 }
 
@@ -69,7 +70,8 @@ pub(super) fn RemoveFactorPage(
     warning: Option<Message>,
     ends_session: bool,
 ) -> impl IntoView {
-    let (action, hidden) = (RemoveFactor::PATH, vec![(field!(RemoveFactor.factor), id.to_string())]);
+    let action = RemoveFactor::PATH;
+    let hidden = vec![(field!(RemoveFactor.factor), id.to_string())];
     let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
     view! {
         <SingleColumn class="act">

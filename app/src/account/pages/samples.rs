@@ -91,7 +91,9 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
     let [firefox, safari] = [("Firefox", "Linux"), ("Safari", "iOS")]
         .map(|(browser, system)| BrowserName { browser: Some(browser.into()), system: Some(system.into()) });
     let session = |id: u8, browser, network: &str, started, seen| {
-        let (at, seen_at, network) = (ago(started), ago(seen), network.to_owned());
+        let at = ago(started);
+        let seen_at = ago(seen);
+        let network = network.to_owned();
         let opened = postern_core::model::OpenedApplications::default();
         (
             [id; 16].into(),
@@ -110,7 +112,8 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         )
     };
     let trusted = |id: u8, browser, used| {
-        let (session, device) = ([id; 16].into(), [id; 16].into());
+        let session = [id; 16].into();
+        let device = [id; 16].into();
         TrustedBrowser { session, device, browser, since: ago(used), last_used: ago(used), expires_at: ago(-2_000_000) }
     };
     Overview {
@@ -231,7 +234,8 @@ fn confirmations(samples: &mut Samples) {
         ("last", totp::KIND, true, false),
         ("last-of-this", hotp::KIND, true, true),
     ] {
-        let (label, warning) = (built_in(1).label(&kind), is_last.then(|| message!("remove-factor-is-last")));
+        let label = built_in(1).label(&kind);
+        let warning = is_last.then(|| message!("remove-factor-is-last"));
         let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() label warning ends_session /> };
         samples.add(format!("remove-{name}"), Page::RemoveFactor, page);
     }
@@ -249,7 +253,8 @@ fn confirmations(samples: &mut Samples) {
 }
 
 fn change_address(samples: &mut Samples) {
-    let (to, next) = (ADDRESS.parse().expect("valid address"), NextAttempt::Left(4));
+    let to = ADDRESS.parse().expect("valid address");
+    let next = NextAttempt::Left(4);
     let code = EmailCode { to, digits: 6, expires_at: ago(-272), resend_at: ago(-18), next_attempt: next };
     let too_many = Refusal::TooManySends { until: ago(-2400), limit: SendLimit::Network };
     for (name, flash) in [
@@ -293,7 +298,8 @@ fn save_session(samples: &mut Samples) {
         ("no-address", &all[1..], None, None),
         ("factor-stale", &all[..], Some(Refusal::NotRecentlyVerified), None),
     ] {
-        let (factors, flash) = (factors.to_vec(), refusal.map(FlashMessage::from).unwrap_or_default());
+        let factors = factors.to_vec();
+        let flash = refusal.map(FlashMessage::from).unwrap_or_default();
         let page =
             || view! { <SaveSessionPage factors flash catalog=built_in(1) support back=Page::Overview now=at() /> };
         samples.add(format!("keep-{name}"), "/keep", page);

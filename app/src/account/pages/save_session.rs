@@ -22,8 +22,10 @@ async fn load_page() -> UiResult {
     }
     let state = request.state().await?;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
-    let (site, factors) = (&request.app, ClaimableFactor::list(&state));
-    let (catalog, support) = (catalog(), site.support.clone());
+    let site = &request.app;
+    let factors = ClaimableFactor::list(&state);
+    let catalog = catalog();
+    let support = site.support.clone();
     let page = view! { <SaveSessionPage factors flash catalog support back=site.walkthrough() now=state.now /> };
     Ok(Reply::page(t!("save-account-title"), &["local-time.js"], page))
 }
@@ -123,7 +125,8 @@ fn checkbox(factor: ClaimableFactor, catalog: &FactorCatalog, now: Timestamp) ->
         </span>
     };
     if is_fresh {
-        let (name, id) = (field!(CreateAccount.keep), record.id.to_string());
+        let name = field!(CreateAccount.keep);
+        let id = record.id.to_string();
         return view! { <label class="tick"><input type="checkbox" name=name value=id checked=true />{text}</label> }
             .into_any();
     }

@@ -60,12 +60,15 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 
 #[server(prefix = "/forms", endpoint = "admin/account", protocol = HtmlForm)]
 async fn change(account: Input, operation: Input, value: Input, fingerprint: Input) -> UiResult {
-    let (admin, id) = (authorize().await?, account.text());
+    let admin = authorize().await?;
+    let id = account.text();
     let action = parse_operation(&operation)?;
-    let (value, fingerprint) = (Some(value.text().to_owned()), Some(fingerprint.text().to_owned()));
-    let reply = match admin.apply(&id, &AccountOperation { action, value: value.clone(), fingerprint }).await {
+    let value = value.text();
+    let fingerprint = Some(fingerprint.text().to_owned());
+    let reply = match admin.apply(&id, &AccountOperation { action, value: Some(value.to_owned()), fingerprint }).await {
         Ok(Some(link)) => {
-            let (message, url) = (message!("admin-recovery-link-issued"), link.url.expose().clone());
+            let message = message!("admin-recovery-link-issued");
+            let url = link.url.expose().clone();
             let page = secret_page(message, t!("admin-recovery-link-label"), url, account_url(id));
             return Ok(Reply::page(t!("admin-recovery-link-label"), &["copy.js"], page));
         }
@@ -73,7 +76,7 @@ async fn change(account: Input, operation: Input, value: Input, fingerprint: Inp
         Ok(None) => done(PAGE, t!("admin-changed")),
         Err(UseCaseError::Refused(refusal)) if !matches!(refusal, AdminRefusal::Shared(Refusal::StepUp { .. })) => {
             let reply = Reply::flash(refusal, PAGE).with(field!(Change.operation), operation.text());
-            reply.with(field!(Change.value), value.unwrap_or_default())
+            reply.with(field!(Change.value), value)
         }
         Err(error) => return Err(error.into()),
     };
@@ -217,7 +220,8 @@ fn access(forms: &Forms<'_>, diagnosis: Diagnosis, checked: Option<(String, Acce
 }
 
 fn factors(forms: &Forms<'_>) -> AnyView {
-    let (account, may_support) = (forms.account, forms.may(SupportAccounts));
+    let account = forms.account;
+    let may_support = forms.may(SupportAccounts);
     let row = |factor: &FactorView| {
         let is_unconfirmed =
             account.role.is_some() && factor.kind == security_key::KIND.as_str() && !factor.confirmed_for_role;
@@ -253,7 +257,8 @@ fn factors(forms: &Forms<'_>) -> AnyView {
 }
 
 fn sessions(forms: &Forms<'_>) -> AnyView {
-    let (sessions, now) = (&forms.account.sessions, forms.frame.now);
+    let sessions = &forms.account.sessions;
+    let now = forms.frame.now;
     let rows = sessions.iter().map(|session| {
         let browser = if session.browser.is_empty() { t!("session-browser-unknown") } else { session.browser.clone() };
         [
@@ -290,8 +295,8 @@ fn groups(forms: &Forms<'_>) -> AnyView {
 }
 
 fn management(forms: &Forms<'_>) -> AnyView {
-    let (account, mut items) =
-        (forms.account, vec![forms.with_field("set-name", t!("admin-set-name"), t!("admin-name"), None)]);
+    let account = forms.account;
+    let mut items = vec![forms.with_field("set-name", t!("admin-set-name"), t!("admin-name"), None)];
     if forms.may(ManageAccounts) {
         items.push(forms.with_field(
             "set-address",
@@ -303,7 +308,8 @@ fn management(forms: &Forms<'_>) -> AnyView {
     if forms.may(ManageRoles) {
         items.push(forms.collapsed("grant-role", t!("admin-grant-role"), Kind::Outlined, |chosen| {
             let roles = Role::ALL.into_iter().rev().map(|role| (role.name(), i18n::role(role))).collect();
-            let (name, hint) = (field!(Change.fingerprint), Some(t!("admin-grant-role", "hint")));
+            let name = field!(Change.fingerprint);
+            let hint = Some(t!("admin-grant-role", "hint"));
             let fingerprint = text_field("role-key", name, t!("admin-role-key"), "", hint);
             (select("role", field!(Change.value), t!("admin-role"), roles, chosen), fingerprint).into_any()
         }));

@@ -71,7 +71,8 @@ pub fn view(frame: &Frame, filter: &AccountQuery, accounts: Paged<AccountSummary
     let headings =
         [t!("admin-person"), t!("admin-factors"), t!("admin-groups"), t!("admin-status"), t!("admin-last-used")];
     let release = frame.has(Permission::ManageAccounts).then(|| {
-        let (name, hint) = (field!(Release.address), Some(t!("admin-release-hint")));
+        let name = field!(Release.address);
+        let hint = Some(t!("admin-release-hint"));
         let field = text_field(name, name, t!("admin-address"), frame.echoed(Release::PATH, name), hint);
         let form = form(Release::PATH, field, t!("recovery-release"), Kind::Outlined);
         card(disclosure(t!("admin-release"), frame.flash.is_from(Release::PATH), form))

@@ -69,8 +69,10 @@ pub fn view(frame: &Frame, tokens: Option<&[AdminToken]>) -> AnyView {
         return page(frame, t!("admin-api-tokens"), card(view! { <p>{t!("admin-api-tokens-demo")}</p> }));
     };
     let rows = tokens.iter().map(|token| {
-        let (label, hidden) = (t!("admin-revoke"), vec![(field!(Revoke.token), token.id.to_string())]);
-        let (described, expired) = (format!("{label}: {}", token.name), token.expires_at <= frame.now);
+        let label = t!("admin-revoke");
+        let hidden = vec![(field!(Revoke.token), token.id.to_string())];
+        let described = format!("{label}: {}", token.name);
+        let expired = token.expires_at <= frame.now;
         [
             token.name.clone().into_any(),
             names(token.scopes.iter().map(|scope| scope.scope())),
@@ -93,7 +95,8 @@ pub fn view(frame: &Frame, tokens: Option<&[AdminToken]>) -> AnyView {
     };
     let lifetimes =
         [("30", 30), ("7", 7), ("90", 90), ("365", 365)].map(|(value, days)| (value, t!("admin-days", count = days)));
-    let (name, days) = (field!(Create.name), field!(Create.days));
+    let name = field!(Create.name);
+    let days = field!(Create.days);
     let fields = view! {
         {text_field(name, name, t!("admin-name"), frame.echoed(Create::PATH, name), None)}
         <fieldset class="ticks">

@@ -67,7 +67,8 @@ async fn load_details(admin: AdminService, mut frame: Frame) -> Result<Reply> {
         "" => None,
         account => frame.or_show(admin.preview_claims(&id, &account).await)?,
     };
-    let (title, issuer) = (application.fields.name.clone(), site().origin.clone());
+    let title = application.fields.name.clone();
+    let issuer = site().origin.clone();
     let view = details_view(&frame, Details { issuer, application, refusals, account, preview });
     Ok(Reply::page(title, &["local-time.js", "copy.js"], view))
 }
@@ -88,10 +89,8 @@ async fn save(
     kind: Input,
 ) -> UiResult {
     let admin = authorize().await?;
-    let (text, list) = (
-        |input: Input| input.text().to_owned(),
-        |input: Input| input.text().split_whitespace().map(str::to_owned).collect(),
-    );
+    let text = |input: Input| input.text().to_owned();
+    let list = |input: Input| input.text().split_whitespace().map(str::to_owned).collect();
     let fields = ApplicationFields {
         name: text(name),
         redirect_uris: list(redirect_uris),
@@ -178,7 +177,9 @@ fn values(issuer: &str, client_id: &str) -> AnyView {
 }
 
 fn copy_box(id: &'static str, label: String, text: String) -> AnyView {
-    let (copy, copied, not_copied) = (t!("admin-copy"), t!("app-password-copied"), t!("app-password-not-copied"));
+    let not_copied = t!("app-password-not-copied");
+    let copied = t!("app-password-copied");
+    let copy = t!("admin-copy");
     view! { <CopyBox id text label copy copied not_copied /> }.into_any()
 }
 
@@ -292,12 +293,14 @@ fn settings_form(frame: &Frame, current: Option<&ApplicationView>) -> AnyView {
         _ => None,
     };
     let line = |field: InvalidField, label: String, saved: String, hint: String| {
-        let (name, refused) = (field.name(), invalid == Some(field));
+        let name = field.name();
+        let refused = invalid == Some(field);
         let presence = if field == InvalidField::Name { Presence::Required } else { Presence::Optional };
         view! { <TextField name label value=value(name, saved) hint refused presence maxlength=512 autocomplete="off" /> }.into_any()
     };
     let lines = |field: InvalidField, label: String, saved: Vec<String>, hint: String| {
-        let (name, refused) = (field.name(), invalid == Some(field));
+        let name = field.name();
+        let refused = invalid == Some(field);
         view! { <TextArea name label value=value(name, saved.join("\n")) hint refused rows=2 mono=true /> }.into_any()
     };
     let levels = vec![
@@ -308,7 +311,9 @@ fn settings_form(frame: &Frame, current: Option<&ApplicationView>) -> AnyView {
     let algorithms = Algorithm::ALL.map(|algorithm| (algorithm.name(), algorithm.name().to_owned())).into();
     let kinds =
         vec![("confidential", t!("admin-client-kind", "confidential")), ("public", t!("admin-client-kind", "public"))];
-    let (level, algorithm, kind) = (field!(Save.level), field!(Save.algorithm), field!(Save.kind));
+    let level = field!(Save.level);
+    let algorithm = field!(Save.algorithm);
+    let kind = field!(Save.kind);
     let more = (
         line(InvalidField::Fresh, t!("admin-fresh"), saved.fresh, t!("admin-fresh", "hint")),
         lines(

@@ -144,7 +144,8 @@ pub fn next_page(page: Page, parameters: &[(&str, Option<&str>)], cursor: Option
 
 /// Renders an optional text field.
 pub fn text_field(id: &str, name: &str, label: String, value: impl Into<String>, hint: Option<String>) -> AnyView {
-    let (value, presence) = (value.into(), Presence::Optional);
+    let value = value.into();
+    let presence = Presence::Optional;
     match hint {
         Some(hint) => view! { <TextField id name label value hint presence autocomplete="off" /> }.into_any(),
         None => view! { <TextField id name label value presence autocomplete="off" /> }.into_any(),
@@ -184,7 +185,8 @@ pub fn file_field(name: &'static str, label: String, hint: String) -> AnyView {
 
 /// Renders a form that changes something, with a submission token.
 pub fn form(action: impl Into<String>, fields: impl IntoAny, label: String, kind: Kind) -> AnyView {
-    let (action, fields) = (action.into(), fields.into_any());
+    let action = action.into();
+    let fields = fields.into_any();
     view! { <PostForm once=true action class="stack">{fields}<Submit label kind /></PostForm> }.into_any()
 }
 

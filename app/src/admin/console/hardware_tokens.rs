@@ -34,7 +34,8 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]
 async fn import(file: Input, password: Input) -> UiResult {
-    let (file, password) = (file.text().to_owned().into(), password.text().to_owned().into());
+    let file = file.text().to_owned().into();
+    let password = password.text().to_owned().into();
     Ok(done(PAGE, authorize().await?.import_tokens(file, password).await?.describe(MAX_LISTED)))
 }
 
@@ -84,7 +85,8 @@ pub fn view(frame: &Frame, tokens: Paged<HardwareTokenView>) -> AnyView {
     let may_assign = frame.has(SupportAccounts);
     let rows = tokens.items.into_iter().map(|token| {
         let unassign = (may_assign && token.user.is_some()).then(|| {
-            let (label, hidden) = (t!("admin-unassign"), vec![(field!(Unassign.serial), token.serial.clone())]);
+            let label = t!("admin-unassign");
+            let hidden = vec![(field!(Unassign.serial), token.serial.clone())];
             let described = format!("{label}: {}", token.serial);
             view! { <ButtonForm once=true action=Unassign::PATH label kind=Kind::Quiet hidden described /> }
         });

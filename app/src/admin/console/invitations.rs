@@ -76,7 +76,8 @@ pub fn view(frame: &Frame, invitations: Paged<Invitation>) -> AnyView {
     let rows = invitations.items.into_iter().map(|invitation| {
         let address = invitation.address.address;
         let button = |action: &'static str, label: String| {
-            let (hidden, described) = (vec![(field!(Resend.address), address.clone())], format!("{label}: {address}"));
+            let hidden = vec![(field!(Resend.address), address.clone())];
+            let described = format!("{label}: {address}");
             view! { <ButtonForm once=true action label kind=Kind::Quiet hidden described /> }
         };
         let buttons =
@@ -100,7 +101,8 @@ pub fn view(frame: &Frame, invitations: Paged<Invitation>) -> AnyView {
 fn forms(frame: &Frame) -> AnyView {
     let field = |name, label, hint| text_field(name, name, label, frame.echoed(Invite::PATH, name), hint);
     let groups = |id, path, label| {
-        let (name, hint) = (field!(Invite.groups), Some(t!("admin-groups-hint")));
+        let name = field!(Invite.groups);
+        let hint = Some(t!("admin-groups-hint"));
         frame.has(ManageAccounts).then(|| text_field(id, name, label, frame.echoed(path, name), hint))
     };
     let person = (

@@ -98,9 +98,11 @@ async fn authorize() -> Result<AdminService> {
 
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
 async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminService, Frame) -> F) -> UiResult {
-    let (request, site) = (request()?, site());
+    let request = request()?;
+    let site = site();
     let reply = async {
-        let (admin, flash) = (authorize().await?, request.flash(page).await?.unwrap_or_default());
+        let admin = authorize().await?;
+        let flash = request.flash(page).await?.unwrap_or_default();
         let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
         load(admin, Frame { page, permissions, flash, now: site.now() }).await
     };

@@ -24,7 +24,8 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let process = expect_context::<Arc<dyn Process>>();
-    let (is_store_up, is_mail_up) = (process.store_status().await.is_up, process.is_mail_up());
+    let is_store_up = process.store_status().await.is_up;
+    let is_mail_up = process.is_mail_up();
     Ok(Reply::page(t!("admin-title"), SCRIPTS, view(&frame, &admin.statistics().await?, is_store_up, is_mail_up)))
 }
 
@@ -49,7 +50,8 @@ fn sign_ins(days: &[(Timestamp, DailyCounts)]) -> AnyView {
     let highest = days.iter().map(|(_, counts)| counts.sign_ins.max(counts.failures)).max().unwrap_or_default();
     let bar = |x: usize, value: u64, class: &'static str| {
         let height = (value * CHART_HEIGHT).div_ceil(highest.max(1));
-        let (x, y) = (x.to_string(), (CHART_HEIGHT - height).to_string());
+        let x = x.to_string();
+        let y = (CHART_HEIGHT - height).to_string();
         (value > 0).then(|| view! { <rect class=class x=x y=y width="4" height=height.to_string() /> })
     };
     let bars = days.iter().enumerate().map(|(index, (_, counts))| {

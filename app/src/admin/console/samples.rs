@@ -36,7 +36,8 @@ pub fn samples(samples: &mut Samples) {
     let coverage = Coverage { with_key: 21, with_code: 14, not_enrolled: 4, disabled: 1 };
     let statistics = Statistics { days: (0..3).rev().map(day).collect(), coverage };
     add("overview", Page::Admin, &|frame| overview::view(&frame, &statistics, true, false));
-    let (query, catalog) = (AccountQuery::default(), crate::factors::built_in(1));
+    let query = AccountQuery::default();
+    let catalog = crate::factors::built_in(1);
     add("accounts", Page::AdminAccounts, &|frame| accounts::view(&frame, &query, first_page(summary()), &catalog));
     add("account", Page::AdminAccount, &|frame| account::view(&frame, person()));
     add("account-read-only", Page::AdminAccount, &|frame| {
@@ -44,7 +45,10 @@ pub fn samples(samples: &mut Samples) {
     });
     add("invitations", Page::AdminInvitations, &|frame| {
         let flash = AdminRefusal::from(vec![FileProblem::new("7", invalid("address"))]).into();
-        let (display_name, user_name, groups, until) = (None, None, Vec::new(), at().rfc3339());
+        let display_name = None;
+        let user_name = None;
+        let groups = Vec::new();
+        let until = at().rfc3339();
         let invitation = Invitation { address: address(), display_name, user_name, groups, until, expired: true };
         invitations::view(&Frame { flash, ..frame }, first_page(invitation))
     });
@@ -65,7 +69,8 @@ pub fn samples(samples: &mut Samples) {
         applications::details_view(&Frame { permissions: vec![Permission::ReadAccounts], ..frame }, application())
     });
     add("application-credentials", Page::AdminApplications, &|_| {
-        let (issuer, client_id) = (application().issuer, application().application.client_id);
+        let issuer = application().issuer;
+        let client_id = application().application.client_id;
         applications::credentials_view(ApplicationCredentials {
             issuer,
             client_id,
@@ -83,7 +88,8 @@ pub fn samples(samples: &mut Samples) {
 fn application() -> applications::Details {
     let redirect_uris = vec!["https://wiki.example.org/callback".to_owned()];
     let fields = ApplicationFields { name: "Wiki".into(), redirect_uris, level: "2".into(), ..Default::default() };
-    let (error, description) = ("invalid_request".into(), "redirect_uri is not registered for this application".into());
+    let error = "invalid_request".into();
+    let description = "redirect_uri is not registered for this application".into();
     applications::Details {
         issuer: "https://mfa.example.org".into(),
         application: ApplicationView { client_id: "3f".repeat(16), public: false, source: Source::Store, fields },
@@ -138,7 +144,8 @@ fn event() -> AuditRecord {
 }
 
 fn person() -> Person {
-    let (AccountSummary { id, user_name, display_name, role, groups, .. }, now) = (summary(), || at().rfc3339());
+    let AccountSummary { id, user_name, display_name, role, groups, .. } = summary();
+    let now = || at().rfc3339();
     let key = FactorView {
         id: id.clone(),
         kind: "security-key".into(),

@@ -48,7 +48,8 @@ fn logged_error_code_matches_problem_type() {
         Refusal::NotConfirmed,
         Refusal::TooManySessions { until },
     ] {
-        let (code, problem) = (refusal.code(), refusal.to_problem());
+        let code = refusal.code();
+        let problem = refusal.to_problem();
         assert_eq!(code, problem.kind.code);
     }
 }

@@ -88,7 +88,8 @@ async fn request_key(
         && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
     {
         let client = clients.create_key(network, &caller.client.address).await?;
-        let (api_key_value, created_at) = (client.key.to_string(), client.requested_at.rfc3339());
+        let api_key_value = client.key.to_string();
+        let created_at = client.requested_at.rfc3339();
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
     creator.check_owner(clients.backend.settings.features.clients, &email).await?;

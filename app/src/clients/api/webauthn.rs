@@ -148,7 +148,8 @@ async fn finish_login(
     Finish { rp, user, credential }: Finish<AuthenticationResponse>,
 ) -> ApiResult<Json<ClientKeyPassed>> {
     let key = caller.finish_login(&rp, &user, &credential).await?;
-    let (credential_id, key_handle_hash) = (BASE64URL_NOPAD.encode(&key.0), key.hash());
+    let credential_id = BASE64URL_NOPAD.encode(&key.0);
+    let key_handle_hash = key.hash();
     Ok(Json(ClientKeyPassed { credential_id, key_handle_hash }))
 }
 

@@ -109,7 +109,8 @@ fn header_params(headers: &HeaderMap) -> ApiResult<Option<CeremonyParams>> {
         return Ok(None);
     }
     let name = required(headers, RP_NAME)?;
-    let (id, origin) = (required(headers, RP_ID)?, required(headers, RP_ORIGIN)?);
+    let id = required(headers, RP_ID)?;
+    let origin = required(headers, RP_ORIGIN)?;
     Ok(Some(CeremonyParams {
         rp: relying_party(&name, (RP_ID, &id), (RP_ORIGIN, &origin))?,
         name: required(headers, USER_NAME)?,
@@ -169,7 +170,8 @@ fn preference(name: &str, value: Option<&str>) -> ApiResult<Preference> {
 
 /// Returns a relying party whose display name is its ID.
 fn body_relying_party(RpId(id): &RpId, RpOrigin(origin): &RpOrigin) -> ApiResult<RelyingParty> {
-    let (id, origin) = (text("rpId", id)?, text("rpOrigin", origin)?);
+    let id = text("rpId", id)?;
+    let origin = text("rpOrigin", origin)?;
     relying_party(&id, ("rpId", &id), ("rpOrigin", &origin))
 }
 

@@ -47,8 +47,10 @@ fn notes(clients: &Clients) -> Notes {
 }
 
 async fn load_page() -> UiResult {
-    let ((request, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
-    let (context, state) = (&request.context, request.state().await?);
+    let (request, clients) = context::<Clients>()?;
+    let codes = expect_context::<EmailCodes>();
+    let context = &request.context;
+    let state = request.state().await?;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let selected: Option<ClientId> = notes(&clients).get(context, SELECTED_CLIENT).await?;
     let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
@@ -107,7 +109,8 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
         _ => refusal_note(&flash, CredentialFields::Key, now),
     };
     let link = view! { <a href=Page::RotateClient.path()>{t!("clients-disable-instead", "link")}</a> };
-    let (key, hidden) = (client.key.to_string(), vec![(field!(Disable.client), client.id.to_string())]);
+    let key = client.key.to_string();
+    let hidden = vec![(field!(Disable.client), client.id.to_string())];
     let content = match step {
         Step::Confirm => view! {
             <Heading title=t!("clients-disable-heading", key = abbreviate(&key)) />

@@ -46,7 +46,8 @@ pub struct KeyList {
 }
 
 async fn load_page() -> UiResult {
-    let ((request, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
+    let (request, clients) = context::<Clients>()?;
+    let codes = expect_context::<EmailCodes>();
     let state = request.state().await?;
     if state.must_enrol {
         // The account page explains that a second factor is required first.
@@ -54,7 +55,8 @@ async fn load_page() -> UiResult {
     }
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;
-    let (now, is_account) = (state.now, state.account().is_some());
+    let now = state.now;
+    let is_account = state.account().is_some();
     let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
     let stage = if !is_account && changes_address {
         Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording))
@@ -64,7 +66,8 @@ async fn load_page() -> UiResult {
     {
         Stage::EnterCode(SentCodeView::new(&code, Some(&flash), now))
     } else if let Some(owner) = owner {
-        let (keys, needs_gateway) = (clients.list_owned(&owner).await?, clients.check_gateway_key("").is_err());
+        let keys = clients.list_owned(&owner).await?;
+        let needs_gateway = clients.check_gateway_key("").is_err();
         Stage::Keys(KeyList { owner, keys, is_account, needs_gateway })
     } else {
         match state.address()? {
@@ -172,8 +175,8 @@ fn OtherAddress() -> impl IntoView {
 }
 
 fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
-    let (value, refused) =
-        (flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
+    let value = flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned();
+    let refused = has_invalid_fields(flash);
     // Highlight the most likely next action, if any, with the primary button style.
     let should_activate_next = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
@@ -224,7 +227,9 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
 #[component]
 fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
     let OwnedClient { client, usage, throttled_users: count } = owned;
-    let (key, state, is_unsaved) = (client.key.to_string(), client.state(), client.unsaved_secrets() > 0);
+    let key = client.key.to_string();
+    let state = client.state();
+    let is_unsaved = client.unsaved_secrets() > 0;
     let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved;
     let badge = match state {
         _ if is_unsaved => t!("clients-unsaved"),

@@ -25,7 +25,8 @@ fn in_secs(secs: i64) -> Timestamp {
 }
 
 fn client(key: &str) -> Client {
-    let (key, address) = (key.parse().expect("valid key"), OWNER_EMAIL.parse().expect("valid address"));
+    let key = key.parse().expect("valid key");
+    let address = OWNER_EMAIL.parse().expect("valid address");
     let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
     Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
 }
@@ -62,8 +63,11 @@ fn sent_code_view(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
 }
 
 pub fn samples(samples: &mut Samples) {
-    let (now, no_flash, next) = (at(), FlashMessage::default, NextAttempt::Left(4));
-    let (empty, full) = (|| Stage::Keys(KeyList { keys: Vec::new(), ..list() }), || Stage::Keys(list()));
+    let now = at();
+    let no_flash = FlashMessage::default;
+    let next = NextAttempt::Left(4);
+    let empty = || Stage::Keys(KeyList { keys: Vec::new(), ..list() });
+    let full = || Stage::Keys(list());
     let address_stage = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
     let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
     let echo =

@@ -12,10 +12,12 @@ pub fn routes() -> Routes {
 
 #[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm)]
 pub async fn activate(key: Input) -> UiResult {
-    let ((request, clients, owner), key) = (owner_context().await?, key.required()?);
+    let (request, clients, owner) = owner_context().await?;
+    let key = key.required()?;
     let ShownSecret { secret, fingerprint } = clients.show_secret(request.context.network, &owner, key).await?;
     let key = key.parse::<ApiKey>().map_or_else(|_| key.to_owned(), String::from);
-    let (origin, now) = (site().origin.clone(), site().now());
+    let origin = site().origin.clone();
+    let now = site().now();
     let page = view! { <SecretPage key secret=secret.to_text() fingerprint origin now /> };
     Ok(Reply::page(t!("clients-secret-title"), &["copy.js"], page))
 }

@@ -91,7 +91,8 @@ pub fn credential_inputs(
     [label, secret_label]: [String; 2],
     flash: &FlashMessage,
 ) -> AnyView {
-    let (refused, hint) = (has_invalid_fields(flash), t!("clients-secret-hint"));
+    let refused = has_invalid_fields(flash);
+    let hint = t!("clients-secret-hint");
     view! {
         <TextField label name=key value=flash.echoed(key).unwrap_or_default() autocomplete="off" refused mono=true />
         <TextField label=secret_label name=secret kind="password" autocomplete="off" hint refused mono=true />

@@ -22,7 +22,8 @@ pub struct AddressForm {
 impl AddressForm {
     /// Builds the view state from the last flash message, which may come from a different form.
     pub fn new(flash: Option<&FlashMessage>, now: Timestamp, wording: &dyn Wording) -> Self {
-        let (input, refusal) = (flash.and_then(|flash| flash.echoed("address")), flash.and_then(FlashMessage::refusal));
+        let input = flash.and_then(|flash| flash.echoed("address"));
+        let refusal = flash.and_then(FlashMessage::refusal);
         Self {
             value: input.unwrap_or_default().to_owned(),
             note: refusal.map(|refusal| describe(refusal, now, wording)),
@@ -120,7 +121,8 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
             (sent.note.clone(), view! { {intro}<CodeEntryCard sent verify=request.action resend=send /> }.into_any())
         }
         Some(Delivery::NotSent { to }) => {
-            let (intro, label) = (t!("challenge-email-goes-to", address = to), t!("challenge-email-send"));
+            let intro = t!("challenge-email-goes-to", address = to);
+            let label = t!("challenge-email-send");
             let card = view! { <Card><p>{intro}</p><ButtonForm once=true action=send label /></Card> };
             (request.state(&DefaultWording).note, card.into_any())
         }

@@ -20,7 +20,8 @@ pub(super) fn inbox_panel(expires_at: Timestamp, action: String) -> Option<AnyVi
     let email = emails.iter().find(|email| email.expires_at == expires_at)?;
     let is_code = |line: &&str| !line.is_empty() && line.bytes().all(|byte| byte.is_ascii_digit());
     let code = email.text.expose().lines().map(str::trim).find(is_code)?.to_owned();
-    let (subject, digits) = (email.subject.expose().clone(), view! { <Digits code=code.clone() /> });
+    let subject = email.subject.expose().clone();
+    let digits = view! { <Digits code=code.clone() /> };
     let panel = view! {
         <DemoPanel title=t!("demo-inbox")>
             <p class="quiet small">{subject}</p>

@@ -23,7 +23,9 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     let pending = codes.pending(&request.context, Purpose::Prove).await?;
     let verified = state.address()?.zip(state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at));
-    let (next, done, now) = (next_step(&request, &state, PAGE), flash.outcome(), state.now);
+    let next = next_step(&request, &state, PAGE);
+    let done = flash.outcome();
+    let now = state.now;
     let content = view! { <EmailCodePage pending verified flash next now /> };
     Ok(Reply::page(t!("email-code-title"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
 }
@@ -130,7 +132,8 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
             factor_cards(Next, Closed, Closed)
         };
         cards[0].just_passed = name == "proved";
-        let (next, session) = (next_step_link(&cards, PAGE.path()), session(verified.is_some().into()));
+        let next = next_step_link(&cards, PAGE.path());
+        let session = session(verified.is_some().into());
         samples.add(format!("email-code-{name}"), PAGE, || {
             view! { <RailLayout cards session here=PAGE.path()><EmailCodePage pending verified flash next now=at() /></RailLayout> }
         });

@@ -78,8 +78,8 @@ impl EmailCodes {
         let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
-        let (handle, expires_at) =
-            (context.session.handle, context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME));
+        let handle = context.session.handle;
+        let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
         let key = keys::email_code(handle, purpose);
@@ -198,8 +198,10 @@ impl EmailCodes {
         purpose: Purpose,
         code: &Code,
     ) -> Result<EmailAddress> {
-        let (now, handle) = (self.backend.now(), context.session.handle);
-        let (key, attempts_key) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
+        let now = self.backend.now();
+        let handle = context.session.handle;
+        let key = keys::email_code(handle, purpose);
+        let attempts_key = keys::email_code_attempts(handle, purpose);
         let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
         let Attempt::Allowed(failures) = attempt else {
             let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
@@ -224,7 +226,8 @@ impl EmailCodes {
         (failures, stored): (u32, LoadedRecord),
         now: Timestamp,
     ) -> Result<EmailAddress> {
-        let (store, key) = (&*self.backend.store, keys::email_code(handle, purpose));
+        let store = &*self.backend.store;
+        let key = keys::email_code(handle, purpose);
         let (pending, revision) = self.backend.records.decrypt_stored::<PendingEmailCode>(&key, &stored)?;
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
@@ -253,7 +256,8 @@ impl EmailCodes {
     }
 
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
-        let (handle, new_id) = (context.session.handle, self.backend.entropy.id::<FactorId>());
+        let handle = context.session.handle;
+        let new_id = self.backend.entropy.id::<FactorId>();
         self.users
             .update(context, |user, tx| {
                 let before = Privileges::for_session(user, handle, tx.now);

@@ -51,7 +51,8 @@ async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
 pub(super) async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
     let (request, service) = context::<HotpService>()?;
-    let (digits, counter) = (digits.number("digits")?, counter.number(INITIAL_COUNT)?);
+    let digits = digits.number("digits")?;
+    let counter = counter.number(INITIAL_COUNT)?;
     let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
     service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::Hotp))
@@ -66,7 +67,8 @@ async fn resync(code: Input, next_code: Input) -> UiResult {
 
 #[component]
 fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
-    let (setting, was_resync) = (status.setting(), page.flash.is_from(Resync::PATH));
+    let setting = status.setting();
+    let was_resync = page.flash.is_from(Resync::PATH);
     let wrong = match status {
         _ if was_resync => message!("hotp-not-in-a-row"),
         HotpStatus::Pending(_) => message!("hotp-wrong-first"),
@@ -75,9 +77,12 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
     let wording = CodeWording { format: setting.format(), wrong, bad_setting: message!("hotp-bad-setting") };
     let note = page.note(&status, &wording);
     // Show the error only on the form that was submitted.
-    let (sent, idle) = (page.answer(&wording), AnswerState::new(None, page.next_attempt, page.now, &wording));
+    let sent = page.answer(&wording);
+    let idle = AnswerState::new(None, page.next_attempt, page.now, &wording);
     let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
-    let (algorithm, digits, counter) = (setting.algorithm.name(), setting.digits, setting.initial_count.to_string());
+    let algorithm = setting.algorithm.name();
+    let digits = setting.digits;
+    let counter = setting.initial_count.to_string();
     let hint = t!("hotp-next-code").into_any();
     let (title, lede, card) = match status {
         HotpStatus::None => (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any()),
@@ -96,7 +101,8 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
             let (record, _) = tokens.remove(0);
             // Counter drift is only diagnosed during enrolment, so offer resynchronisation after any wrong code.
             let open = was_resync || matches!(page.flash.refusal(), Some(Refusal::Wrong { .. }));
-            let (name, look_ahead) = (Some(record.name.clone()), setting.resync_threshold);
+            let name = Some(record.name.clone());
+            let look_ahead = setting.resync_threshold;
             let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);
             let card = view! {
                 <ConfirmedCard page name digits=Some(digits) answer hint remove_label=t!("hotp-remove-now")>
@@ -116,9 +122,11 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
 
 #[component]
 fn Settings(page: PageState) -> impl IntoView {
-    let (Setting { initial_count, resync_threshold, .. }, mut is_customized) = (Setting::default(), false);
+    let Setting { initial_count, resync_threshold, .. } = Setting::default();
+    let mut is_customized = false;
     let mut number = |name: &str, setting, default: u64, maxlength, (label, hint): (String, String)| {
-        let (value, refused) = (page.value(name, default), page.bad_setting() == Some(setting));
+        let value = page.value(name, default);
+        let refused = page.bad_setting() == Some(setting);
         is_customized |= value != default.to_string();
         view! { <TextField label name value inputmode="numeric" maxlength hint refused /> }
     };
@@ -126,14 +134,16 @@ fn Settings(page: PageState) -> impl IntoView {
     let counter = number(field!(Begin.counter), INITIAL_COUNT, initial_count, 20, texts);
     let texts = (t!("hotp-look-ahead"), t!("hotp-look-ahead-hint"));
     let look_ahead = number(field!(Begin.look_ahead), RESYNC_THRESHOLD, resync_threshold, 4, texts);
-    let (summary, warning) = (t!("hotp-advanced"), t!("hotp-advanced-warning"));
+    let summary = t!("hotp-advanced");
+    let warning = t!("hotp-advanced-warning");
     view! { <SettingsCard page action=Begin::PATH summary warning is_customized>{counter}{look_ahead}</SettingsCard> }
 }
 
 /// The form for two consecutive codes (RFC 4226 §7.4).
 #[component]
 fn ResyncForm(answer: AnswerState, open: bool, autofocus: bool) -> impl IntoView {
-    let (refused, hint) = (answer.is_invalid, code_hint(&answer, Some(t!("hotp-resync-try").into_any())));
+    let refused = answer.is_invalid;
+    let hint = code_hint(&answer, Some(t!("hotp-resync-try").into_any()));
     view! {
         <Disclosure summary=t!("hotp-resync") open>
             <p class="quiet">{t!("hotp-resync-text")}</p>

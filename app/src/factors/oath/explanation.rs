@@ -27,15 +27,18 @@ pub struct Explanation {
 pub fn ExplanationSection(kind: FactorKind, explanation: Explanation) -> impl IntoView {
     let Explanation { key, period, last_used, .. } = &explanation;
     let Derivation { hmac, offset, number, code } = key.derive(*last_used);
-    let (counter, ahead) = (last_used.to_string(), *explanation.window.end());
+    let counter = last_used.to_string();
+    let ahead = *explanation.window.end();
     let (input, window_text) = match period {
         Some(period) => (t!("explain-time-step", period = *period, step = counter), t!("explain-window-totp")),
         None => (t!("explain-counter", counter = counter), t!("explain-window-hotp", ahead = ahead)),
     };
-    let (hmac_text, hmac) = (t!("explain-hmac", algorithm = key.algorithm.name()), marked_hmac(&hmac, offset));
+    let hmac_text = t!("explain-hmac", algorithm = key.algorithm.name());
+    let hmac = marked_hmac(&hmac, offset);
     let truncation = t!("explain-truncation", offset = offset, number = number.to_string());
     let result = t!("explain-code", digits = key.digits, code = &code);
-    let (action, hidden) = (action::<Check>(kind), vec![(field!(Check.code), code)]);
+    let action = action::<Check>(kind);
+    let hidden = vec![(field!(Check.code), code)];
     view! {
         <section class="aside explanation" aria-labelledby="explanation">
             <h2 id="explanation">{t!("explain-heading")}</h2>

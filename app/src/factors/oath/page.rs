@@ -95,7 +95,8 @@ impl PageState {
 async fn load_page<S: OathPage>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let flash = request.flash(S::PAGE).await?.unwrap_or_default();
-    let (state, outcome) = (request.state().await?, flash.outcome());
+    let state = request.state().await?;
+    let outcome = flash.outcome();
     let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
     let page = PageState {
         explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),

@@ -64,7 +64,8 @@ fn explanation(setting: impl OathPage) -> Explanation {
 pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: FlashMessage) {
     use FactorCardState::{Closed, Next, Passed};
     let secret = Secret::new(b"Hello!\xde\xad\xbe\xef".repeat(2));
-    let (id, state) = ([1; 16].into(), setting.new_state(secret, "ada@example.org".to_owned()));
+    let id = [1; 16].into();
+    let state = setting.new_state(secret, "ada@example.org".to_owned());
     let factor = |name| (FactorRecord::confirmed(id, S::KIND, String::from(name), state.clone(), at()), setting);
     let status = if name.contains("choose") {
         Status::None
@@ -75,8 +76,10 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
         let names = [Some("Ada\u{2019}s phone"), name.contains("several").then_some("Spare phone")];
         Status::Enrolled(names.into_iter().flatten().map(factor).collect())
     };
-    let (is_account, is_enrolled) = (name.starts_with("account"), matches!(status, Status::Enrolled(_)));
-    let (here, step) = (S::PAGE.path(), if S::PAGE == Page::Totp { 1 } else { 2 });
+    let is_account = name.starts_with("account");
+    let is_enrolled = matches!(status, Status::Enrolled(_));
+    let here = S::PAGE.path();
+    let step = if S::PAGE == Page::Totp { 1 } else { 2 };
     let mut cards =
         factor_cards(if name == "totp-confirmed-verified" { Next } else { Passed(at()) }, Passed(at()), Closed);
     cards[step].state = if is_enrolled && !is_account { Passed(at()) } else { Next };

@@ -73,9 +73,13 @@ pub fn EnrolmentCard<S: OathSetting>(
     hint: AnyView,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
-    let (uri, key) = (enrolment.provisioning.uri.expose().clone(), enrolment.provisioning.key.expose().clone());
-    let (digits, expires_in_secs) = (enrolment.setting.format().digits, page.now.secs_until(enrolment.expires_at));
-    let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
+    let uri = enrolment.provisioning.uri.expose().clone();
+    let key = enrolment.provisioning.key.expose().clone();
+    let digits = enrolment.setting.format().digits;
+    let expires_in_secs = page.now.secs_until(enrolment.expires_at);
+    let refused = answer.is_invalid;
+    let has_error = answer.note.is_some();
+    let hint = code_hint(&answer, Some(hint));
     // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
     let needs_new_setting = match page.hint() {
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
@@ -131,8 +135,11 @@ pub fn ConfirmedCard(
 ) -> impl IntoView {
     // A page has at most one primary button: the next step, or else the code form.
     let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
-    let (refused, has_error, hint) = (answer.is_invalid, answer.note.is_some(), code_hint(&answer, Some(hint)));
-    let (check, panel) = (action::<Check>(&page.kind), authenticator_panel(&page.kind));
+    let refused = answer.is_invalid;
+    let has_error = answer.note.is_some();
+    let hint = code_hint(&answer, Some(hint));
+    let check = action::<Check>(&page.kind);
+    let panel = authenticator_panel(&page.kind);
     let field = view! {
         <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
             <Submit label=t!("oath-verify") kind />
@@ -143,7 +150,8 @@ pub fn ConfirmedCard(
     let manage = match name {
         Some(name) => {
             let field = field!(Rename.name);
-            let (value, refused) = (page.value(field, name), page.flash.echoed(field).is_some());
+            let value = page.value(field, name);
+            let refused = page.flash.echoed(field).is_some();
             view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
         }
         // Multiple factors are managed on the account page.
@@ -185,7 +193,9 @@ pub fn FactorFacts(
 /// The rename and remove forms, shown when exactly one factor is enrolled.
 #[component]
 fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: String) -> impl IntoView {
-    let (rename, remove, name) = (action::<Rename>(&kind), action::<Remove>(&kind), field!(Rename.name));
+    let rename = action::<Rename>(&kind);
+    let remove = action::<Remove>(&kind);
+    let name = field!(Rename.name);
     view! {
         <Disclosure summary=t!("oath-rename") open=refused>
             <PostForm once=true action=rename>

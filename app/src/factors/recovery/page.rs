@@ -74,7 +74,8 @@ fn RecoveryCodesPage(
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let items =
         codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
-    let (copied, not_copied) = (t!("recovery-codes-copied"), t!("recovery-codes-not-copied"));
+    let not_copied = t!("recovery-codes-not-copied");
+    let copied = t!("recovery-codes-copied");
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
@@ -119,7 +120,8 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
         let pending_set = added.is_none().then(|| [0; 16].into());
         let set = NewRecoveryCodes { codes, created_at: crate::ui::samples::at(), pending_set };
-        let (origin, address) = ("http://localhost:3000", "ada@example.org".to_owned());
+        let origin = "http://localhost:3000";
+        let address = "ada@example.org".to_owned();
         let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added /> };
         samples.add(name, "/account/recovery-codes", page);
     }

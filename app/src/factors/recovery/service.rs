@@ -52,7 +52,8 @@ impl RecoveryCodeService {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(context, state.now).await?;
-        let (entropy, now) = (Arc::clone(&self.users.backend.entropy), state.now);
+        let entropy = Arc::clone(&self.users.backend.entropy);
+        let now = state.now;
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
             let codes = generated.codes().map(RecoveryCode::grouped).collect();

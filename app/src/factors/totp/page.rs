@@ -37,8 +37,11 @@ impl OathPage for Setting {
     }
 
     fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>> {
-        let (state, skew) = (State::read(state)?, expect_context::<Skew>().0.cast_signed());
-        let (period, current, window) = (Some(state.period), state.step(now), -skew..=skew);
+        let state = State::read(state)?;
+        let skew = expect_context::<Skew>().0.cast_signed();
+        let period = Some(state.period);
+        let current = state.step(now);
+        let window = -skew..=skew;
         Ok(state.last_step.map(|last_used| Explanation { key: state.key, period, last_used, current, window }))
     }
 
@@ -64,10 +67,13 @@ async fn summarize_begin(form: Begin) -> UiResult<ActionSummary> {
 fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
     // One countdown serves all authenticator apps; it is accurate unless their periods differ.
     let setting = status.setting();
-    let (wrong, bad_setting) = (message!("totp-wrong"), message!("totp-bad-setting"));
+    let wrong = message!("totp-wrong");
+    let bad_setting = message!("totp-bad-setting");
     let wording = CodeWording { format: setting.format(), wrong, bad_setting };
-    let (answer, note) = (page.answer(&wording), page.note(&status, &wording));
-    let (secs, at_end) = (setting.period - page.now.unix_secs() % setting.period, OnExpiry::Restart(setting.period));
+    let answer = page.answer(&wording);
+    let note = page.note(&status, &wording);
+    let secs = setting.period - page.now.unix_secs() % setting.period;
+    let at_end = OnExpiry::Restart(setting.period);
     let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
     let (title, lede, card) = match status {
         TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
@@ -102,9 +108,13 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
 
 #[component]
 fn Settings(page: PageState) -> impl IntoView {
-    let (name, default) = (field!(Begin.period), Setting::default().period.to_string());
-    let (value, refused) = (page.value(name, &default), page.bad_setting().is_some());
-    let (summary, warning, hint) = (t!("totp-advanced"), t!("totp-advanced-warning"), t!("totp-interval-hint"));
+    let name = field!(Begin.period);
+    let default = Setting::default().period.to_string();
+    let value = page.value(name, &default);
+    let refused = page.bad_setting().is_some();
+    let summary = t!("totp-advanced");
+    let warning = t!("totp-advanced-warning");
+    let hint = t!("totp-interval-hint");
     view! {
         <SettingsCard page action=Begin::PATH summary warning is_customized={value != default}>
             <TextField label=t!("totp-interval") name value inputmode="numeric" maxlength=4 hint refused />
@@ -114,7 +124,8 @@ fn Settings(page: PageState) -> impl IntoView {
 
 #[component]
 fn AddApp(page: PageState, number: usize) -> impl IntoView {
-    let (label, name) = (t!("totp-another-name"), field!(Begin.app));
+    let label = t!("totp-another-name");
+    let name = field!(Begin.app);
     let value = page.value(name, format!("{} {number}", t!("totp-label-name")));
     let refused = page.flash.echoed(name).is_some();
     view! {

@@ -33,11 +33,15 @@ async fn load_page() -> UiResult {
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let state = request.state().await?;
     let next_attempt = expect_context::<Users>().next_attempt(&request.context, &KIND).await?;
-    let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.outcome());
+    let keys = service.list(&state)?;
+    let details = service.passkey_details(&state)?;
+    let done = flash.outcome();
     let note = flash_note(&flash, &keys, next_attempt, state.now);
-    let (next, max_keys) = (next_step(&request, &state, PAGE), limits::max_keys(request.context.is_signed_in()));
+    let next = next_step(&request, &state, PAGE);
+    let max_keys = limits::max_keys(request.context.is_signed_in());
     let is_account = request.context.is_signed_in();
-    let (origin, overview) = (request.app.origin.clone(), request.app.walkthrough());
+    let origin = request.app.origin.clone();
+    let overview = request.app.walkthrough();
     let can_skip = keys.is_empty() && !is_account;
     let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
     let fingerprints: BTreeMap<_, _> = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
@@ -138,7 +142,8 @@ fn SecurityKeysPage(
     #[prop(optional)]
     fingerprints: BTreeMap<FactorId, String>,
 ) -> impl IntoView {
-    let (count, is_verified) = (keys.len(), keys.iter().any(|key| key.record.last_used_at.is_some()));
+    let count = keys.len();
+    let is_verified = keys.iter().any(|key| key.record.last_used_at.is_some());
     let (title, lede) = match (count, is_verified) {
         (0, _) if is_account => (t!("passkey-add-heading"), t!("passkey-add-intro")),
         (0, _) => (t!("webauthn-label-set-up"), t!("webauthn-empty-intro")),
@@ -190,7 +195,8 @@ fn SkipStep(overview: Page) -> impl IntoView {
 
 /// `count` is the number of keys that are already registered.
 fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
-    let (refused, number) = (rejected_name.is_some(), count + 1);
+    let refused = rejected_name.is_some();
+    let number = count + 1;
     let fields = view! {
         <TextField
             label=t!("webauthn-name")
@@ -228,7 +234,9 @@ fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoVi
 }
 
 fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
-    let (id, name, added) = (record.id, record.name, record.added_at);
+    let id = record.id;
+    let name = record.name;
+    let added = record.added_at;
     let used = match record.last_used_at {
         Some(at) => view! { <TimeOfDay at /> }.into_any(),
         None => t!("webauthn-not-used").into_any(),
@@ -238,9 +246,10 @@ fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &Fla
         .discoverable
         .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
     let rejected = rejected_name(flash, Some(&id.to_string()));
-    let (refused, name_input) = (rejected.is_some(), rejected.unwrap_or_else(|| name.clone()));
-    let (rename_label, remove_label) =
-        (t!("webauthn-save-name-label", key = &name), t!("webauthn-remove-now-label", key = &name));
+    let refused = rejected.is_some();
+    let name_input = rejected.unwrap_or_else(|| name.clone());
+    let rename_label = t!("webauthn-save-name-label", key = &name);
+    let remove_label = t!("webauthn-remove-now-label", key = &name);
     view! {
         <li>
             <Card class="key-card">
@@ -335,10 +344,12 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         };
         let keys: Vec<Key> = (1..=count).map(key).collect();
         let mut cards = factor_cards(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
-        (cards[3].state, cards[3].just_passed) = (if used > 0 { Passed(at()) } else { Next }, name == "passed");
+        cards[3].state = if used > 0 { Passed(at()) } else { Next };
+        cards[3].just_passed = name == "passed";
         let back_off = NextAttempt::At(at() + std::time::Duration::from_secs(30));
         let note = flash_note(&flash, &keys, if name == "throttled" { back_off } else { NextAttempt::Left(5) }, at());
-        let (next, origin) = (next_step_link(&cards, PAGE.path()), "http://localhost:3000".to_owned());
+        let next = next_step_link(&cards, PAGE.path());
+        let origin = "http://localhost:3000".to_owned();
         let session = session(if used > 0 { 3 } else { 2 });
         samples.add(format!("security-keys-{name}"), PAGE, || {
             view! {

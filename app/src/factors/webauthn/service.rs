@@ -140,7 +140,8 @@ impl SecurityKeys {
         if context.is_signed_in() {
             self.users.index.reserve(UniqueKey::Credential(&state.credential_id), context.session.user, now).await?;
         }
-        let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(initial_name));
+        let id = self.backend.entropy.id::<FactorId>();
+        let name = name.or(initial_name);
         let added = self.users.update(context, |user, tx| {
             let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, tx.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
@@ -218,7 +219,8 @@ impl SecurityKeys {
         request: VerificationRequest<'_>,
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
-        let (context, now) = (request.context, self.backend.now());
+        let context = request.context;
+        let now = self.backend.now();
         let bad_assertion = Refusal::BadAssertion;
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
@@ -269,7 +271,8 @@ impl SecurityKeys {
         context: &SessionContext,
         response: &AuthenticationResponse,
     ) -> Result<(SessionContext, FactorId, SignedIn)> {
-        let (bad_assertion, now) = (Refusal::BadAssertion, self.backend.now());
+        let bad_assertion = Refusal::BadAssertion;
+        let now = self.backend.now();
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
@@ -297,8 +300,8 @@ impl SecurityKeys {
     /// Looks up an assertion's credential and account, and checks the user handle (WebAuthn §7.2, step 6).
     async fn find_passkey(&self, response: &AuthenticationResponse, now: Timestamp) -> Result<(FoundAccount, Key)> {
         let bad_assertion = Refusal::BadAssertion;
-        let (id, user_handle) =
-            (response.credential_id(), response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?);
+        let id = response.credential_id();
+        let user_handle = response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?;
         let Some(found) = self.users.index.find(UniqueKey::Credential(id), now).await? else {
             let is_removed = self.users.index.is_removed(id, now).await?;
             let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };

@@ -35,7 +35,8 @@ fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
     percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::invalid_utf8()))?;
     serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
         // The serde error may contain secret values, so extract only the field name.
-        let (path, message) = (error.path().to_string(), error.inner().to_string());
+        let path = error.path().to_string();
+        let message = error.inner().to_string();
         let occurrences = url::form_urlencoded::parse(body).filter(|(name, _)| *name == path).count();
         let (member, reason) = match message.trim_end_matches('`').split_once(" field `") {
             Some(("missing", member)) => (member, "missing"),

@@ -382,7 +382,8 @@ async fn start_session(
     JsonOrForm(AskTogether { first_share, ttl, shares, threshold }): JsonOrForm<AskTogether>,
 ) -> ApiResult<Json<QuorumSession>> {
     creator.check(quorum.backend.settings.features.quorum).await?;
-    let (share, secs) = (first_share.expose(), ttl.unwrap_or(DEFAULT_TTL_SECS));
+    let share = first_share.expose();
+    let secs = ttl.unwrap_or(DEFAULT_TTL_SECS);
     let request = SessionRequest { share, ttl_secs: secs, reason: "", threshold_and_size: (threshold, shares) };
     let session = quorum.begin_session(network, request).await?;
     Ok(Json(QuorumSession {

@@ -46,7 +46,8 @@ impl DealForm {
 
     /// Returns the form filled in with the public test key of RFC 6238 Appendix B.
     fn sample() -> Self {
-        let (key, purpose) = ("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into(), t!("quorum-sample-purpose").as_str().into());
+        let key = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
+        let purpose = t!("quorum-sample-purpose").as_str().into();
         Self { key, purpose, size: "3".into(), threshold: "2".into(), ..Self::default() }
     }
 }
@@ -63,7 +64,8 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
             Err(error) => reply(form, Some(FormError::new(&error.into(), site().now())), None),
         });
     }
-    let (size, threshold) = (parse_number(&form.size), parse_number(&form.threshold));
+    let size = parse_number(&form.size);
+    let threshold = parse_number(&form.threshold);
     let Some(names) = parse_names(&form.names, size) else {
         return Ok(reply(form, Some(FormError::invalid_names()), None));
     };
@@ -98,7 +100,8 @@ pub fn DealPage(
     let invalid = error.as_ref().and_then(|error| error.field);
     let open = invalid == Some(Field::Recipients) || !form.ages.text().is_empty();
     let offers_sample = form.key.text().is_empty();
-    let (now, qr_reader) = (site.now.unix_secs(), site.qr_reader.clone());
+    let now = site.now.unix_secs();
+    let qr_reader = site.qr_reader.clone();
     let preview = preview.map(|(code, secs)| {
         view! {
             <CodePreview code>

@@ -99,11 +99,13 @@ async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
 
 #[component]
 pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteInfo) -> impl IntoView {
-    let (Drill { prefix, threshold, custodians, challenge, started_at }, SiteInfo { origin, now, .. }) = (drill, site);
+    let Drill { prefix, threshold, custodians, challenge, started_at } = drill;
+    let SiteInfo { origin, now, .. } = site;
     let link = format!("{origin}{}", path(id));
     let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
     let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
-    let (answered, size) = (custodians.iter().filter(|custodian| custodian.has_answered).count(), custodians.len());
+    let answered = custodians.iter().filter(|custodian| custodian.has_answered).count();
+    let size = custodians.len();
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
     let rows = rows.collect_view();
     view! {

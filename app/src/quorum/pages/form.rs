@@ -86,7 +86,8 @@ impl FormError {
         use QuorumRefusal as R;
         let (message, field) = match *refusal {
             R::TooManyRequests { until } | R::TooManyWrongKeys { until } => {
-                let (title, text) = (t!("quorum-too-many-title"), countdown!("quorum-too-many"));
+                let title = t!("quorum-too-many-title");
+                let text = countdown!("quorum-too-many");
                 let note = NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
                 return Self { note, field: None, status: StatusCode::TOO_MANY_REQUESTS };
             }

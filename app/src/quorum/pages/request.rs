@@ -56,7 +56,8 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
 #[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm)]
 async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     let (quorum, network) = quorum_context().await?;
-    let (threshold, recipients) = (parse_number(&form.threshold), parse_lines(&form.ages));
+    let threshold = parse_number(&form.threshold);
+    let recipients = parse_lines(&form.ages);
     let Some(names) = parse_names(&form.names, recipients.len() as u64) else {
         return Ok(redeal_reply(form, Some(FormError::invalid_names())));
     };

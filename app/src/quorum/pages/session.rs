@@ -53,7 +53,8 @@ fn private_key() -> Option<Secret<String>> {
 }
 
 pub fn redirect_to_new_session(session: &NewSession) -> Reply {
-    let (path, max_age) = (path(session.id), Duration::from_secs(site().now().secs_until(session.expires_at)));
+    let path = path(session.id);
+    let max_age = Duration::from_secs(site().now().secs_until(session.expires_at));
     Reply::redirect_to(&path).page_cookie(PRIVATE_KEY_COOKIE, session.private_key.expose(), &path, max_age)
 }
 
@@ -162,7 +163,8 @@ pub fn SessionPage(
     note: Option<NoteView>,
     site: SiteInfo,
 ) -> impl IntoView {
-    let (is_requester, is_redeal) = (!matches!(viewer, Viewer::Custodian(_)), progress.redeal.is_some());
+    let is_requester = !matches!(viewer, Viewer::Custodian(_));
+    let is_redeal = progress.redeal.is_some();
     let (title, lede) = match (&viewer, is_redeal) {
         (Viewer::Custodian(_), true) => (t!("quorum-redeal-custodian-heading"), t!("quorum-redeal-custodian-intro")),
         (Viewer::Custodian(_), false) => (t!("quorum-custodian-heading"), t!("quorum-custodian-intro")),
@@ -170,14 +172,16 @@ pub fn SessionPage(
         (_, true) => (t!("quorum-redeal-requester-heading"), t!("quorum-redeal-requester-intro")),
         (_, false) => (t!("quorum-requester-heading"), t!("quorum-requester-intro")),
     };
-    let (now, events) = (site.now, format!("{}/events", path(id)));
+    let now = site.now;
+    let events = format!("{}/events", path(id));
     let actions = match &viewer {
         Viewer::Custodian(_) if progress.is_complete() => {
             let text = if is_redeal { t!("quorum-redeal-complete") } else { t!("quorum-complete") };
             view! { <p class="complete">{text}</p> }.into_any()
         }
         Viewer::Custodian(share) => {
-            let (recipient, refused) = (progress.public_key.clone(), note.as_ref().is_some_and(NoteView::is_alert));
+            let recipient = progress.public_key.clone();
+            let refused = note.as_ref().is_some_and(NoteView::is_alert);
             view! { <ShareForm id share=share.clone() refused recipient qr_reader=site.qr_reader /> }.into_any()
         }
         _ => view! { <RequesterActions id progress=progress.clone() site /> }.into_any(),
@@ -234,7 +238,8 @@ fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl 
 
 #[component]
 fn NewCustodians(redeal: Redeal) -> impl IntoView {
-    let (threshold, size) = (redeal.threshold, redeal.custodians.len());
+    let threshold = redeal.threshold;
+    let size = redeal.custodians.len();
     let rows = (1..).zip(redeal.custodians).map(|(index, custodian)| {
         let name = custodian_name(custodian.name, index);
         view! { <Fact name><code class="mono">{fingerprint(&custodian.recipient)}</code></Fact> }

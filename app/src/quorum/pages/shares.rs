@@ -125,9 +125,11 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
 /// Renders one share. Elements marked `data-line` are included in the downloaded text file.
 #[component]
 fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoView {
-    let (ShareView { index, name, text }, GroupView { prefix, threshold, size, purpose }) = (share, group);
+    let ShareView { index, name, text } = share;
+    let GroupView { prefix, threshold, size, purpose } = group;
     let encrypted = is_armored(text.expose());
-    let (id, sheet) = (format!("share-{index}"), format!("sheet-{index}"));
+    let id = format!("share-{index}");
+    let sheet = format!("sheet-{index}");
     let file = share_file_name(&prefix, &index, encrypted);
     let instructions = if encrypted {
         t!("quorum-how-to-decrypt", command = format!("age -d -i your-key.txt {file}"))
@@ -137,7 +139,8 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
     let line = (!encrypted).then_some("");
     let lines = text.expose().lines().map(|line| view! { <span data-line="">{line.to_owned()}"\n"</span> });
     let download_id = if encrypted { id.clone() } else { sheet.clone() };
-    let (label, name_id) = (format!("{id}-label"), format!("{id}-name"));
+    let label = format!("{id}-label");
+    let name_id = format!("{id}-name");
     let caption = t!("quorum-share-of", index = &index, size = &size, prefix = &prefix);
     let purpose = (!purpose.is_empty()).then(
         || view! { <p data-purpose="" data-line=line><strong>{t!("quorum-share-for", purpose = purpose)}</strong></p> },

@@ -86,7 +86,8 @@ pub fn Countdown(
 /// treats it as an inline style, which the content security policy blocks.
 #[component]
 pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
-    let (period, left) = (period.max(1), left.min(period));
+    let left = left.min(period);
+    let period = period.max(1);
     // The elapsed part in degrees, clockwise from the top.
     let elapsed_degrees = 360 - 360 * left / period;
     let first = Rotation { from: elapsed_degrees.min(180), begin: 0, secs: left.saturating_sub(period / 2) };

@@ -83,7 +83,8 @@ async fn events_past_retention_are_hidden() {
 #[tokio::test]
 async fn activity_of_other_account_is_not_visible() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     app.portal.accounts.export(&ada.context).await.done();
     assert_eq!(activity(&bob).await.len(), 1);
     let mut mixed = bob.clone();

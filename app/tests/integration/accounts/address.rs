@@ -11,7 +11,8 @@ const NEW: &str = "new@example.net";
 #[tokio::test]
 async fn address_conflict_is_revealed_only_after_correct_code() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
     let wrong = code(&ada.wrong_emailed_code().await);

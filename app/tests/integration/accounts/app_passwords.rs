@@ -70,7 +70,8 @@ impl Visitor {
 }
 
 pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, AppPasswordRefusal> {
-    let (target, method) = (address.parse::<Target>().expect(address), Method::get());
+    let target = address.parse::<Target>().expect(address);
+    let method = Method::get();
     let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
     match gate(app).check_app_password(request, password).await {
         Ok(identity) => Ok(identity),
@@ -318,7 +319,8 @@ async fn app_password_assurance_level_is_per_host() {
 async fn level_3_app_password_requires_security_key_step_up_and_fails_after_key_removal() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    let (phone, password) = (ada.enrol_totp().await, ada.create_password(&["root.example.org"]).await);
+    let phone = ada.enrol_totp().await;
+    let password = ada.create_password(&["root.example.org"]).await;
     app.advance(STEP_UP_WINDOW);
     ada.submit_current_totp(&phone).await.done();
     assert!(matches!(ada.try_create_password(CALENDAR, &["root.example.org"]).await.refusal(), Refusal::StepUp { .. }));

@@ -63,7 +63,8 @@ impl Client {
 
     /// Requests an authorization code with offline access.
     pub async fn authorize(self, browser: &Visitor) -> Option<String> {
-        let (oidc, context) = (&browser.app.portal.oidc, &browser.context);
+        let oidc = &browser.app.portal.oidc;
+        let context = &browser.context;
         let query = Parameters::from_iter([
             ("client_id", self.id),
             ("redirect_uri", REDIRECT_URI),
@@ -105,7 +106,8 @@ pub fn reported_level(tokens: &TokenResponse) -> u8 {
 /// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles.
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
     app.portal.users.indexer.catch_up().await.expect("a store");
-    let (queue, mut delivered) = (&app.portal.oidc.logouts, BTreeSet::new());
+    let queue = &app.portal.oidc.logouts;
+    let mut delivered = BTreeSet::new();
     while let Some(logout) = queue.lease().await.expect("a store") {
         let session = claim(&logout.token, "sid").split('.').next().expect("a session handle").to_owned();
         delivered.insert((claim(&logout.token, "aud"), session));

@@ -48,11 +48,13 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let owner_key_id = ada.register(&mut Authenticator::new(1)).await;
-    let (eve, mut key) = (app.visitor().await.sign_in_with_totp(&phone).await, Authenticator::new(2));
+    let eve = app.visitor().await.sign_in_with_totp(&phone).await;
+    let mut key = Authenticator::new(2);
     let fingerprint = eve.fingerprint(eve.register(&mut key).await).await;
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
-        let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
+        let portal = &app.portal;
+        let needs_key = Refusal::StepUp { with: vec![security_key::KIND] };
         assert_eq!(portal.users.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
         assert_eq!(portal.accounts.approve_key(&eve.context, &fingerprint).await.refusal(), needs_key);
         assert_eq!(portal.accounts.begin_address_change(&eve.context, BOB).await.refusal(), needs_key);
@@ -65,7 +67,8 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
 #[tokio::test]
 async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let app = TestApp::open().await;
-    let (ada, other) = (email_account(&app).await, email_account(&app).await);
+    let ada = email_account(&app).await;
+    let other = email_account(&app).await;
     let phone = ada.start_totp().await;
     let state = app.portal.users.load_session_state(&other.context).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
@@ -101,7 +104,8 @@ async fn browser_trust_stays_revoked_after_new_factor_is_removed() {
 async fn forged_passkey_assertions_do_not_lock_the_key() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    let (eve, mut forged) = (app.visitor().await, Authenticator { secret: [0x77; 32], ..key.clone() });
+    let eve = app.visitor().await;
+    let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
     let assertion = eve.passkey_assertion(&mut forged, |_| {}).await;
     for _ in 0..50 {
         assert!(matches!(eve.submit_passkey(&assertion).await.refusal(), Refusal::BadAssertion(_)));
@@ -112,7 +116,8 @@ async fn forged_passkey_assertions_do_not_lock_the_key() {
 #[tokio::test]
 async fn passkey_registered_without_user_verification_requires_step_up_before_passkey_only_sign_in() {
     let app = TestApp::open().await;
-    let (ada, mut key) = (email_account(&app).await, Authenticator { verifies_user: false, ..Authenticator::new(1) });
+    let ada = email_account(&app).await;
+    let mut key = Authenticator { verifies_user: false, ..Authenticator::new(1) };
     ada.register(&mut key).await;
     key.verifies_user = true;
     let thief = app.visitor().await;
@@ -150,7 +155,8 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
 async fn recovery_link_is_invalidated_by_reissue_expiry_or_email_change() {
     let app = TestApp::open().await;
     with_totp(&app).await;
-    let (replaced, expired) = (app.issue_recovery_token(ADA).await, app.issue_recovery_token(ADA).await);
+    let replaced = app.issue_recovery_token(ADA).await;
+    let expired = app.issue_recovery_token(ADA).await;
     assert_eq!(app.portal.sign_in.read_recovery_link(&replaced).await.refusal(), Refusal::LinkExpired);
     app.advance(HOUR * 24);
     assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::LinkExpired);

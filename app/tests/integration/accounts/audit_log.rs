@@ -25,7 +25,8 @@ fn action(name: &str) -> AuditQuery {
 
 /// Returns the matching events, oldest first.
 async fn events(app: &TestApp, query: &AuditQuery) -> Vec<AuditRecord> {
-    let (mut all, mut cursor) = (Vec::new(), None);
+    let mut all = Vec::new();
+    let mut cursor = None;
     loop {
         let page = app.portal.admin.audit_events(query, cursor).await.done();
         all.extend(page.items);
@@ -139,7 +140,8 @@ async fn verification_finds_every_changed_or_removed_record() {
     let app = TestApp::open().await;
     email_account(&app).await;
     rename(&app, 12).await;
-    let (intact, now) = (app.store.snapshot(), app.now());
+    let intact = app.store.snapshot();
+    let now = app.now();
     assert_eq!(app.portal.admin.verify_audit_log().await.done().events, 13);
     let is_audit = |(key, _): &(Key, _)| key.name().contains("audit");
     for (key, mut value) in app.store.records().into_iter().filter(is_audit) {

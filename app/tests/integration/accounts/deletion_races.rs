@@ -11,10 +11,12 @@ async fn race_deletion<F>(operation: impl Fn(Visitor, Visitor) -> F, expected_re
 where
     F: Future<Output = Result<()>> + Send + 'static,
 {
-    let (mut deleted, mut survived) = (0, 0);
+    let mut deleted = 0;
+    let mut survived = 0;
     for (delete_delay, other_delay) in (0..8).map(|calls| (0, calls)).chain((1..32).map(|calls| (calls, 0))) {
         let app = TestApp::open().await;
-        let (first, second) = (email_account(&app).await, email_account(&app).await);
+        let first = email_account(&app).await;
+        let second = email_account(&app).await;
         app.advance(MINUTE);
         app.portal.accounts.begin_address_change(&first.context, BOB).await.done();
         app.emails().await;

@@ -18,7 +18,8 @@ async fn with_copies(ids: impl Iterator<Item = [u8; 16]>) -> TestApp {
     let app = TestApp::open().await;
     let key = Key::new(email_account(&app).await.context.session.user, "holder");
     app.portal.users.indexer.catch_up().await.expect("a store");
-    let (sealer, entropy) = (Sealer::new(&masters(&[1])).expect("a master key"), SeededEntropy::new(7));
+    let sealer = Sealer::new(&masters(&[1])).expect("a master key");
+    let entropy = SeededEntropy::new(7);
     let stored = app.store.load(&key, app.now()).await.expect("a store").expect("an account");
     let user: User = records::open(&sealer, &key, &stored.value).expect("a readable account");
     for key in ids.map(|id| Key::new(UserId::from(id), "holder")) {
@@ -59,13 +60,15 @@ async fn rebuilding_one_partition_causes_no_write_conflicts() {
         rebuilt.expect("a store");
         calls
     };
-    let (fixed, with_one) = (rebuild(0).await, rebuild(1).await);
+    let fixed = rebuild(0).await;
+    let with_one = rebuild(1).await;
     assert_eq!(rebuild(200).await, fixed + 200 * (with_one - fixed));
 }
 
 #[tokio::test]
 async fn rebuild_after_an_interrupted_restore_is_completed_once() {
-    let (app, store) = (TestApp::open().await, Arc::new(MemoryStore::default()));
+    let app = TestApp::open().await;
+    let store = Arc::new(MemoryStore::default());
     email_account(&app).await;
     app.portal.users.indexer.catch_up().await.expect("a store");
     restore_over(&*store, &back_up(&app.portal, app.now()).await, app.now()).await.expect("a restore");

@@ -154,7 +154,8 @@ async fn concurrent_requests_in_one_session_create_one_account() {
 #[tokio::test]
 async fn concurrent_sessions_with_same_email_create_one_account() {
     let app = TestApp::open().await;
-    let ((first, _, first_id), (second, _, other)) = (enrolled_visitor(&app).await, enrolled_visitor(&app).await);
+    let (first, _, first_id) = enrolled_visitor(&app).await;
+    let (second, _, other) = enrolled_visitor(&app).await;
     let results = concurrently(
         [(first, first_id), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await }),
     )
@@ -171,10 +172,12 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
         app.advance(MINUTE);
         visitor.request_code(BOB).await.done();
         let digits = visitor.emailed_code().await;
-        let (tab, other) = (visitor.clone(), visitor.clone());
+        let tab = visitor.clone();
+        let other = visitor.clone();
         let claimed = tokio::spawn(crate::harness::after(delay, async move { create_account(&tab, &[]).await }));
         let verification = tokio::spawn(async move { other.submit_email_code(&digits).await });
-        let (claimed, verification) = (claimed.await.expect("no panic"), verification.await.expect("no panic"));
+        let claimed = claimed.await.expect("no panic");
+        let verification = verification.await.expect("no panic");
         if let Ok(claimed) = claimed {
             let ada = visitor.with_session(claimed);
             let address = app

@@ -48,7 +48,8 @@ async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
 }
 
 async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
-    let (target, method) = (target(url), Method::get());
+    let target = target(url);
+    let method = Method::get();
     gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
 }
 
@@ -62,8 +63,10 @@ async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
 #[tokio::test]
 async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), email_account(&app).await);
-    let (pass, url) = (pass(&gate, &ada, WIKI).await, "https://wiki.example.org/f/50%2510.txt");
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let pass = pass(&gate, &ada, WIKI).await;
+    let url = "https://wiki.example.org/f/50%2510.txt";
     assert!(check(&gate, url, &[&pass]).await.is_ok());
     app.advance(MINUTE * 2);
     let rule = |path: &str, level, max_age, allowed_members| Rule {
@@ -79,7 +82,8 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
         (rule("/c", 1, None, vec![Member::Group("staff".parse().expect("a name"))]), "not allowed"),
     ] {
         rules.insert(rules.len() - 1, added);
-        let (rules, cookie_domains) = (Rules::new(rules.clone()), vec!["example.org".to_owned()]);
+        let rules = Rules::new(rules.clone());
+        let cookie_domains = vec!["example.org".to_owned()];
         gate.replace_settings(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
         assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
         assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
@@ -89,7 +93,8 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
 #[tokio::test]
 async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), email_account(&app).await);
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
     let pass = pass(&gate, &ada, WIKI).await;
     let calls = async |passes: &[&str], is_allowed: bool| {
         let before = app.store.calls();
@@ -114,7 +119,8 @@ async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
 #[tokio::test]
 async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), email_account(&app).await);
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
     let stolen = pass(&gate, &ada, WIKI).await;
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
     ada.enrol_totp().await;
@@ -165,7 +171,8 @@ async fn account_without_a_required_second_factor_is_rejected() {
 #[tokio::test]
 async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     let app = TestApp::open().await;
-    let (gate, (ada, _)) = (gate(&app), with_key(&app).await);
+    let gate = gate(&app);
+    let (ada, _) = with_key(&app).await;
     let phone = ada.enrol_totp().await;
     app.advance(STEP_UP_WINDOW);
     ada.submit_current_totp(&phone).await.done();
@@ -177,7 +184,8 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
 async fn gate_cookie_lasts_as_long_as_configured_session() {
     let session_timeouts = SessionTimeouts { idle: HOUR * 20, max_lifetime: HOUR * 30 };
     let app = TestApp::with(Settings { session_timeouts, ..Settings::default() }).await;
-    let (gate, ada) = (gate(&app), email_account(&app).await);
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
     let pass = pass(&gate, &ada, WIKI).await;
     for _ in 0..2 {
         app.advance_to_just_before(HOUR * 15);

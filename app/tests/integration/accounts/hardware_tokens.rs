@@ -117,7 +117,8 @@ async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_
 #[tokio::test]
 async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
     assert_eq!(app.portal.admin.assign_token("TK9", Some(&ADA)).await.refusal(), AdminRefusal::NoHardwareToken);
     app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
@@ -132,7 +133,8 @@ async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
 #[tokio::test]
 async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
     app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
@@ -153,7 +155,8 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
 #[tokio::test]
 async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
     app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();

@@ -27,7 +27,9 @@ fn staff(count: usize) -> String {
 /// Returns the user names of all matching accounts, newest first.
 async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<String> {
     let [search, group, status] = [search, group, status].map(|text| Some(text.to_owned()));
-    let (query, mut names, mut cursor) = (AccountQuery { search, group, status }, Vec::new(), None);
+    let query = AccountQuery { search, group, status };
+    let mut names = Vec::new();
+    let mut cursor = None;
     loop {
         let page = app.portal.admin.accounts(&query, cursor).await.done();
         names.extend(page.items.into_iter().map(|account| account.user_name));
@@ -151,7 +153,8 @@ async fn repeating_an_import_completes_it_wherever_it_was_interrupted() {
 
 #[tokio::test]
 async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
-    let (app, office) = (closed_portal().await, IpAddr::from([192, 0, 2, 7]));
+    let app = closed_portal().await;
+    let office = IpAddr::from([192, 0, 2, 7]);
     import(&app, &staff(201)).await.done();
     for address in staff(200).lines().skip(1) {
         app.visitor_from(office).await.sign_in(address).await;

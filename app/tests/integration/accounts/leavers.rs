@@ -12,7 +12,8 @@ use crate::harness::{ADA, ResultExt, TestApp};
 #[tokio::test]
 async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none() {
     let app = TestApp::open().await;
-    let (other, admin) = (app.second_instance().await, &app.portal.admin);
+    let other = app.second_instance().await;
+    let admin = &app.portal.admin;
     let (ada, mut key) = with_key(&app).await;
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
     assert!(ada.via(&other).has_valid_session().await && send(&other, WIKI, &password).await.is_ok());
@@ -53,11 +54,13 @@ async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
 #[tokio::test]
 async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     let app = TestApp::open().await;
-    let (admin, clients) = (&app.portal.admin, &app.portal.clients);
+    let admin = &app.portal.admin;
+    let clients = &app.portal.clients;
     email_account(&app).await;
     let (key, secret) =
         clients.create_for_operator(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
-    let (key, secret) = (key.to_string(), secret.to_text());
+    let key = key.to_string();
+    let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
     assert!(works().await);
     admin.disable(&ADA).await.done();
@@ -82,7 +85,8 @@ async fn disabled_account_never_expires_and_blocks_its_former_address() {
 async fn operator_can_forbid_address_changes_and_deletion() {
     let app =
         TestApp::with(Settings { allow_address_change: false, allow_deletion: false, ..Settings::default() }).await;
-    let (ada, accounts) = (email_account(&app).await, &app.portal.accounts);
+    let ada = email_account(&app).await;
+    let accounts = &app.portal.accounts;
     app.advance(MINUTE);
     assert_eq!(accounts.begin_address_change(&ada.context, BOB).await.refusal(), Refusal::OperatorOnly);
     assert_eq!(accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::OperatorOnly);

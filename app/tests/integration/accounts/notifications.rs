@@ -28,7 +28,8 @@ async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = R
 }
 
 fn assert_mentions(ada: &Visitor, email: &Email, parts: &[&str]) {
-    let (when, network) = (ada.app.now().human_readable(), ada.context.network.to_string());
+    let when = ada.app.now().human_readable();
+    let network = ada.context.network.to_string();
     for part in parts.iter().copied().chain([when.as_str(), network.as_str(), "Firefox on Linux"]) {
         let has_part = |text: &str| text.contains(part);
         let content = [email.subject.expose(), email.text.expose(), email.html.expose()];
@@ -180,7 +181,8 @@ async fn browser_is_known_only_after_completed_sign_in_to_same_account() {
 #[tokio::test]
 async fn ending_other_sessions_forgets_other_browsers() {
     let app = TestApp::open().await;
-    let (ada, other) = (email_account(&app).await, email_account(&app).await);
+    let ada = email_account(&app).await;
+    let other = email_account(&app).await;
     app.portal.accounts.end_other_sessions(&ada.context).await.done();
     assert_eq!(app.notifications_sent_by(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
     assert!(app.notifications_sent_by(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());

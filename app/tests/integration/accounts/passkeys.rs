@@ -98,7 +98,8 @@ async fn passkey_requires_user_verification_and_matching_user_handle() {
 async fn passkey_assertion_is_single_use_and_bound_to_session() {
     let app = TestApp::open().await;
     let (_, mut key) = with_key(&app).await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     let assertion = ada.passkey_assertion(&mut key, |_| {}).await;
     assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
     ada.submit_passkey(&assertion).await.done();

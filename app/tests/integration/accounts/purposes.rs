@@ -47,7 +47,8 @@ async fn address_change_code_is_rejected_for_other_purposes() {
 #[tokio::test]
 async fn code_requested_in_one_browser_is_rejected_in_another() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     ada.request_sign_in(ADA).await.done();
     let digits = ada.emailed_code().await;
     assert_eq!(eve.submit_sign_in_code(&digits).await.refusal(), Refusal::NoPendingCode);

@@ -65,9 +65,10 @@ async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_
     let app = TestApp::open().await;
     let (ada, phone, old) = with_recovery_codes(&app).await;
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
-    let (portal, renew) = (&app.portal, async || app.portal.recovery_codes.generate(&ada.context).await.done());
-    let (first, second) =
-        (renew().await.pending_set.expect("a pending set"), renew().await.pending_set.expect("a pending set"));
+    let portal = &app.portal;
+    let renew = async || app.portal.recovery_codes.generate(&ada.context).await.done();
+    let first = renew().await.pending_set.expect("a pending set");
+    let second = renew().await.pending_set.expect("a pending set");
     for (context, set) in [(&other.context, second), (&ada.context, first)] {
         assert_eq!(portal.recovery_codes.activate(context, set).await.refusal(), Refusal::NotConfirmed);
     }
@@ -168,7 +169,8 @@ async fn app_requiring_mfa() -> TestApp {
 async fn account_without_required_second_factor_can_only_enrol() {
     let app = app_requiring_mfa().await;
     let ada = email_account(&app).await;
-    let (portal, context) = (&app.portal, &ada.context);
+    let portal = &app.portal;
+    let context = &ada.context;
     assert!(portal.users.load_session_state(context).await.done().must_enrol);
     let needed = Refusal::SecondFactorNeeded;
     assert_eq!(portal.accounts.export(context).await.refusal(), needed);

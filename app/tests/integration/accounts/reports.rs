@@ -83,7 +83,8 @@ async fn sign_in_racing_with_not_me_link_leaves_no_session() {
         app.advance(HOUR);
         let thief = app.visitor().await;
         let thief = thief.begin_sign_in(ADA).await;
-        let (link, correct_code) = (ticket(&app).await, totp(&phone.code(app.now())));
+        let link = ticket(&app).await;
+        let correct_code = totp(&phone.code(app.now()));
         let tasks: [std::pin::Pin<Box<dyn Future<Output = ()> + Send>>; 2] = [
             Box::pin({
                 let thief = thief.clone();
@@ -116,7 +117,8 @@ async fn not_me_link_preview_shows_event_kind_time_and_network() {
 #[tokio::test]
 async fn not_me_link_revokes_all_sessions_and_known_browsers() {
     let app = TestApp::open().await;
-    let (first, second) = (email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
     report_latest(&app).await;
     assert!(!first.has_valid_session().await && !second.has_valid_session().await);
     assert_eq!(app.portal.users.load_session_state(&first.context).await.refusal(), Refusal::NoSession);
@@ -247,7 +249,8 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
-    let (id, link) = (ada.register(&mut key).await, ticket(&app).await);
+    let id = ada.register(&mut key).await;
+    let link = ticket(&app).await;
     app.advance(HOUR * 24 * 6);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
     let eve = app.visitor().await;
@@ -303,7 +306,8 @@ async fn reverting_email_change_requires_older_factor_and_invalidates_later_link
     intruder.change_address(BOB).await;
     let mut token = intruder.enrol_hotp().await;
     intruder.change_address("carol@example.net").await;
-    let (link, later) = (link_token_sent_to(&app, ADA).await, link_token_sent_to(&app, BOB).await);
+    let link = link_token_sent_to(&app, ADA).await;
+    let later = link_token_sent_to(&app, BOB).await;
     let ada = begin_restore(&app, &link).await.done();
     assert_eq!(ada.submit_factor(&hotp(&token.press())).await.refusal(), Refusal::NotEnrolled);
     let emails =
@@ -338,7 +342,8 @@ async fn email_change_is_revertible_without_verification_only_if_account_never_h
             intruder.enrol_totp().await;
             intruder.remove(&factor::totp::KIND).await.done();
         }
-        let (ada, link) = (app.visitor().await, link_token_sent_to(&app, ADA).await);
+        let ada = app.visitor().await;
+        let link = link_token_sent_to(&app, ADA).await;
         report(&app, &link).await;
         assert_eq!(app.portal.reports.address_restore_requirement(&ada.context, &link).await.done(), Some(requirement));
         let is_restored = app.portal.reports.begin_address_restore(&ada.context, &link).await.is_ok();
@@ -353,7 +358,8 @@ async fn ineligible_factor_during_email_revert_does_not_reset_failure_count() {
     ada.register(&mut Authenticator::new(1)).await;
     ada.change_address(BOB).await;
     let restoring = begin_restore(&app, &link_token_sent_to(&app, ADA).await).await.done();
-    let (guessing, wrong) = (app.visitor().await.begin_sign_in(BOB).await, totp(&phone.wrong_code(app.now())));
+    let guessing = app.visitor().await.begin_sign_in(BOB).await;
+    let wrong = totp(&phone.wrong_code(app.now()));
     for browser in [&guessing, &guessing, &guessing, &guessing, &restoring] {
         browser.submit_factor(&wrong).await.refusal();
     }

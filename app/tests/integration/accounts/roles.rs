@@ -20,7 +20,8 @@ impl Visitor {
 
 /// Creates an account with a role and a confirmed key, in a session that this key has proved.
 pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
-    let (browser, mut key) = (app.visitor().await.sign_in(address).await, Authenticator::new(address.as_bytes()[0]));
+    let browser = app.visitor().await.sign_in(address).await;
+    let mut key = Authenticator::new(address.as_bytes()[0]);
     let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
     app.portal.admin.grant_role(&address, role, Some(&fingerprint)).await.done();
     browser.step_up_with(&mut key).await;
@@ -34,7 +35,8 @@ fn step_up() -> AdminRefusal {
 #[tokio::test]
 async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let app = TestApp::open().await;
-    let (admin, (ada, mut key)) = (&app.portal.admin, with_key(&app).await);
+    let admin = &app.portal.admin;
+    let (ada, mut key) = with_key(&app).await;
     let fingerprint = ada.fingerprint(ada.factor(&security_key::KIND).await.expect("a key")).await;
     admin.approve_key(&ADA, &fingerprint).await.done();
     assert_eq!(ada.as_operator().await.err(), Some(AdminRefusal::Forbidden));
@@ -121,12 +123,14 @@ async fn command_line_can_disable_the_last_administrator() {
 #[tokio::test]
 async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role() {
     let app = TestApp::open().await;
-    let (admin, authorizer) = (&app.portal.admin, Authorizer::new(&app.portal.admin));
+    let admin = &app.portal.admin;
+    let authorizer = Authorizer::new(&app.portal.admin);
     operator(&app, BOB, Role::Administrator).await;
     let ada = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
     let new = |days| NewAdminToken { name: "Personnel", scopes: &scopes, days };
-    let (short, long) = (ada.create_token(new(1)).await.done(), ada.create_token(new(30)).await.done());
+    let short = ada.create_token(new(1)).await.done();
+    let long = ada.create_token(new(30)).await.done();
     assert!(!app.store.contains_bytes(long.expose().as_bytes()));
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;

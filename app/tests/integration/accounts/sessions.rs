@@ -13,7 +13,8 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 /// Asserts that every use case that needs a session returns `NoSession`.
 async fn assert_no_session(session: &Visitor) {
     assert!(!session.has_valid_session().await);
-    let (portal, context) = (&session.app.portal, &session.context);
+    let portal = &session.app.portal;
+    let context = &session.context;
     let no_session = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
     assert_eq!(portal.users.load_session_state(context).await.refusal(), no_session);
@@ -89,7 +90,8 @@ async fn active_session_expires_after_12_hours() {
 #[tokio::test]
 async fn revoked_session_is_invalid_immediately() {
     let app = TestApp::open().await;
-    let (first, second) = (email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
     assert_eq!(second.sessions().await, 2);
     app.portal.accounts.end_session(&second.context, first.context.session.handle).await.done();
     assert_no_session(&first).await;
@@ -100,7 +102,9 @@ async fn revoked_session_is_invalid_immediately() {
 #[tokio::test]
 async fn ending_other_sessions_keeps_current_one() {
     let app = TestApp::open().await;
-    let (first, second, third) = (email_account(&app).await, email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
+    let third = email_account(&app).await;
     app.portal.accounts.end_other_sessions(&second.context).await.done();
     assert!(!first.has_valid_session().await && !third.has_valid_session().await && second.has_valid_session().await);
 }
@@ -108,7 +112,8 @@ async fn ending_other_sessions_keeps_current_one() {
 #[tokio::test]
 async fn session_of_other_account_cannot_be_ended() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     app.portal.accounts.end_session(&bob.context, ada.context.session.handle).await.done();
     assert!(ada.has_valid_session().await);
 }
@@ -116,7 +121,8 @@ async fn session_of_other_account_cannot_be_ended() {
 #[tokio::test]
 async fn sign_out_ends_only_current_session() {
     let app = TestApp::open().await;
-    let (first, second) = (email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
     app.portal.users.end_session(&first.context).await.done();
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
@@ -193,7 +199,8 @@ async fn factor_removal_ends_current_session_if_it_used_no_other_factor() {
 #[tokio::test]
 async fn enrolling_second_factor_ends_email_only_sessions() {
     let app = TestApp::open().await;
-    let (first, second) = (email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
     second.enrol_totp().await;
     assert!(!first.has_valid_session().await);
     assert!(second.has_valid_session().await);
@@ -202,7 +209,8 @@ async fn enrolling_second_factor_ends_email_only_sessions() {
 #[tokio::test]
 async fn address_change_ends_other_sessions() {
     let app = TestApp::open().await;
-    let (first, second) = (email_account(&app).await, email_account(&app).await);
+    let first = email_account(&app).await;
+    let second = email_account(&app).await;
     second.change_address(BOB).await;
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
@@ -228,7 +236,8 @@ async fn visitor_session_ends_when_account_is_created() {
 #[tokio::test]
 async fn session_is_invalid_for_other_account() {
     let app = TestApp::open().await;
-    let (ada, bob) = (email_account(&app).await, app.visitor().await.sign_in(BOB).await);
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
     let mut mixed = ada.clone();
     mixed.context.session.user = bob.context.session.user;
     assert_no_session(&mixed).await;

@@ -74,7 +74,8 @@ async fn concurrent_uses_of_email_code_open_one_session() {
     let digits = visitor.emailed_code().await;
     let instances = [app.clone(), app.second_instance().await];
     let results = concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
-        let (tab, digits) = (visitor.via(&instances[task_index % 2]), digits.clone());
+        let tab = visitor.via(&instances[task_index % 2]);
+        let digits = digits.clone();
         async move { tab.submit_sign_in_code(&digits).await }
     }))
     .await;
@@ -86,7 +87,8 @@ async fn concurrent_uses_of_email_code_open_one_session() {
 /// Races a sign-in against `change` at various offsets and asserts that no session survives. Returns how many sign-ins
 /// were accepted and rejected.
 async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn(Visitor) -> F) -> (usize, usize) {
-    let (mut successes, mut refusals) = (0, 0);
+    let mut successes = 0;
+    let mut refusals = 0;
     for (sign_in_delay, change_delay) in
         [0, 2, 5].map(|calls| (0, calls)).into_iter().chain((1..45).step_by(3).map(|calls| (calls, 0)))
     {
@@ -96,11 +98,13 @@ async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn
         let visitor = app.visitor().await;
         let visitor = visitor.begin_sign_in(ADA).await;
         let correct_code = totp(&phone.code(app.now()));
-        let (browser, change) = (visitor.clone(), change(ada));
+        let browser = visitor.clone();
+        let change = change(ada);
         let sign_in_task =
             tokio::spawn(after(sign_in_delay, async move { browser.submit_factor(&correct_code).await }));
         let change_task = tokio::spawn(after(change_delay, change));
-        let (signed_in, changed) = (sign_in_task.await.expect("no panic"), change_task.await.expect("no panic"));
+        let signed_in = sign_in_task.await.expect("no panic");
+        let changed = change_task.await.expect("no panic");
         assert!(changed, "the change must succeed");
         match signed_in {
             Ok(signed_in) => {

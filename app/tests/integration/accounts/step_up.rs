@@ -25,7 +25,8 @@ async fn step_up_kinds(ada: &Visitor) -> Vec<FactorKind> {
 
 /// Asserts that every account change requires step-up.
 async fn assert_needs_step_up(ada: &Visitor) {
-    let (portal, context) = (&ada.app.portal, &ada.context);
+    let portal = &ada.app.portal;
+    let context = &ada.context;
     let step_up = step_up_refusal(&step_up_kinds(ada).await);
     if ada.factor(&TOTP).await.is_none() {
         assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), step_up);

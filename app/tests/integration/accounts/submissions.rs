@@ -42,11 +42,13 @@ async fn finish(visitor: &Visitor, body: &str, lease: Lease) {
 async fn concurrent_duplicates_run_once_and_share_outcome() {
     for count in [2, 20] {
         let app = TestApp::open().await;
-        let (first, other) = (app.visitor().await, app.second_instance().await);
+        let first = app.visitor().await;
+        let other = app.second_instance().await;
         let body = form(&app);
         let state = concurrently((0..count).map(|number| {
             let app = if number % 2 == 0 { app.clone() } else { other.clone() };
-            let (visitor, body) = (first.via(&app), body.clone());
+            let visitor = first.via(&app);
+            let body = body.clone();
             async move { begin_submission(&visitor, &body).await }
         }));
         let mut leased: Vec<Lease> = Vec::new();
@@ -87,7 +89,8 @@ async fn cached_response_expires_after_two_minutes_but_duplicate_is_still_detect
 #[tokio::test]
 async fn same_token_in_other_session_is_new_submission() {
     let app = TestApp::open().await;
-    let (visitor, other) = (app.visitor().await, app.visitor().await);
+    let visitor = app.visitor().await;
+    let other = app.visitor().await;
     let body = form(&app);
     let lease = acquire_lease(&visitor, &body).await;
     finish(&visitor, &body, lease).await;
@@ -134,7 +137,8 @@ async fn expired_lease_can_be_reacquired_and_its_late_result_is_ignored() {
 #[tokio::test]
 async fn lease_from_the_future_is_ignored() {
     let app = TestApp::open().await;
-    let (visitor, now) = (app.visitor().await, app.now());
+    let visitor = app.visitor().await;
+    let now = app.now();
     let body = form(&app);
     app.clock.set(now + Duration::from_hours(365 * 24));
     acquire_lease(&visitor, &body).await;
@@ -148,7 +152,8 @@ async fn oversized_outcome_is_not_stored() {
     let visitor = app.visitor().await;
     for (size, is_stored) in [(MAX_OUTCOME_BYTES, true), (MAX_OUTCOME_BYTES + 1, false)] {
         let body = form(&app);
-        let (submission, lease) = (identify(&visitor, &body), acquire_lease(&visitor, &body).await);
+        let submission = identify(&visitor, &body);
+        let lease = acquire_lease(&visitor, &body).await;
         app.portal.submissions.finish(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
         let duplicate = begin_submission(&visitor, &body).await;
         assert!(matches!(duplicate, SubmissionState::Done(outcome) if outcome.is_some() == is_stored), "{size}");

@@ -9,7 +9,8 @@ const RAW_TEXT: [&str; 3] = ["textarea", "style", "script"];
 fn raw_text_contents(code: &str) -> Vec<String> {
     let mut found = Vec::new();
     for name in RAW_TEXT {
-        let (open, close) = (format!("<{name}"), format!("</{name}>"));
+        let open = format!("<{name}");
+        let close = format!("</{name}>");
         for (offset, _) in code.match_indices(&open) {
             let rest = &code[offset + open.len()..];
             if !rest.starts_with(|c: char| c.is_whitespace() || c == '>') {

@@ -36,7 +36,8 @@ async fn emailed_key_can_be_activated_once() {
 #[tokio::test]
 async fn first_use_of_an_api_secret_invalidates_other_issued_secrets() {
     let app = TestApp::open().await;
-    let (key, owner) = (app.emailed_api_key(ADA).await, ADA.parse().expect("an address"));
+    let key = app.emailed_api_key(ADA).await;
+    let owner = ADA.parse().expect("an address");
     let mut secrets = Vec::new();
     for _ in 0..5 {
         secrets.push(app.clients.show_secret(network(1), &owner, &key).await.done());
@@ -58,7 +59,8 @@ async fn first_use_of_an_api_secret_invalidates_other_issued_secrets() {
 #[tokio::test]
 async fn secret_cannot_be_reissued_after_api_activation() {
     let app = TestApp::open().await;
-    let (key, owner) = (app.emailed_api_key(ADA).await, ADA.parse().expect("an address"));
+    let key = app.emailed_api_key(ADA).await;
+    let owner = ADA.parse().expect("an address");
     app.clients.activate(network(1), ADA, &key).await.done();
     let shown = app.clients.show_secret(network(1), &owner, &key).await;
     assert_eq!(shown.refusal(), ClientRefusal::AlreadyActivated);
@@ -83,7 +85,8 @@ async fn activation_requires_matching_address_ignoring_case() {
 #[tokio::test]
 async fn api_key_expires_after_a_day_unless_activated() {
     let app = TestApp::open().await;
-    let (activated_key, other) = (app.emailed_api_key(ADA).await, app.emailed_api_key(ADA).await);
+    let activated_key = app.emailed_api_key(ADA).await;
+    let other = app.emailed_api_key(ADA).await;
     let secret = app.clients.activate(network(1), ADA, &activated_key).await.done();
     app.advance(DAY);
     assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);

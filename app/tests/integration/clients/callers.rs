@@ -9,7 +9,8 @@ use crate::clients::app::{ADA, ApiClient, ResultExt, TestApp, network};
 #[tokio::test]
 async fn all_invalid_credentials_return_same_error() {
     let app = TestApp::open().await;
-    let (client, other) = (app.service(ADA).await, app.service(ADA).await);
+    let client = app.service(ADA).await;
+    let other = app.service(ADA).await;
     let unactivated_key = app.emailed_api_key(ADA).await;
     let unknown = "0".repeat(40);
     let zeros = data_encoding::BASE64.encode(&[0; 32]);

@@ -21,7 +21,8 @@ struct ExportedClient {
 impl ExportedClient {
     async fn new() -> Self {
         let service = ApiClient::start().await;
-        let (mut key, mut token) = (Authenticator::new(1), U2fToken::new(2));
+        let mut key = Authenticator::new(1);
+        let mut token = U2fToken::new(2);
         let phone = service.totp_user().await;
         let key_user = service.register(SHOP, None, &mut key).await.done();
         let token_user = service.u2f_user(&mut token).await;
@@ -48,7 +49,8 @@ impl ExportedClient {
         assert!(matches!(used, Refusal::Replayed { .. }), "the other portal accepted it: {used:?}");
         app.advance(MINUTE);
         service.verify(&self.phone.id, &self.phone.code(app.now())).await.done();
-        let ((key_user, mut key), (token_user, mut token)) = (self.key.clone(), self.token.clone());
+        let (key_user, mut key) = self.key.clone();
+        let (token_user, mut token) = self.token.clone();
         service.log_in(SHOP, &key_user, &mut key).await.done();
         let options = service.start_login(SHOP, &token_user).await.done();
         service.submit_login(SHOP, &token_user, &token.get(&options, SHOP, |_| {})).await.done();
@@ -100,7 +102,8 @@ async fn interrupted_import_is_completed_by_repeating_it() {
 
 #[tokio::test]
 async fn dry_run_reads_everything_and_writes_nothing() {
-    let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
+    let exported = ExportedClient::new().await;
+    let app = TestApp::open().await;
     let before = app.store.records();
     let imported = exported.import_into(&app, true).await.done();
     assert_eq!((imported.totp, imported.webauthn), (1, 2));
@@ -109,7 +112,8 @@ async fn dry_run_reads_everything_and_writes_nothing() {
 
 #[tokio::test]
 async fn client_import_requires_matching_api_secret() {
-    let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
+    let exported = ExportedClient::new().await;
+    let app = TestApp::open().await;
     // Both portals use the same seed, so the first client here gets the exported client's credentials.
     app.service(ADA).await;
     app.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
@@ -128,7 +132,8 @@ async fn client_import_requires_matching_api_secret() {
 
 #[tokio::test]
 async fn import_leaves_existing_user_unchanged() {
-    let (exported, app) = (ExportedClient::new().await, TestApp::open().await);
+    let exported = ExportedClient::new().await;
+    let app = TestApp::open().await;
     exported.import_into(&app, false).await.done();
     let service = ApiClient { app: app.clone(), ..exported.service.clone() };
     let mut added = Authenticator::new(3);
@@ -151,11 +156,9 @@ async fn invalid_entries_are_skipped_with_reason() {
         key[member] = to;
         key
     };
-    let (first_id, second_id, third_id) = (
-        "00000000-0000-4000-8000-000000000001",
-        "00000000-0000-4000-8000-000000000002",
-        "00000000-0000-4000-8000-000000000003",
-    );
+    let first_id = "00000000-0000-4000-8000-000000000001";
+    let second_id = "00000000-0000-4000-8000-000000000002";
+    let third_id = "00000000-0000-4000-8000-000000000003";
     let ed25519 = altered("public_key", json!("pAEBAycgBiFYIAcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcH"));
     let users = [
         json!({ "webauthn": { "uuid": first_id, "keys": [key, ed25519, altered("rp_id", json!("https://shop.example"))] } }),

@@ -44,7 +44,8 @@ impl Model {
         for _ in 0..USERS {
             users.push(api_clients[0].totp_user().await);
         }
-        let (rng, accepted) = (SeededEntropy::new(seed + 1_000), BTreeSet::new());
+        let rng = SeededEntropy::new(seed + 1_000);
+        let accepted = BTreeSet::new();
         Self { seed, step: 0, rng, app, api_clients, owner: 0, users, accepted, disabled: None }
     }
 
@@ -86,7 +87,8 @@ impl Model {
 
     /// Submits one code to all clients concurrently and asserts that at most one accepts it.
     async fn verify_on_all_clients(&self, user: usize) -> Option<(String, String)> {
-        let (phone, now) = (&self.users[user], self.app.now());
+        let phone = &self.users[user];
+        let now = self.app.now();
         let code = phone.code(now);
         let attempts = self.api_clients.iter().map(|pair| try_verify(pair, &phone.id, &code));
         let accepted_count = join_all(attempts).await.into_iter().flatten().count();
@@ -100,7 +102,8 @@ impl Model {
             self.app.store.fail_after(calls);
         }
         let user = self.below(self.users.len());
-        let (one, other) = (self.random_pair(), self.random_pair());
+        let one = self.random_pair();
+        let other = self.random_pair();
         let accepted_code = match self.below(4) {
             0 => {
                 let _ = self.rotate(one).await;
@@ -197,7 +200,8 @@ async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
         Some(seed) => (seed, 1),
         None => (0, 60),
     };
-    let (mut disabled, mut moved) = (0, 0);
+    let mut disabled = 0;
+    let mut moved = 0;
     for seed in first..first + runs {
         let mut model = Model::begin(seed).await;
         for step in 0..STEPS {

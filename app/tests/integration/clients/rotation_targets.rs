@@ -73,7 +73,8 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let third = old.app.service(ADA).await;
         let finished = interrupt_rotation(&old, &new, calls).await;
-        let (has_begun, is_done) = (!is_authorized(&old).await, is_rotated(&old).await);
+        let has_begun = !is_authorized(&old).await;
+        let is_done = is_rotated(&old).await;
         let next_rotation = new.rotate_to(&third).await;
         if has_begun && !is_done {
             assert_eq!(next_rotation.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
@@ -103,11 +104,13 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
     let mut outcomes = BTreeSet::new();
     for seed in 0..60 {
         let app = TestApp::interleaved(seed).await;
-        let (one, other) = (app.service(ADA).await, app.service(ADA).await);
+        let one = app.service(ADA).await;
+        let other = app.service(ADA).await;
         let phones = [one.totp_user().await, other.totp_user().await];
         app.advance(MINUTE);
         let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
-        let (forward, reverse) = (is_complete(&forward), is_complete(&reverse));
+        let forward = is_complete(&forward);
+        let reverse = is_complete(&reverse);
         assert!(!(forward && reverse), "both won with seed {seed}");
         let owner = match (forward, reverse) {
             (true, _) => vec![&other],
@@ -125,7 +128,8 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
 #[tokio::test]
 async fn opposite_rotations_in_lockstep_have_one_winner_and_one_conflict() {
     let app = TestApp::in_lockstep().await;
-    let (one, other) = (app.service(ADA).await, app.service(ADA).await);
+    let one = app.service(ADA).await;
+    let other = app.service(ADA).await;
     let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
     let (winner, loser) = if forward.is_ok() { (forward, reverse) } else { (reverse, forward) };
     assert!(is_complete(&winner));
@@ -284,7 +288,8 @@ async fn rotation_preserves_failed_attempt_count() {
 async fn enrolment_acknowledged_during_rotation_is_not_lost() {
     for seed in 0..60 {
         let app = TestApp::interleaved(seed).await;
-        let (old, new) = (app.service(ADA).await, app.service(ADA).await);
+        let old = app.service(ADA).await;
+        let new = app.service(ADA).await;
         old.totp_user().await;
         let caller = old.caller().await;
         let enrolling = caller.begin_totp(postern_core::factor::totp::Setting::default(), None, None);

@@ -48,7 +48,8 @@ async fn concurrent_uses_of_one_code_succeed_once() {
 #[tokio::test]
 async fn totp_secret_expires_after_a_day_unless_confirmed() {
     let service = ApiClient::start().await;
-    let (left, confirmed) = (Phone::scan(&service.start_totp().await), service.totp_user().await);
+    let left = Phone::scan(&service.start_totp().await);
+    let confirmed = service.totp_user().await;
     let late = Phone::scan(&service.start_totp().await);
     service.app.advance(Duration::from_mins(24 * 60 - 1));
     service.verify(&late.id, &late.code(service.app.now())).await.done();
@@ -182,7 +183,8 @@ async fn throttled_verification_costs_at_most_three_store_calls() {
     let wrong = phone.wrong_code(app.now());
     service.verify(&phone.id, &wrong).await.refusal();
     app.advance(Duration::from_secs(5));
-    let (before, records) = (app.store.calls(), app.store.records());
+    let before = app.store.calls();
+    let records = app.store.records();
     let results = join_all((0..160).map(|_| service.verify(&phone.id, &wrong))).await;
     for rejected in results {
         assert!(matches!(rejected.shared_refusal(), Refusal::Throttled { .. }));

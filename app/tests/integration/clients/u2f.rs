@@ -90,7 +90,8 @@ async fn u2f_key_works_with_both_webauthn_and_u2f() {
 #[tokio::test]
 async fn removing_u2f_user_also_removes_their_webauthn_keys() {
     let service = ApiClient::start().await;
-    let (mut token, mut key) = (U2fToken::new(1), Authenticator::new(2));
+    let mut token = U2fToken::new(1);
+    let mut key = Authenticator::new(2);
     let id = service.u2f_user(&mut token).await;
     service.register(SHOP, Some(id), &mut key).await.done();
     service.log_in(SHOP, &id, &mut key).await.done();
@@ -104,8 +105,8 @@ async fn user_without_u2f_key_or_of_other_client_is_not_found() {
     let service = ApiClient::start().await;
     let other = service.app.service(ADA).await;
     let mut token = U2fToken::new(1);
-    let (u2f, webauthn) =
-        (service.u2f_user(&mut token).await, service.register(SHOP, None, &mut Authenticator::new(2)).await.done());
+    let u2f = service.u2f_user(&mut token).await;
+    let webauthn = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
     for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
         assert_eq!(service.start_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
         let removed = service.caller().await.remove_u2f(id).await;

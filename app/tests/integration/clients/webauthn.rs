@@ -11,7 +11,8 @@ use crate::clients::app::{ADA, ApiClient, BANK, MINUTE, ResultExt, SHOP, TestApp
 #[tokio::test]
 async fn key_works_only_for_its_own_relying_party() {
     let service = ApiClient::start().await;
-    let (mut first_key, mut second_key) = (Authenticator::new(1), Authenticator::new(2));
+    let mut first_key = Authenticator::new(1);
+    let mut second_key = Authenticator::new(2);
     let id = service.register(SHOP, None, &mut first_key).await.done();
     assert_eq!(service.register(BANK, Some(id), &mut second_key).await.done(), id);
     service.log_in(SHOP, &id, &mut first_key).await.done();
@@ -63,7 +64,8 @@ async fn credential_is_unique_per_client_and_relying_party() {
 #[tokio::test]
 async fn removing_last_key_deletes_user_and_frees_credential() {
     let service = ApiClient::start().await;
-    let (mut first_key, mut second_key) = (Authenticator::new(1), Authenticator::new(2));
+    let mut first_key = Authenticator::new(1);
+    let mut second_key = Authenticator::new(2);
     let id = service.register(SHOP, None, &mut first_key).await.done();
     service.register(SHOP, Some(id), &mut second_key).await.done();
     let hash = service.log_in(SHOP, &id, &mut first_key).await.done().hash();
@@ -88,7 +90,8 @@ async fn newly_registered_key_survives_concurrent_removal_of_last_key() {
     for seed in 0..60 {
         let app = TestApp::interleaved(seed).await;
         let service = app.service(ADA).await;
-        let (mut last, mut new) = (Authenticator::new(1), Authenticator::new(2));
+        let mut last = Authenticator::new(1);
+        let mut new = Authenticator::new(2);
         let id = service.register(SHOP, None, &mut last).await.done();
         let hash = service.log_in(SHOP, &id, &mut last).await.done().hash();
         let (_, options) = service.start_registration(SHOP, Some(id)).await.done();
@@ -118,7 +121,8 @@ async fn assert_removal_result_matches_state(is_single_key: bool) {
         let mut key = Authenticator::new(2);
         service.register(SHOP, Some(id), &mut key).await.done();
         let hash = service.log_in(SHOP, &id, &mut key).await.done().hash();
-        let (app, caller) = (&service.app, service.caller().await);
+        let app = &service.app;
+        let caller = service.caller().await;
         let before = app.store.calls();
         app.store.fail_after(calls);
         let removed =

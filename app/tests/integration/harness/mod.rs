@@ -110,7 +110,8 @@ impl TestApp {
 
     /// Starts an instance with other settings on the same store.
     pub async fn restarted(&self, settings: Settings) -> Self {
-        let (store, clock) = (self.store.clone(), self.clock.clone());
+        let store = self.store.clone();
+        let clock = self.clock.clone();
         let other = Self::start_with(store, clock, &[1], 2, (1, settings)).await.expect("startup");
         Self { emails: self.emails.clone(), networks: self.networks.clone(), ..other }
     }
@@ -144,7 +145,8 @@ impl TestApp {
 
     /// Delivers queued emails and returns all emails so far, oldest first.
     pub async fn emails(&self) -> Vec<Email> {
-        let (until, now) = (self.now() + Duration::from_mins(1), self.now());
+        let until = self.now() + Duration::from_mins(1);
+        let now = self.now();
         for lane in [Lane::Urgent, Lane::Bulk] {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 let email = self.portal.emails.open_job(&job).await.expect("a readable email");

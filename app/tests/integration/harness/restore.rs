@@ -25,7 +25,8 @@ pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is
 /// `[1; 32]`. `Services::complete_restore` then repairs the indexes and queues the emails.
 pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreError> {
-    let (masters, methods) = ([Secret::new([1; 32])], factors::built_in(1).methods());
+    let masters = [Secret::new([1; 32])];
+    let methods = factors::built_in(1).methods();
     let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, Vaults::page_keys, now)
         .expect("a master key");
     let exists = !store.is_empty_except(&[], now).await?;

@@ -101,7 +101,8 @@ impl TestApp {
     /// Drains the email queue, oldest first.
     pub async fn emails(&self) -> Vec<Email> {
         let mut emails = Vec::new();
-        let (until, now) = (self.now() + Duration::from_mins(1), self.now());
+        let until = self.now() + Duration::from_mins(1);
+        let now = self.now();
         for lane in [Lane::Urgent, Lane::Bulk] {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 emails.extend(self.portal.emails.open_job(&job).await.expect("a readable email"));

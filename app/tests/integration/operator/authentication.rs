@@ -48,8 +48,9 @@ struct AdminFixture {
 
 impl AdminFixture {
     async fn open() -> Self {
-        let (store, clock, blocking_pool) =
-            (Arc::<MemoryStore>::default(), Arc::<ManualClock>::default(), Arc::default());
+        let store = Arc::<MemoryStore>::default();
+        let clock = Arc::<ManualClock>::default();
+        let blocking_pool = Arc::default();
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),

@@ -226,7 +226,8 @@ async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
 #[tokio::test]
 async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
-    let (portal, eve) = (&app.portal, address(EVE));
+    let portal = &app.portal;
+    let eve = address(EVE);
     assert_eq!(refusal(portal.admin.unblock(&eve).await), AdminRefusal::NoAccount);
     assert_eq!(refusal(portal.admin.reset_factors(&eve).await), AdminRefusal::NoAccount);
     assert_eq!(refusal(portal.admin.end_all_sessions(&eve).await), AdminRefusal::NoAccount);

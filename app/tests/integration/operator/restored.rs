@@ -57,7 +57,8 @@ async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
 /// Takes a backup, then removes a factor, a group membership and an account, enrols a factor and creates an account.
 /// Returns the modified application and the backup.
 async fn changed_after_backup() -> (TestApp, Snapshot) {
-    let (app, admins) = (TestApp::open().await, "admins".parse().expect("a group"));
+    let app = TestApp::open().await;
+    let admins = "admins".parse().expect("a group");
     app.account(ADA).await.enrol_totp().await;
     app.portal.admin.set_group(&address(ADA), &admins, true).await.expect("done");
     let bob = app.account(BOB).await;
@@ -163,9 +164,11 @@ async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
 #[tokio::test]
 async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_revocations() {
     let (app, backup) = changed_after_backup().await;
-    let (expected, before) = (accounts(&app).await, app.store.snapshot());
+    let expected = accounts(&app).await;
+    let before = app.store.snapshot();
     for calls in 0.. {
-        let (failing, recovered) = (MemoryStore::default(), Arc::new(MemoryStore::default()));
+        let failing = MemoryStore::default();
+        let recovered = Arc::new(MemoryStore::default());
         failing.restore_snapshot(&before);
         failing.fail_after(calls);
         let outcome = restore_over(&failing, &backup, app.now()).await;
@@ -182,9 +185,11 @@ async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_r
 #[tokio::test]
 async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
     let app = TestApp::open().await;
-    let (ada, bob) = (app.account(ADA).await, app.account(BOB).await);
+    let ada = app.account(ADA).await;
+    let bob = app.account(BOB).await;
     app.account(EVE).await;
-    let (backup, expected) = (backup(&app).await, accounts(&app).await);
+    let backup = backup(&app).await;
+    let expected = accounts(&app).await;
     let damage = Write::new(user_key(&ada), Expect::Anything, vec![0; 99], None);
     app.store.write(damage, app.now()).await.expect("a store");
     app.store.delete(&user_key(&bob), Expect::Anything, app.now()).await.expect("a store");
@@ -232,7 +237,8 @@ async fn restore_is_rejected_if_wiped_store_has_new_account() {
 async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
     let (app, backup) = changed_after_backup().await;
     for calls in 0.. {
-        let (failing, recovered) = (MemoryStore::default(), Arc::new(MemoryStore::default()));
+        let failing = MemoryStore::default();
+        let recovered = Arc::new(MemoryStore::default());
         failing.fail_after(calls);
         if restore_over(&failing, &backup, app.now()).await.is_ok() {
             break;
@@ -284,7 +290,8 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
     create_app_password(&app, &ada.context).await;
     app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.expect("an enrolment");
-    let (key, backup) = (user_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
+    let key = user_key(&ada);
+    let backup = Snapshot { is_move: true, ..backup(&app).await };
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
     assert_eq!(accounts(&moved).await[0].app_passwords, 1);

@@ -69,7 +69,8 @@ async fn known_forged_share_is_rejected_on_resubmission() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 4).await;
     let session = app.begin(&shares[0]).await;
-    let (forgery, waiting) = (forged(&shares[1], 1), forged(&shares[3], 2));
+    let forgery = forged(&shares[1], 1);
+    let waiting = forged(&shares[3], 2);
     submit_from(&app, &session.id, 66, &forgery).await.expect("share accepted");
     submit_from(&app, &session.id, 10, &shares[2]).await.expect("share accepted");
     app.submit_encrypted(&session, 66, &waiting).await.expect("pending");
@@ -140,7 +141,8 @@ async fn code_rate_limit_ignores_requests_with_wrong_private_key() {
 async fn share_submissions_are_rate_limited_per_session_and_network() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 3).await;
-    let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
+    let session = app.begin(&shares[0]).await;
+    let other = app.begin(&shares[0]).await;
     for number in 0..60 {
         submit_from(&app, &session.id, 66, &forged(&shares[1], number + 1)).await.expect("share accepted");
     }

@@ -43,7 +43,8 @@ impl BlockingPool for CountingPool {
 
 impl TestApp {
     async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
         let work = Arc::<CountingPool>::default();
         let adapters = Adapters {
             store: store.clone(),
@@ -156,7 +157,8 @@ async fn code_requires_threshold_of_shares() {
 #[tokio::test]
 async fn duplicate_foreign_and_corrupt_shares_are_rejected() {
     let app = TestApp::open().await;
-    let (shares, others) = (app.deal_shares(2, 3).await, app.deal_shares(2, 3).await);
+    let shares = app.deal_shares(2, 3).await;
+    let others = app.deal_shares(2, 3).await;
     let session = app.begin(&shares[0]).await;
     assert_eq!(app.submit(&session.id, &shares[0]).await, Err(QuorumRefusal::DuplicateShare(1)));
     assert_eq!(app.submit(&session.id, &others[1]).await, Err(QuorumRefusal::OtherGroup));
@@ -214,7 +216,8 @@ async fn pending_shares_are_limited_per_session_and_network() {
 async fn getting_code_or_ending_session_requires_private_key() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
-    let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
+    let session = app.begin(&shares[0]).await;
+    let other = app.begin(&shares[0]).await;
     app.submit(&session.id, &shares[1]).await.expect("share accepted");
     for private in ["", "AGE-SECRET-KEY-1", other.private_key.expose(), &session.public_key] {
         assert_eq!(
@@ -250,7 +253,8 @@ async fn session_expires_after_ttl_and_is_deleted_a_day_later() {
 #[tokio::test]
 async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
     let app = TestApp::open().await;
-    let (shares, forged) = (app.deal_shares(2, 4).await, app.deal_shares(2, 4).await);
+    let shares = app.deal_shares(2, 4).await;
+    let forged = app.deal_shares(2, 4).await;
     let session = app.begin(&forged[0]).await;
     for share in &shares {
         assert_eq!(app.submit(&session.id, share).await, Err(QuorumRefusal::OtherGroup));

@@ -61,7 +61,8 @@ impl TestApp {
 
 #[tokio::test]
 async fn new_shares_give_the_same_codes_and_old_ones_are_rejected() {
-    let (app, custodians) = (TestApp::open().await, Custodians::new(3));
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(3);
     let shares = app.deal_shares(2, 3).await;
     let other = app.begin(&shares[2]).await;
     app.submit(&other.id, &shares[0]).await.expect("share accepted");
@@ -93,7 +94,8 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_rejected() {
 
 #[tokio::test]
 async fn second_of_two_competing_reshares_is_rejected() {
-    let (app, custodians) = (TestApp::open().await, Custodians::new(2));
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(2);
     let shares = app.deal_shares(2, 2).await;
     let mut redeal = Vec::new();
     for _ in 0..2 {
@@ -117,7 +119,8 @@ impl Entropy for FixedEntropy {
 
 #[tokio::test]
 async fn resharing_forged_group_with_same_id_does_not_retire_real_shares() {
-    let (app, custodians) = (TestApp::open().await, Custodians::new(2));
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(2);
     let shares = app.deal_shares(3, 5).await;
     let genuine_share: Share = shares[4].parse().expect("a share");
     let forged = Deal { secret: Secret::new(SECRET.to_owned()), size: 2, threshold: 2, recipients: Vec::new() };
@@ -130,7 +133,8 @@ async fn resharing_forged_group_with_same_id_does_not_retire_real_shares() {
 
 #[tokio::test]
 async fn duplicate_custodian_public_key_is_rejected() {
-    let (app, mut custodians) = (TestApp::open().await, Custodians::new(2));
+    let app = TestApp::open().await;
+    let mut custodians = Custodians::new(2);
     let shares = app.deal_shares(2, 2).await;
     let first = custodians.0[0].clone();
     custodians.0.push(first);

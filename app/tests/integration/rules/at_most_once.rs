@@ -18,7 +18,8 @@ enum CodeKind {
 async fn race(visitor: &Visitor, kind: CodeKind, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..CONCURRENT_REQUESTS).map(|task_index| {
-        let (tab, digits) = (visitor.via(&instances[task_index % 2]), digits.to_owned());
+        let tab = visitor.via(&instances[task_index % 2]);
+        let digits = digits.to_owned();
         async move {
             match kind {
                 CodeKind::Mail => tab.submit_email_code(&digits).await,
@@ -79,7 +80,8 @@ async fn concurrent_adjacent_totp_codes_are_each_accepted_at_most_once() {
     app.advance(std::time::Duration::from_mins(1));
     let steps = [1, 0, -1, 1, 0];
     let results = Box::pin(concurrently(steps.map(|steps| {
-        let (tab, digits) = (ada.clone(), phone.code_steps_away(steps, app.now()));
+        let tab = ada.clone();
+        let digits = phone.code_steps_away(steps, app.now());
         async move { tab.submit_totp(&digits).await.is_ok() }
     })))
     .await;

@@ -45,7 +45,8 @@ async fn email_limit_lasts_at_most_an_hour_after_clock_moves_back() {
     }
     app.clock.set(now);
     let eve = visitor().await;
-    let (until, limit) = (now + Duration::from_hours(1), SendLimit::AddressAndNetwork);
+    let until = now + Duration::from_hours(1);
+    let limit = SendLimit::AddressAndNetwork;
     assert_eq!(eve.request_code(ADA).await.map(drop).refusal(), Refusal::TooManySends { until, limit });
     assert_eq!(ada.request_code(ADA).await.map(drop).refusal(), Refusal::SendTooSoon { until: now + STEP });
     app.advance(Duration::from_mins(59));

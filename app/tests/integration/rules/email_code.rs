@@ -33,10 +33,12 @@ async fn expired_email_is_not_sent() {
 #[tokio::test]
 async fn email_code_expires_after_five_minutes() {
     let app = TestApp::open().await;
-    let (quick, slow) = (app.visitor().await, app.visitor().await);
+    let quick = app.visitor().await;
+    let slow = app.visitor().await;
     quick.request_code(ADA).await.done();
     slow.request_code(ADA).await.done();
-    let (good, late) = (quick.emailed_code().await, slow.emailed_code().await);
+    let good = quick.emailed_code().await;
+    let late = slow.emailed_code().await;
     app.advance(Duration::from_millis(299_999));
     quick.submit_email_code(&good).await.done();
     app.advance(Duration::from_millis(1));
@@ -95,7 +97,8 @@ async fn only_five_concurrent_guesses_are_checked() {
     ada.request_code(ADA).await.done();
     let wrong_code = ada.wrong_emailed_code().await;
     let results = concurrently((0..200).map(|_| {
-        let (tab, wrong_code) = (ada.clone(), wrong_code.clone());
+        let tab = ada.clone();
+        let wrong_code = wrong_code.clone();
         async move { tab.submit_email_code(&wrong_code).await.refusal() }
     }))
     .await;
@@ -160,10 +163,12 @@ async fn cancel_invalidates_code_and_keeps_resend_interval() {
 #[tokio::test]
 async fn code_from_other_session_is_rejected_even_for_same_address() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     ada.request_code(ADA).await.done();
     eve.request_code(ADA).await.done();
-    let (ada_code, eve_code) = (ada.emailed_code().await, eve.emailed_code().await);
+    let ada_code = ada.emailed_code().await;
+    let eve_code = eve.emailed_code().await;
     assert!(matches!(eve.submit_email_code(&ada_code).await.refusal(), Refusal::Wrong { .. }));
     assert!(matches!(ada.submit_email_code(&eve_code).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_email_code(&ada_code).await.done();

@@ -31,7 +31,8 @@ async fn oversized_record_is_not_written() {
 #[tokio::test]
 async fn flash_message_is_scoped_to_page_and_session() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     put_flash(&ada, "/totp", "done").await;
     assert_eq!(read_flash(&ada, "/email-code").await, None);
     assert_eq!(read_flash(&eve, "/totp").await, None);

@@ -24,7 +24,8 @@ async fn next_counter(visitor: &Visitor) -> u64 {
 async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..tabs).map(|tab| {
-        let (tab, digits) = (visitor.via(&instances[tab % 2]), digits.to_owned());
+        let tab = visitor.via(&instances[tab % 2]);
+        let digits = digits.to_owned();
         async move { tab.submit_hotp(&digits).await }
     }))
     .await
@@ -86,7 +87,8 @@ async fn resync_accepts_two_consecutive_codes_within_100_counter_window() {
     let mut token = ada.start_hotp().await;
     ada.submit_hotp(&token.press()).await.done();
     token.skip_codes(97);
-    let (first, second) = (token.press(), token.press());
+    let first = token.press();
+    let second = token.press();
     assert!(matches!(ada.resync(&token.code(1), &token.code(3)).await.refusal(), Refusal::Wrong { .. }));
     assert!(matches!(ada.resync(&second, &first).await.refusal(), Refusal::Wrong { .. }));
     ada.resync(&first, &second).await.done();
@@ -146,10 +148,13 @@ async fn concurrent_resyncs_succeed_once() {
     let mut token = ada.start_hotp().await;
     ada.submit_hotp(&token.press()).await.done();
     token.skip_codes(40);
-    let (first, second) = (token.press(), token.press());
+    let first = token.press();
+    let second = token.press();
     let instances = [app.clone(), app.second_instance().await];
     let results = concurrently((0..CONCURRENT_REQUESTS).map(|tab| {
-        let (tab, first, second) = (ada.via(&instances[tab % 2]), first.clone(), second.clone());
+        let tab = ada.via(&instances[tab % 2]);
+        let first = first.clone();
+        let second = second.clone();
         async move { tab.resync(&first, &second).await }
     }))
     .await;
@@ -282,7 +287,8 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
 #[tokio::test]
 async fn demo_token_skips_consumed_codes_and_can_run_ahead() {
     let app = TestApp::open().await;
-    let (ada, demo) = (app.visitor().await, &app.portal.demo.authenticator);
+    let ada = app.visitor().await;
+    let demo = &app.portal.demo.authenticator;
     let token = ada.start_hotp_with(from_counter(44)).await;
     let shown = async |browser| demo.codes(&ada.context, browser).await.done().remove(0);
     let entry = shown(None).await;

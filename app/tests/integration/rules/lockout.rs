@@ -74,7 +74,8 @@ async fn only_five_concurrent_guesses_are_checked_after_unlock() {
     let instances = [app.clone(), app.second_instance().await];
     let wrong_code = phone.wrong_code(app.now());
     let results = concurrently((0..200).map(|tab| {
-        let (tab, wrong_code) = (ada.via(&instances[tab % 2]), wrong_code.clone());
+        let tab = ada.via(&instances[tab % 2]);
+        let wrong_code = wrong_code.clone();
         async move { tab.submit_totp(&wrong_code).await.refusal() }
     }))
     .await;

@@ -165,7 +165,8 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let pending_code = app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done();
     let codes = app.portal.demo.authenticator.codes(&ada.context, None).await.done();
     let state = app.portal.users.load_session_state(&ada.context).await.done();
-    let (email, code) = (ada.email().await, ada.emailed_code().await);
+    let email = ada.email().await;
+    let code = ada.emailed_code().await;
     let input = crate::harness::code(&code);
     let printed = format!("{sent:?} {enrolment:?} {pending_code:?} {codes:?} {state:?} {email:?} {input:?}");
     let demo_code = codes[0].code().expose().clone();

@@ -18,7 +18,8 @@ fn network(site: u16, number: u16) -> Network {
 #[tokio::test]
 async fn limit_per_ipv6_48_is_ten_times_the_network_limit() {
     let app = TestApp::open().await;
-    let (backend, now) = (app.portal.backend.clone(), app.clock.now());
+    let backend = app.portal.backend.clone();
+    let now = app.clock.now();
     let limited_until =
         async |from| backend.network_limited_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
     let count = async |from| backend.count_by_network(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");

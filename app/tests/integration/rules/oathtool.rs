@@ -45,7 +45,8 @@ async fn oathtool_totp_codes_are_accepted_for_all_algorithms_digits_and_periods(
                 let setting = Setting::validate(Some(algorithm), Some(digits), Some(period)).expect("a setting");
                 let ada = app.visitor().await;
                 let enrolment = ada.try_start_totp(setting).await.done();
-                let (phone, key) = (Phone::scan(&enrolment), enrolment.provisioning.key.expose());
+                let phone = Phone::scan(&enrolment);
+                let key = enrolment.provisioning.key.expose();
                 for _ in 0..3 {
                     let code = oathtool(&phone, key, app.now());
                     assert_eq!(code.len(), usize::from(digits));

@@ -11,7 +11,8 @@ async fn store_outage_fails_closed_without_consuming_codes() {
     let ada = app.visitor().await;
     ada.request_code(ADA).await.done();
     let phone = ada.start_totp().await;
-    let (email_code, totp_code) = (ada.emailed_code().await, phone.code(app.now()));
+    let email_code = ada.emailed_code().await;
+    let totp_code = phone.code(app.now());
     app.store.set_down(true);
     assert!(ada.submit_email_code(&email_code).await.internal_error().is_outage());
     assert!(ada.submit_totp(&totp_code).await.internal_error().is_outage());

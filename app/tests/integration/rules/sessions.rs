@@ -27,8 +27,10 @@ async fn populated_visitor(app: &TestApp) -> Visitor {
 
 /// Returns the store keys that still exist for this visitor session.
 async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
-    let (handle, user) = (visitor.context.session.handle, visitor.context.session.user);
-    let (store, now) = (&visitor.app.store, visitor.app.now());
+    let handle = visitor.context.session.handle;
+    let user = visitor.context.session.user;
+    let store = &visitor.app.store;
+    let now = visitor.app.now();
     let mut found = Vec::new();
     for key in [Key::new(user, "holder"), Key::new(handle, "mail-code/prove")] {
         if store.load(&key, now).await.expect("a store").is_some() {
@@ -96,7 +98,8 @@ async fn ending_visitor_session_deletes_its_data() {
 #[tokio::test]
 async fn ending_visitor_session_does_not_affect_other_sessions() {
     let app = TestApp::open().await;
-    let (ada, eve) = (populated_visitor(&app).await, populated_visitor(&app).await);
+    let ada = populated_visitor(&app).await;
+    let eve = populated_visitor(&app).await;
     app.portal.users.end_session(&eve.context).await.done();
     assert_eq!(ada.level().await, 2);
 }

@@ -119,7 +119,8 @@ async fn concurrent_first_startups_agree_on_lookup_key() {
         let deployment = Deployment::default();
         let app = |seed| TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1], seed, 1);
         let (first, second) = tokio::join!(app(seed), app(100 + seed));
-        let (first, second) = (first.expect("open"), second.expect("open"));
+        let first = first.expect("open");
+        let second = second.expect("open");
         let ada = first.visitor().await;
         ada.request_code(ADA).await.done();
         ada.via(&second).submit_email_code(&ada.emailed_code().await).await.done();
@@ -220,7 +221,8 @@ async fn wiped_store_has_identity_records_rewritten_and_fails_readiness_for_a_mi
 
 #[tokio::test]
 async fn swapped_store_fails_readiness() {
-    let (deployment, other) = (Deployment::default(), Deployment::default());
+    let deployment = Deployment::default();
+    let other = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
     let before = deployment.store.snapshot();
     // The RNG seed depends on the store's call count, so this extra read yields a different store ID.

@@ -21,7 +21,8 @@ fn is_throttled(result: &Result<Passed>) -> bool {
 async fn submit_concurrently(visitor: &Visitor, tabs: usize, digits: &str) -> Vec<Result<Passed>> {
     let instances = [visitor.app.clone(), visitor.app.second_instance().await];
     concurrently((0..tabs).map(|tab| {
-        let (tab, digits) = (visitor.via(&instances[tab % 2]), digits.to_owned());
+        let tab = visitor.via(&instances[tab % 2]);
+        let digits = digits.to_owned();
         async move { tab.submit_totp(&digits).await }
     }))
     .await
@@ -114,8 +115,10 @@ async fn failure_count_is_not_reset_by_reenrolment_email_request_or_ip_change() 
 #[tokio::test]
 async fn visitors_are_throttled_independently() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor_from("192.0.2.1".parse().expect("an address")).await);
-    let (ada_phone, eve_phone) = (ada.enrol_totp().await, eve.enrol_totp().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor_from("192.0.2.1".parse().expect("an address")).await;
+    let ada_phone = ada.enrol_totp().await;
+    let eve_phone = eve.enrol_totp().await;
     for _ in 0..5 {
         eve.fail_totp(&eve_phone).await;
     }
@@ -148,7 +151,8 @@ async fn verification_retries_on_write_conflict_and_counts_once() {
     });
     let renamings: Vec<_> = renamings.collect();
     let verification = {
-        let (tab, digits) = (ada.clone(), phone.code(app.now()));
+        let tab = ada.clone();
+        let digits = phone.code(app.now());
         tokio::spawn(async move { tab.submit_totp(&digits).await.done() })
     };
     verification.await.expect("no panic");

@@ -78,7 +78,8 @@ async fn confirmed_enrolment_does_not_expire() {
 async fn restarting_enrolment_replaces_unconfirmed_secret() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let (first, second) = (ada.start_totp().await, ada.start_totp().await);
+    let first = ada.start_totp().await;
+    let second = ada.start_totp().await;
     assert_ne!(first.secret, second.secret);
     assert!(matches!(ada.submit_current_totp(&first).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_current_totp(&second).await.done();
@@ -101,7 +102,8 @@ async fn confirmation_racing_with_new_enrolment_leaves_one_working_secret() {
         let app = TestApp::open().await;
         let ada = app.visitor().await;
         let old = ada.start_totp().await;
-        let (starter, confirmer) = (ada.clone(), ada.clone());
+        let starter = ada.clone();
+        let confirmer = ada.clone();
         let start = async move { starter.try_start_totp(Setting::default()).await };
         let digits = old.code(app.now());
         let confirm = async move { confirmer.submit_totp(&digits).await };
@@ -167,7 +169,8 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
 #[tokio::test]
 async fn factor_of_other_user_is_not_found() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
     assert_eq!(app.portal.users.rename_factor(&eve.context, id, "mine").await.refusal(), Refusal::NotEnrolled);

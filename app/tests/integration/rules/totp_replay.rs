@@ -22,7 +22,8 @@ async fn code_older_than_last_accepted_time_step_is_rejected_as_replay() {
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     app.advance(STEP * 2);
-    let (older, newer) = (phone.code(app.now()), phone.code_steps_away(1, app.now()));
+    let older = phone.code(app.now());
+    let newer = phone.code_steps_away(1, app.now());
     ada.submit_totp(&newer).await.done();
     let step_end = Timestamp::from_secs(1_000_000_020) + STEP * 3;
     assert_eq!(fresh_at(ada.submit_totp(&older).await.refusal()), step_end + STEP);
@@ -35,7 +36,8 @@ async fn enrolment_confirmation_consumes_current_and_previous_time_step() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let phone = ada.start_totp().await;
-    let (before, confirming) = (phone.code_steps_away(-1, app.now()), phone.code(app.now()));
+    let before = phone.code_steps_away(-1, app.now());
+    let confirming = phone.code(app.now());
     ada.submit_totp(&confirming).await.done();
     for consumed in [confirming, before] {
         fresh_at(ada.submit_totp(&consumed).await.refusal());

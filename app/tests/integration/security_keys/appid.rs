@@ -197,8 +197,10 @@ fn webauthn_key_is_accepted_only_for_its_rp_id() {
 
 #[test]
 fn appid_extension_is_sent_only_when_u2f_keys_share_one_app_id() {
-    let (one, same) = (u2f_key(&U2fToken::new(1), APP_ID), u2f_key(&U2fToken::new(2), APP_ID));
-    let (other, webauthn) = (u2f_key(&U2fToken::new(3), OTHER_APP_ID), webauthn_key(&mut Authenticator::new(4)));
+    let one = u2f_key(&U2fToken::new(1), APP_ID);
+    let same = u2f_key(&U2fToken::new(2), APP_ID);
+    let other = u2f_key(&U2fToken::new(3), OTHER_APP_ID);
+    let webauthn = webauthn_key(&mut Authenticator::new(4));
     for (keys, app) in [
         (vec![], None),
         (vec![webauthn.clone()], None),

@@ -28,7 +28,8 @@ async fn concurrent_copies_of_assertion_succeed_once() {
         let options = visitor.start_sign_in().await;
         let response = key.get(&options, ORIGIN, |_| {});
         let requests = (0..50).map(|_| {
-            let (visitor, response) = (visitor.clone(), response.clone());
+            let visitor = visitor.clone();
+            let response = response.clone();
             async move { visitor.submit_assertion(&response).await }
         });
         let results = concurrently(requests.collect()).await;
@@ -49,7 +50,8 @@ async fn concurrent_copies_of_registration_succeed_once() {
     let options = visitor.start_registration().await;
     let response = Authenticator::new(1).create(&options, ORIGIN, |_| {});
     let requests = (0..50).map(|_| {
-        let (visitor, response) = (visitor.clone(), response.clone());
+        let visitor = visitor.clone();
+        let response = response.clone();
         async move { visitor.submit_registration(&response).await }
     });
     let results = concurrently(requests.collect()).await;
@@ -61,11 +63,14 @@ async fn concurrent_copies_of_registration_succeed_once() {
 async fn overlapping_ceremonies_in_two_tabs_both_succeed() {
     let first_tab = Visitor::start().await;
     let other = first_tab.clone();
-    let (mut first, mut second) = (Authenticator::new(1), Authenticator::new(2));
-    let (first_options, second_options) = (first_tab.start_registration().await, other.start_registration().await);
+    let mut first = Authenticator::new(1);
+    let mut second = Authenticator::new(2);
+    let first_options = first_tab.start_registration().await;
+    let second_options = other.start_registration().await;
     done(other.submit_registration(&second.create(&second_options, ORIGIN, |_| {})).await);
     done(first_tab.submit_registration(&first.create(&first_options, ORIGIN, |_| {})).await);
-    let (first_options, second_options) = (first_tab.start_sign_in().await, other.start_sign_in().await);
+    let first_options = first_tab.start_sign_in().await;
+    let second_options = other.start_sign_in().await;
     done(other.submit_assertion(&second.get(&second_options, ORIGIN, |_| {})).await);
     done(first_tab.submit_assertion(&first.get(&first_options, ORIGIN, |_| {})).await);
     let handles: Vec<_> = first_tab.keys().await.into_iter().map(|key| key.state.user_handle).collect();
@@ -114,7 +119,8 @@ async fn challenge_expires_after_five_minutes() {
 #[tokio::test]
 async fn ceremony_is_bound_to_its_session() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     let mut key = Authenticator::new(1);
     let options = ada.start_registration().await;
     let response = key.create(&options, ORIGIN, |_| {});

@@ -122,7 +122,8 @@ async fn mismatched_credential_ids_are_rejected() {
     assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.id = vec![9; 32]).await;
     assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| {
         draft.id = vec![];
-        (draft.envelope["id"], draft.envelope["rawId"]) = (json!(""), json!(""));
+        draft.envelope["id"] = json!("");
+        draft.envelope["rawId"] = json!("");
     })
     .await;
 }
@@ -147,7 +148,8 @@ async fn invalid_attestation_statement_is_rejected() {
     let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| {
-        (draft.format, draft.statement) = ("packed", statement());
+        draft.format = "packed";
+        draft.statement = statement();
     })
     .await;
     assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
@@ -218,7 +220,8 @@ fn rsa_key(modulus: Vec<u8>, exponent: &[u8]) -> Cbor {
 #[tokio::test]
 async fn rsa_keys_of_2048_to_4096_bits_are_registered() {
     for bits in [2048, 3072, 4096] {
-        let (visitor, key) = (Visitor::start().await, rsa_key(vec![0xff; bits / 8], &[1, 0, 1]));
+        let visitor = Visitor::start().await;
+        let key = rsa_key(vec![0xff; bits / 8], &[1, 0, 1]);
         let registered = visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key = key).await;
         assert!(registered.is_ok(), "{bits}");
     }

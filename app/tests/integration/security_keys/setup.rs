@@ -34,7 +34,8 @@ pub struct Visitor {
 
 impl TestApp {
     pub async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),

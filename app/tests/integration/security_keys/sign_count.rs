@@ -62,7 +62,8 @@ async fn sign_count_is_compared_with_latest_stored_value() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
-    let (early, late) = (visitor.start_sign_in().await, visitor.start_sign_in().await);
+    let early = visitor.start_sign_in().await;
+    let late = visitor.start_sign_in().await;
     let first = key.get(&early, crate::security_keys::setup::ORIGIN, |_| {});
     let second = key.get(&late, crate::security_keys::setup::ORIGIN, |_| {});
     done(visitor.submit_assertion(&second).await);

@@ -34,7 +34,8 @@ async fn valid_assertion_updates_stored_key() {
 #[tokio::test]
 async fn allow_credentials_lists_only_current_users_keys() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
     let mut keys = [Authenticator::new(1), Authenticator { transports: vec!["internal"], ..Authenticator::new(2) }];
     ada.register(&mut keys[0]).await;
     ada.register(&mut keys[1]).await;
@@ -90,7 +91,8 @@ async fn mismatched_credential_ids_are_rejected() {
     assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
     assert_rejected(KeyResponseError::UnknownKey, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
     assert_rejected(KeyResponseError::UnknownKey, |draft| {
-        (draft.envelope["id"], draft.envelope["rawId"]) = (json!("AAAA"), json!("AAAA"));
+        draft.envelope["id"] = json!("AAAA");
+        draft.envelope["rawId"] = json!("AAAA");
     })
     .await;
 }
@@ -275,8 +277,11 @@ async fn user_verification_is_optional_and_stored_per_assertion() {
 #[tokio::test]
 async fn removed_key_and_other_users_key_are_rejected() {
     let app = TestApp::open().await;
-    let (ada, eve) = (app.visitor().await, app.visitor().await);
-    let (mut ada_key, mut eve_key, mut second) = (Authenticator::new(1), Authenticator::new(2), Authenticator::new(3));
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
+    let mut ada_key = Authenticator::new(1);
+    let mut eve_key = Authenticator::new(2);
+    let mut second = Authenticator::new(3);
     let first = ada.register(&mut ada_key).await;
     ada.register(&mut second).await;
     eve.register(&mut eve_key).await;

@@ -90,7 +90,8 @@ fn valid_signature_returns_sign_count() {
 
 #[test]
 fn response_challenge_hash_matches_ceremony() {
-    let (ceremony, mut token) = (ceremony(), U2fToken::new(1));
+    let ceremony = ceremony();
+    let mut token = U2fToken::new(1);
     let registered = token.register(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
     let signed = token.sign(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
     let challenge_hash = RawRegisterResponse::parse(&registered).expect("a valid response").challenge_hash();
@@ -225,7 +226,8 @@ fn presence_byte_must_have_only_user_presence_bit() {
 
 #[test]
 fn wrong_key_or_altered_data_fails_signature_check() {
-    let (mut token, mut other) = (U2fToken::new(1), U2fToken::new(2));
+    let mut token = U2fToken::new(1);
+    let mut other = U2fToken::new(2);
     let key = registered(&token);
     other.key.id.clone_from(&token.key.id);
     assert_eq!(sign(&mut other, &key, |_| {}), Err(KeyResponseError::Signature));
@@ -252,7 +254,8 @@ fn key_handle_must_match_or_be_absent() {
 
 #[test]
 fn padded_base64url_responses_are_accepted() {
-    let (mut token, ceremony) = (U2fToken::new(1), ceremony());
+    let mut token = U2fToken::new(1);
+    let ceremony = ceremony();
     let padded = |response: Value| {
         let members = response.as_object().expect("a valid response").iter().filter(|(name, _)| *name != "version");
         let pad = |text: &Value| {

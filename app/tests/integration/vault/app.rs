@@ -66,7 +66,8 @@ pub fn or_refusal<T>(result: Result<T, UseCaseError>) -> Result<T, VaultRefusal>
 
 impl TestApp {
     pub async fn open() -> Self {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
         let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),

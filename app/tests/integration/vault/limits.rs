@@ -49,7 +49,8 @@ async fn total_quota_is_enforced_and_freed_by_removal() {
 async fn replaced_entry_uses_quota_by_rounded_up_size() {
     let app = TestApp::with_quota(2 * ENTRY_BYTES).await;
     app.add("ada", &["a", "b"]).await;
-    let (same_size, larger) = ("x".repeat(256), "x".repeat(257));
+    let same_size = "x".repeat(256);
+    let larger = "x".repeat(257);
     assert_eq!(app.replace("ada", "a", &same_size, None).await, Ok(same_size.clone()), "a counter with a digit more");
     assert_eq!(app.replace("ada", &same_size, &larger, None).await, Err(VaultRefusal::VaultsFull));
     let long = "n".repeat(300);

@@ -23,7 +23,8 @@ async fn concurrent_replacements_of_one_entry_succeed_once() {
     for round in 0..5 {
         let old = if round == 0 { "counter".to_owned() } else { app.list("ada").await.expect("a list")[1].clone() };
         let results = concurrently(&app, 50, |app, task_index| {
-            let (old, new) = (old.clone(), format!("{round}-{task_index}"));
+            let old = old.clone();
+            let new = format!("{round}-{task_index}");
             async move { app.replace("ada", &old, &new, None).await }
         })
         .await;
@@ -40,7 +41,8 @@ async fn concurrent_removals_count_each_entry_once() {
     let texts: Vec<String> = (0..20).map(|number| number.to_string()).collect();
     app.add("ada", &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let counts = concurrently(&app, 20, |app, task_index| async move {
-        let (one, other) = (task_index.to_string(), ((task_index + 1) % 20).to_string());
+        let one = task_index.to_string();
+        let other = ((task_index + 1) % 20).to_string();
         app.remove("ada", &[&one, &other]).await
     });
     assert_eq!(counts.await.iter().sum::<usize>(), 20);
@@ -94,7 +96,8 @@ async fn list_is_consistent_during_concurrent_changes() {
         let app = Arc::clone(&app);
         async move {
             for number in 0..200 {
-                let (old, new) = (number.to_string(), (number + 1).to_string());
+                let old = number.to_string();
+                let new = (number + 1).to_string();
                 app.replace("ada", &old, &new, None).await.expect("nobody else moves it");
             }
         }

@@ -38,7 +38,8 @@ pub(super) async fn send(
             eprintln!("postern: the portal is not running; emails are queued until it starts");
         }
     }
-    let (services, user) = (app::open_for_command(config).await?, process::current_user_name());
+    let services = app::open_for_command(config).await?;
+    let user = process::current_user_name();
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1

@@ -156,7 +156,8 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
             done(admin.set_group(&member.account.name, &member.group, false).await?)
         }
         Command::Group(GroupCommand::List) => {
-            let (mut groups, query) = (BTreeMap::<_, BTreeSet<_>>::new(), AccountQuery::default());
+            let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
+            let query = AccountQuery::default();
             let mut pages = pin!(pages(|cursor| admin.accounts(&query, cursor)));
             while let Some(page) = pages.try_next().await? {
                 for account in page {

@@ -92,7 +92,8 @@ pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationField
 /// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
 pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
-    let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List { .. })), Vec::new());
+    let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
+    let mut accounts = Vec::new();
     let is_export = matches!(request, Request::Audit(AuditCommand::Export { .. }));
     let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
     let on_reply = |reply| {
@@ -219,7 +220,8 @@ mod tests {
         {
             assert!(!is_confirmed(line, None) && is_confirmed(&format!("{line} --yes"), None), "{line}");
         }
-        let (unblock, end_sessions) = ("accounts unblock a@b.example", "accounts end-sessions a@b.example");
+        let unblock = "accounts unblock a@b.example";
+        let end_sessions = "accounts end-sessions a@b.example";
         for line in ["accounts list", "clients list", unblock, end_sessions, &format!("clients disable {KEY}")] {
             assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
         }
@@ -227,7 +229,8 @@ mod tests {
 
     #[test]
     fn delete_confirmation_requires_full_email_address_or_api_key() {
-        let (account, client) = ("accounts delete Ada@example.org", &format!("clients delete {KEY}"));
+        let account = "accounts delete Ada@example.org";
+        let client = &format!("clients delete {KEY}");
         assert!(is_confirmed(account, Some("ada@EXAMPLE.org\n")));
         assert!(is_confirmed(client, Some(&format!("{}\n", KEY.to_uppercase()))));
         for input in ["", "\n", "y\n", "yes\n", "bob@example.org\n", &KEY[..8], &"ac".repeat(20)] {

@@ -80,7 +80,11 @@ impl<'a> ServerlessMfa<'a> {
                 errors.push(format!("TOTP: {DECRYPTION_FAILED}"));
                 return Ok(Record::WithoutFactor);
             };
-            let (algorithm, digits, period, label, last_step) = (None, None, None, None, None);
+            let algorithm = None;
+            let digits = None;
+            let period = None;
+            let label = None;
+            let last_step = None;
             let totp = PortableTotp { uuid, secret, algorithm, digits, period, label, last_step };
             return Ok(Record::User(PortableUser::Totp(totp)));
         }
@@ -263,7 +267,8 @@ mod tests {
         ";
 
     fn read(secret: &str, rp_id: Option<&str>, item: &Value) -> (Result<Record>, Vec<String>) {
-        let (key, secret) = (KEY.parse().expect("a key"), Secret::new(secret.to_owned()));
+        let key = KEY.parse().expect("a key");
+        let secret = Secret::new(secret.to_owned());
         let mut errors = Vec::new();
         let record = ServerlessMfa::new(&key, &secret, rp_id).read(item, &mut errors);
         (record, errors)
@@ -331,7 +336,8 @@ mod tests {
     fn api_key_with_wrong_secret_or_without_hash_is_rejected() {
         // Made with crypt(3) and cost 4.
         let hash = "$2a$04$abcdefghijklmnopqrstuuAGAJqrxIxtvjX21qzCsqjwRYG73KdZq";
-        let (key, email) = (json!({ "S": KEY }), json!({ "S": "ops@shop.example" }));
+        let key = json!({ "S": KEY });
+        let email = json!({ "S": "ops@shop.example" });
         let item = |hash: &str| json!({ "value": key, "email": email, "hashedApiSecret": { "S": hash } });
         assert!(
             matches!(read(SECRET, None, &item(hash)).0, Ok(Record::Client(client)) if client.key.to_string() == KEY)

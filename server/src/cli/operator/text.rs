@@ -193,7 +193,8 @@ pub fn account(account: &AccountView) -> String {
     lines.extend(account.unconfirmed_tokens.iter().map(|serial| format!("  hardware token {serial}, not confirmed")));
     lines.push("Sessions".to_owned());
     let sessions = account.sessions.iter().map(|session| {
-        let (browser, network) = (sanitize(&session.browser), sanitize(&session.network));
+        let browser = sanitize(&session.browser);
+        let network = sanitize(&session.network);
         format!("  {browser}, {network}, begun {}, last seen {}", session.begun_at, session.last_seen_at)
     });
     lines.extend(or_placeholder(sessions.collect()));

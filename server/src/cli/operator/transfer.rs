@@ -77,7 +77,8 @@ pub(super) async fn import(
     config: &Config,
     ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
 ) -> Result<Output> {
-    let (secret, key) = (credentials.read_secret()?, credentials.api_key);
+    let secret = credentials.read_secret()?;
+    let key = credentials.api_key;
     let spinner = progress::spinner("Reading");
     let ImportData { client, users, mut report } = ImportData::read(&files, &key, &secret, rp_id.as_deref())?;
     drop(spinner);
@@ -85,11 +86,13 @@ pub(super) async fn import(
         None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
         _ => error,
     };
-    let (total, mut remaining) = (users.len(), users.into_iter());
+    let total = users.len();
+    let mut remaining = users.into_iter();
     let bar = progress::bar("Importing", total as u64);
     // Always send at least one batch, so that the API client is created.
     loop {
-        let (users, client) = (next_batch(&mut remaining), client.clone());
+        let users = next_batch(&mut remaining);
+        let client = client.clone();
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
         let output = send(config, request, |_| Ok(())).await.map_err(add_hint)?;
         report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
@@ -104,7 +107,8 @@ pub(super) async fn import(
 }
 
 fn next_batch(users: &mut impl Iterator<Item = PortableUser>) -> Vec<PortableUser> {
-    let (mut batch, mut bytes) = (Vec::new(), 0);
+    let mut batch = Vec::new();
+    let mut bytes = 0;
     while batch.len() < MAX_BATCH_USERS
         && bytes < TARGET_BATCH_BYTES
         && let Some(user) = users.next()
@@ -125,7 +129,8 @@ struct ImportData {
 
 impl ImportData {
     fn read(files: &[PathBuf], key: &ApiKey, secret: &Secret<String>, rp_id: Option<&str>) -> Result<Self> {
-        let (mut source, format) = (Self::default(), ServerlessMfa::new(key, secret, rp_id));
+        let mut source = Self::default();
+        let format = ServerlessMfa::new(key, secret, rp_id);
         for file in files {
             let name = file.display();
             let file_error = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");
@@ -153,7 +158,8 @@ impl ImportData {
 
     /// Parses and adds a DynamoDB item.
     fn add_item(&mut self, format: &ServerlessMfa<'_>, item: &Value, record: &str) -> Result<()> {
-        let (uuid, mut left_out) = (text(item, "uuid"), Vec::new());
+        let uuid = text(item, "uuid");
+        let mut left_out = Vec::new();
         match format.read(item, &mut left_out)? {
             Record::Client(client) => self.client = Some(client),
             Record::User(user) => self.users.push(user),
@@ -221,7 +227,8 @@ impl Report {
     fn text(&self) -> String {
         let Self { dry_run, of_other_keys, without_factor, unread, .. } = self;
         let ImportSummary { totp, webauthn, existing, left_out } = &self.imported;
-        let (users, failed) = (totp + webauthn, unread.len() + left_out.len());
+        let users = totp + webauthn;
+        let failed = unread.len() + left_out.len();
         let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
         let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
         let others = [

@@ -76,7 +76,8 @@ fn origin(portal_url: Option<&str>, sources: &ConfigSources) -> Result<PublicOri
 
 fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput> {
     let ShareSet { prefix, shares, public_keys } = create_shares(args, portal.filter(|_| !args.offline))?;
-    let (size, threshold) = (shares.len(), args.threshold);
+    let size = shares.len();
+    let threshold = args.threshold;
     let mut lines = vec![format!("Group {prefix}: any {threshold} of these {size} shares create codes together.")];
     let mut json = json!({ "prefix": prefix, "drill": null });
     if let Some(portal) = portal.filter(|_| args.drill) {
@@ -112,7 +113,8 @@ fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Share
     let recipients: Vec<String> = recipients.lines().filter(is_key).map(str::to_owned).collect();
     ensure!(args.recipients.is_none() || !recipients.is_empty(), "the recipients file contains no public key");
     let secret = read_secret(args.secret_file.as_deref(), "Key in base32, or otpauth:// link")?;
-    let (size, threshold) = (args.shares, args.threshold);
+    let size = args.shares;
+    let threshold = args.threshold;
     if let Some(portal) = portal {
         let body = json!({ "secret_key": secret, "shares": size, "threshold": threshold, "recipients": recipients });
         return portal.fetch(Method::POST, "/shares", Some(&body));
@@ -141,7 +143,8 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
         format!("{instruction} {}\n  {}", session.id, session.private.expose())
     };
     let QuorumSession { id, prefix, threshold, expires_at, .. } = &session;
-    let (others, link) = (threshold.saturating_sub(1), portal.page_url(&format!("/{id}")));
+    let others = threshold.saturating_sub(1);
+    let link = portal.page_url(&format!("/{id}"));
     let text = format!(
         "Send this link to the other custodians of group {prefix}. {others} of them must join before {expires_at}.\n  \
          {link}\n{next_step}"

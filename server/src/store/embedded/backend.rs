@@ -76,7 +76,8 @@ impl StorageBackend for Backend {
         self.file.read(offset, in_file)?;
         beyond_file.fill(0);
         for (start, data) in self.overlay().iter().flat_map(|overlay| &overlay.writes) {
-            let (target, source) = (out.get_mut(distance(offset, *start)..), data.get(distance(*start, offset)..));
+            let target = out.get_mut(distance(offset, *start)..);
+            let source = data.get(distance(*start, offset)..);
             if let (Some(target), Some(source)) = (target, source) {
                 let common = target.len().min(source.len());
                 target[..common].copy_from_slice(&source[..common]);

@@ -65,7 +65,8 @@ impl Handle {
         let mut transaction = begin_write(&self.database)?;
         transaction.set_durability(Durability::Immediate)?;
         let mut tables = Tables::open(&transaction)?;
-        let (output, writes) = (write(&mut tables)?, tables.writes);
+        let output = write(&mut tables)?;
+        let writes = tables.writes;
         drop(tables);
         if writes == 0 {
             transaction.abort()?;
@@ -353,8 +354,10 @@ mod tests {
     #[test]
     fn opening_after_a_crash_does_not_read_the_whole_file() {
         let dir = tempfile::tempdir().expect("a directory");
-        let (path, crashed) = (dir.path().join("postern.redb"), dir.path().join("crashed.redb"));
-        let (file, value) = (DataFile::open(&path).expect("a file"), ByteBuf::from(vec![7; 1 << 20]));
+        let path = dir.path().join("postern.redb");
+        let crashed = dir.path().join("crashed.redb");
+        let file = DataFile::open(&path).expect("a file");
+        let value = ByteBuf::from(vec![7; 1 << 20]);
         for number in 0..32 {
             file.write(|tables| tables.put(&Key::new("slot", number), &value, None)).expect("a write");
         }
@@ -370,7 +373,8 @@ mod tests {
 
     #[test]
     fn full_disk_allows_reads_and_restarts_and_writes_resume_once_it_is_freed() {
-        let (dir, disk) = (tempfile::tempdir().expect("a directory"), Arc::<Disk>::default());
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
         let path = dir.path().join("postern.redb");
         let mut file = open(&path, &disk);
         set(&file, 1).expect("a write");
@@ -395,7 +399,8 @@ mod tests {
 
     #[test]
     fn commit_that_fails_at_any_point_is_not_acknowledged_and_leaves_a_valid_file() {
-        let (dir, disk) = (tempfile::tempdir().expect("a directory"), Arc::<Disk>::default());
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
         let path = dir.path().join("postern.redb");
         let file = open(&path, &disk);
         for changes in 0.. {
@@ -430,13 +435,16 @@ mod tests {
 
     #[test]
     fn snapshot_survives_failed_writes_and_delays_recovery() {
-        let (dir, disk) = (tempfile::tempdir().expect("a directory"), Arc::<Disk>::default());
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
         let file = open(&dir.path().join("postern.redb"), &disk);
         // More than the cache holds, so that reads reach the disk.
-        let (key, value) = (|number: u8| Key::new("slot", number), ByteBuf::from(vec![7; 1 << 20]));
+        let key = |number: u8| Key::new("slot", number);
+        let value = ByteBuf::from(vec![7; 1 << 20]);
         let put_all = |value: &ByteBuf| file.write(|tables| (0..10).try_for_each(|n| tables.put(&key(n), value, None)));
         put_all(&value).expect("a write");
-        let (snapshot, other) = (file.snapshot().expect("a snapshot"), ByteBuf::from(vec![8; 1 << 20]));
+        let snapshot = file.snapshot().expect("a snapshot");
+        let other = ByteBuf::from(vec![8; 1 << 20]);
         disk.fill_after(Some(0));
         assert!(matches!(put_all(&other), Err(Error::ReadOnly(_))));
         disk.fill_after(None);

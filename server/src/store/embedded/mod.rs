@@ -246,7 +246,9 @@ impl Store for EmbeddedStore {
         record: &Key,
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
-        let (count, policy, record) = (count.clone(), *policy, record.clone());
+        let count = count.clone();
+        let policy = *policy;
+        let record = record.clone();
         self.update(move |tables| tables.attempt(&count, &policy, &record, now)).await
     }
 
@@ -270,7 +272,8 @@ impl Store for EmbeddedStore {
     }
 
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
-        let (key, window) = (key.clone(), *window);
+        let key = key.clone();
+        let window = *window;
         self.update(move |tables| tables.count(&key, &window, now)).await
     }
 
@@ -284,14 +287,17 @@ impl Store for EmbeddedStore {
     }
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
-        let (log, before, after) = (log.clone(), before.to_vec(), after.to_vec());
+        let log = log.clone();
+        let before = before.to_vec();
+        let after = after.to_vec();
         self.update(move |tables| tables.replace_entries(&log, &before, &after)).await
     }
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let logs = logs.to_vec();
         self.read(move |transaction| {
-            let (rows, entries) = (transaction.open_table(ROWS)?, transaction.open_table(ENTRIES)?);
+            let rows = transaction.open_table(ROWS)?;
+            let entries = transaction.open_table(ENTRIES)?;
             let newest = |log| match rows.live::<LogRange>(log, now)? {
                 Some(_) => tables::read_entries(&entries, log, limit),
                 None => Ok(Vec::new()),

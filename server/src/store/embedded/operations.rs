@@ -199,12 +199,14 @@ impl Tables<'_> {
     pub fn lease(&mut self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<(Option<LeasedJob>, Vec<u64>)> {
         let mut quarantined = Vec::new();
         while let Some(schedule @ (_, _, number)) = self.next_due(lane, now)? {
-            let (id, key) = (JobId { lane, number }, job_key(number));
+            let id = JobId { lane, number };
+            let key = job_key(number);
             self.unschedule(schedule)?;
             let Some(bytes) = self.remove(&row_key::<Job>(&key))? else { continue };
             match Row::<Job>::decode(&bytes) {
                 Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > now => {
-                    let (lease, value) = (job.leases.saturating_add(1), job.value.to_vec());
+                    let lease = job.leases.saturating_add(1);
+                    let value = job.value.to_vec();
                     self.reschedule(id, Job { leases: lease, ..job }, until, Some(expires_at))?;
                     return Ok((Some(LeasedJob { id, value, lease_count: lease, expires_at }), quarantined));
                 }

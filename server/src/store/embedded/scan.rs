@@ -33,7 +33,9 @@ impl EmbeddedScan {
 
     /// Returns the next page and the key of its last row.
     fn read_page(&self) -> Result<Option<(Vec<StoredValue>, Vec<u8>)>> {
-        let (mut values, mut last, mut bytes) = (Vec::new(), None, 0);
+        let mut values = Vec::new();
+        let mut last = None;
+        let mut bytes = 0;
         let range = (self.cursor.as_ref().map(Vec::as_slice), Bound::Unbounded);
         for entry in self.snapshot.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
             let (row_key, row) = entry?;

@@ -119,7 +119,8 @@ impl RowValue for ByteBuf {
 
 /// Encodes a store key as type tag, length-prefixed partition (slot) and name.
 pub(super) fn row_key<T: RowValue>(key: &Key) -> Vec<u8> {
-    let (slot, name) = (key.slot().as_bytes(), key.name().as_bytes());
+    let slot = key.slot().as_bytes();
+    let name = key.name().as_bytes();
     [&[T::TAG][..], &(slot.len() as u64).to_be_bytes(), slot, name].concat()
 }
 
@@ -167,10 +168,12 @@ pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
     /// Returns a page of an ordered index. Its row keys have a common prefix, so they are adjacent and in order.
     fn page(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
         let row_at = |position| row_key::<LoadedRecord>(&range.key(position));
-        let (first, after) = (row_at(""), range.after.as_deref().map(row_at));
+        let first = row_at("");
+        let after = range.after.as_deref().map(row_at);
         // No UTF-8 text contains this byte.
         let end = [&first[..], &[0xff]].concat();
-        let (start, end) = (Bound::Included(&first[..]), Bound::Excluded(&end[..]));
+        let start = Bound::Included(&first[..]);
+        let end = Bound::Excluded(&end[..]);
         let after = after.as_deref().map(Bound::Excluded);
         let mut rows = self.range::<&[u8]>(match range.order {
             Order::Ascending => (after.unwrap_or(start), end),
@@ -253,7 +256,8 @@ impl<'txn> Tables<'txn> {
 
     pub fn put<T: RowValue>(&mut self, key: &Key, value: &T, expires_at: Option<Timestamp>) -> Result<()> {
         self.writes += 1;
-        let (key, expiry) = (&*row_key::<T>(key), expires_at.map_or(NO_EXPIRY, Timestamp::as_millis));
+        let key = &*row_key::<T>(key);
+        let expiry = expires_at.map_or(NO_EXPIRY, Timestamp::as_millis);
         let mut row = expiry.to_be_bytes().to_vec();
         rmp_serde::encode::write(&mut row, value).map_err(std::io::Error::other)?;
         let previous =

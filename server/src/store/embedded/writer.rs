@@ -39,9 +39,11 @@ impl Writer {
         let change_log = Arc::<OnceLock<_>>::default();
         let log = Arc::clone(&change_log);
         let thread = JoinOnDrop::spawn("store", move || {
-            let (mut batch, mut is_read_only) = (Vec::new(), false);
+            let mut batch = Vec::new();
+            let mut is_read_only = false;
             while requests.blocking_recv_many(&mut batch, MAX_BATCH) > 0 {
-                let (operations, result) = (batch.len(), commit(&file, &log, std::mem::take(&mut batch)));
+                let operations = batch.len();
+                let result = commit(&file, &log, std::mem::take(&mut batch));
                 let was_read_only = std::mem::replace(&mut is_read_only, matches!(result, Err(Error::ReadOnly(_))));
                 // The log may be on the same full disk.
                 if let Some(error) = result.err().filter(|_| !(was_read_only && is_read_only)) {
@@ -57,7 +59,8 @@ impl Writer {
         &self,
         operation: impl FnOnce(&mut Tables<'_>) -> tables::Result<T> + Send + 'static,
     ) -> Result<T> {
-        let ((result_sender, result), (commit_sender, committed)) = (oneshot::channel(), oneshot::channel());
+        let (result_sender, result) = oneshot::channel();
+        let (commit_sender, committed) = oneshot::channel();
         let operation: Operation = Box::new(move |tables| {
             let writes = tables.writes;
             let result = match operation(tables) {

@@ -60,7 +60,8 @@ impl RedisStore {
             if !ACL_ERRORS.iter().any(|part| details.contains(part)) {
                 return error;
             }
-            let (records, sessions) = (self.names.prefix(), "?".repeat(SESSION_KEY_LEN));
+            let records = self.names.prefix();
+            let sessions = "?".repeat(SESSION_KEY_LEN);
             let message = format!(
                 "Redis replies \"{details}\"; the user in redis.url needs the keys ~{records}* for records and \
                  ~{sessions} for sessions, and the commands +@all -@dangerous +info +role"
@@ -115,7 +116,9 @@ impl RedisStore {
         };
         let start = Instant::now();
         let (secs, _): (u64, u64) = self.send("", Ack::Primary, time).await.map_err(to_store_error)?;
-        let (latency, skew, mut advice) = (start.elapsed(), secs.abs_diff(now.unix_secs()), Vec::new());
+        let latency = start.elapsed();
+        let skew = secs.abs_diff(now.unix_secs());
+        let mut advice = Vec::new();
         if latency > MAX_LATENCY {
             advice.push(format!("Redis has a latency of {} ms; move it closer to the portal", latency.as_millis()));
         }

@@ -97,7 +97,8 @@ pub(super) fn decode(kind: Kind, reply: Option<Vec<u8>>, now: Timestamp) -> Resu
         }
         Kind::Count => {
             let failures = u32::from_be_bytes(take(&mut value, "count")?);
-            let (not_before, expires_at) = (take_time(&mut value, "count")?, take_time(&mut value, "count")?);
+            let not_before = take_time(&mut value, "count")?;
+            let expires_at = take_time(&mut value, "count")?;
             (expires_at > now).then_some(Content::Attempts(ThrottleState { failures, not_before }, expires_at))
         }
         Kind::Tally => Some(Content::Sum(String::from_utf8_lossy(&value).parse().map_err(|_| corrupt("sum"))?)),
@@ -123,6 +124,7 @@ pub(super) fn decode_log(mut entries: Vec<Vec<u8>>, now: Timestamp) -> Result<(V
 
 pub(super) fn decode_job(lane: Lane, name: &[u8], mut value: Vec<u8>) -> Result<LeasedJob> {
     let number = String::from_utf8_lossy(name).parse().map_err(|_| corrupt("job"))?;
-    let (lease, expires_at) = (u32::from_be_bytes(take(&mut value, "job")?), take_time(&mut value, "job")?);
+    let lease = u32::from_be_bytes(take(&mut value, "job")?);
+    let expires_at = take_time(&mut value, "job")?;
     Ok(LeasedJob { id: JobId { lane, number }, value, lease_count: lease, expires_at })
 }

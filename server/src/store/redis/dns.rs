@@ -46,7 +46,8 @@ mod tests {
     async fn lookups(original: &[&str], responses: &[&[&str]]) -> Option<usize> {
         let parse_all =
             |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
-        let (calls, exhausted) = (Cell::new(0), Notify::new());
+        let calls = Cell::new(0);
+        let exhausted = Notify::new();
         let resolve = || async {
             let Some(response) = responses.get(calls.replace(calls.get() + 1)) else {
                 exhausted.notify_one();
@@ -63,7 +64,8 @@ mod tests {
 
     #[tokio::test]
     async fn address_change_is_reported_after_three_consecutive_lookups() {
-        let (old, changed): (&[&str], &[&str]) = (&["192.0.2.1"], &["192.0.2.2"]);
+        let old: &[&str] = &["192.0.2.1"];
+        let changed: &[&str] = &["192.0.2.2"];
         assert_eq!(lookups(old, &[old, changed, changed, changed]).await, Some(4));
         assert_eq!(
             lookups(old, &[changed, changed, old, changed, changed, changed]).await,

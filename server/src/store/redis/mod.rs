@@ -99,7 +99,8 @@ impl RedisStore {
     where
         F: Future<Output = FredResult<T>>,
     {
-        let (command, required) = (&command, if ack == Ack::Replicas { self.wait_replicas } else { 0 });
+        let command = &command;
+        let required = if ack == Ack::Replicas { self.wait_replicas } else { 0 };
         self.router
             .send(key.as_bytes(), |pool| async move {
                 let (shared, others) = pool.clients().split_at(1);
@@ -174,7 +175,8 @@ impl RedisStore {
                 return Ok(());
             }
         };
-        let (name, bytes) = (&self.names.name(kind, &key), &bytes);
+        let name = &self.names.name(kind, &key);
+        let bytes = &bytes;
         let set = |client: Client| async move {
             let expiration = expires_at.map(|expires_at| Expiration::PX(codec::ttl(expires_at, now)));
             client.set(name, bytes.clone(), expiration, None, false).await
@@ -185,7 +187,8 @@ impl RedisStore {
 
 /// Connects, and tries again for up to `wait` unless the configuration is at fault.
 async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Router> {
-    let (deadline, mut is_first_attempt) = (Instant::now() + wait, true);
+    let deadline = Instant::now() + wait;
+    let mut is_first_attempt = true;
     loop {
         match Router::connect(config.clone()).await {
             Err(error) if !is_permanent(&error) && Instant::now() + RETRY_INTERVAL <= deadline => {
@@ -271,7 +274,8 @@ impl Store for RedisStore {
     }
 
     async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
-        let (mut page, mut after) = (Vec::new(), range.after.clone());
+        let mut page = Vec::new();
+        let mut after = range.after.clone();
         while let missing @ 1.. = range.limit - page.len() {
             let positions = self.positions(range, after.as_deref(), missing).await?;
             let keys: Vec<Key> = positions.iter().map(|position| range.key(position)).collect();
@@ -341,8 +345,9 @@ impl Store for RedisStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let expires_at = now + policy.ttl;
-        let (blocked_at, free, ttl) =
-            (arg(policy.blocked_at), arg(policy.free_attempts), arg(codec::ttl(expires_at, now)));
+        let blocked_at = arg(policy.blocked_at);
+        let free = arg(policy.free_attempts);
+        let ttl = arg(codec::ttl(expires_at, now));
         let args = vec![time_arg(now), blocked_at, free, time_arg(expires_at), ttl, backoff_arg(policy)];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
@@ -358,12 +363,14 @@ impl Store for RedisStore {
     }
 
     async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
-        let (keys, args) = (vec![self.names.name(Kind::Count, count)], vec![time_arg(now), arg(attempt)]);
+        let keys = vec![self.names.name(Kind::Count, count)];
+        let args = vec![time_arg(now), arg(attempt)];
         self.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
-        let (keys, args) = (vec![self.names.name(Kind::Tally, &tally.key)], vec![arg(tally.delta), arg(tally.limit)]);
+        let keys = vec![self.names.name(Kind::Tally, &tally.key)];
+        let args = vec![arg(tally.delta), arg(tally.limit)];
         let sum: i64 = self.run(&scripts::TALLY, keys, args).await?;
         Ok(u64::try_from(sum).ok())
     }

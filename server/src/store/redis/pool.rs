@@ -76,7 +76,8 @@ async fn supervise(mut connector: Box<dyn Connector>, state: &watch::Sender<Stat
     loop {
         let error = match connect(&mut *connector).await {
             Ok(mut connections) => {
-                let (server, pool) = (connections.server.clone(), connections.pool.clone());
+                let server = connections.server.clone();
+                let pool = connections.pool.clone();
                 if state.send_replace(Some(Ok(pool.clone()))).is_some() {
                     tracing::info!(%server, "Redis reconnected");
                 }

@@ -85,7 +85,8 @@ impl Router {
     where
         F: Future<Output = FredResult<T>>,
     {
-        let (deadline, mut redirect) = (Instant::now() + COMMAND_TIMEOUT, None);
+        let deadline = Instant::now() + COMMAND_TIMEOUT;
+        let mut redirect = None;
         loop {
             let target = match self.connected_owner(key).filter(|_| redirect.is_none()) {
                 Some(target) => target,

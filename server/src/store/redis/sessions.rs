@@ -44,7 +44,8 @@ impl RedisSessions {
     where
         F: Future<Output = Result<T>>,
     {
-        let (key, operation) = (id.to_string(), &operation);
+        let key = id.to_string();
+        let operation = &operation;
         let command = |client| async move {
             match operation(RedisSessionStore::new(client)).await {
                 // The library keeps only the text of fred's error, `kind: details`. Redirects are in the details.

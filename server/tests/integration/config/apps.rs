@@ -131,7 +131,8 @@ fn client_secret_is_never_printed() {
 #[test]
 fn file_with_a_client_secret_is_reported_if_others_can_read_it() {
     let dir = TestDir::new();
-    let (secret_file, config_file) = (dir.file("secret", &format!("{SECRET}\n")), dir.file("p.toml", ""));
+    let secret_file = dir.file("secret", &format!("{SECRET}\n"));
+    let config_file = dir.file("p.toml", "");
     for (line, file) in [
         (format!("client_secret = '{SECRET}'"), &config_file),
         (format!("client_secret_file = '{}'", secret_file.display()), &secret_file),

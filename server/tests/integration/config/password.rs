@@ -28,7 +28,8 @@ fn interrupted_prompt_restores_terminal_echo() {
     script.args(["--quiet", "--return", "--command", line, "/dev/null"]).env("POSTERN", env!("CARGO_BIN_EXE_postern"));
     let mut child =
         script.env("SHELL", "/bin/sh").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("script");
-    let (mut keyboard, screen) = (child.stdin.take().expect("a pipe"), child.stdout.take().expect("a pipe"));
+    let mut keyboard = child.stdin.take().expect("a pipe");
+    let screen = child.stdout.take().expect("a pipe");
     let mut screen = BufReader::new(screen);
     let device = read_until(&mut screen, "\n");
     read_until(&mut screen, "Password: ");

@@ -46,7 +46,8 @@ async fn create_owner(app: &TestApp) -> (Owner, OwnerData) {
 }
 
 fn body(path: &str, data: &OwnerData) -> String {
-    let (factor, session) = (&data.factor, &data.session);
+    let factor = &data.factor;
+    let session = &data.session;
     match path {
         "/api/v1/otp" => json!({ "email": GRACE }).to_string(),
         path if path.starts_with("/api/") => {

@@ -16,7 +16,8 @@ const CONCURRENCY: usize = 50;
 async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str) -> Vec<(Browser, TestResponse)> {
     let mut tasks = JoinSet::new();
     for browser in browsers.iter().cycle().take(CONCURRENCY) {
-        let (mut browser, code) = (browser.clone(), code.to_owned());
+        let mut browser = browser.clone();
+        let code = code.to_owned();
         tasks.spawn(async move {
             let response = browser.post_form(form, &[("code", &code)]).await;
             (browser, response)
@@ -103,7 +104,8 @@ async fn concurrent_posts_to_two_processes_create_one_session() {
     let codes = new_recovery_codes(&mut owner.browser).await;
     for (n, form) in [forms::TOTP, forms::RECOVERY].into_iter().enumerate() {
         app.advance(721);
-        let (mut first_browser, mut second_browser) = (app.browser(), app.browser_at(second));
+        let mut first_browser = app.browser();
+        let mut second_browser = app.browser_at(second);
         for browser in [&mut first_browser, &mut second_browser] {
             pass_email_step(&app, browser, ADA).await.page(200, "Confirm your second factor");
         }

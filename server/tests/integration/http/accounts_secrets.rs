@@ -145,7 +145,8 @@ on_each_store! {
         assert_eq!(data["address"], ADA);
         assert_eq!((data["factors"].as_array().map(Vec::len), data["sessions"].as_array().map(Vec::len)), (Some(3), Some(2)));
         assert!(data["activity"].as_array().is_some_and(|events| events.len() >= 4), "{data}");
-        let (ids, devices) = ([&owner.browser, &other].map(Browser::session_id), [&owner.browser, &other].map(Browser::device));
+        let ids = [&owner.browser, &other].map(Browser::session_id);
+        let devices = [&owner.browser, &other].map(Browser::device);
         let secrets = ids.into_iter().chain(devices.into_iter().flatten()).chain([owner.phone.secret()]);
         for secret in secrets.chain(codes.iter().map(String::as_str)) {
             assert!(!export.body.contains(secret), "{secret}: {data}");

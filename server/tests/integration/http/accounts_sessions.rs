@@ -141,7 +141,8 @@ async fn session_cookie_and_texts_follow_configured_timeouts() {
     let app = TestApp::with(testkit::app::Backend::Embedded, &settings).await;
     let cookies = app.browser().get("/sign-in").await.cookies();
     assert!(cookies[0].contains(&format!("Max-Age={}", 49 * HOUR)), "{cookies:?}");
-    let (mut active, mut idle) = (signed_in(&app, ADA).await, signed_in(&app, GRACE).await);
+    let mut active = signed_in(&app, ADA).await;
+    let mut idle = signed_in(&app, GRACE).await;
     app.advance(20 * HOUR - 1);
     let text = active.get("/account").await.text();
     assert!(text.contains("after 20 hours without use, and after 2 days in any case"), "{text}");

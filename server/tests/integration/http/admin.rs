@@ -181,7 +181,8 @@ async fn malformed_authorization_is_rejected_without_counting_an_attempt() {
     let app = app_with_admin(Backend::Embedded).await;
     let mut http = app.api_client();
     let credentials = BASE64.encode(format!("{USER}:{PASSWORD}").as_bytes());
-    let (bearer, broken) = (format!("Bearer {credentials}"), format!("Basic {credentials}\u{e4}"));
+    let bearer = format!("Bearer {credentials}");
+    let broken = format!("Basic {credentials}\u{e4}");
     for header in ["", "Basic", "Basic !", "Basic cm9vdA==", bearer.as_str(), broken.as_str()].repeat(2) {
         let request = http.request(Method::GET, "/api/v1/admin/server").header("authorization", header);
         assert_unauthorized(&http.send(request).await);

@@ -66,7 +66,8 @@ pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
 }
 
 async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
-    let (mut browser, mut key) = (signed_in(app, ADA).await, Authenticator::new(1));
+    let mut browser = signed_in(app, ADA).await;
+    let mut key = Authenticator::new(1);
     add_key(&mut browser, &mut key).await;
     let admin = &app.services().admin;
     let factors = admin.account(&ADA).await.expect("an account").factors;
@@ -165,7 +166,8 @@ async fn console_pages_and_forms_allow_exactly_their_roles() {
 }
 
 async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
-    let (mut client, path) = (app.api_client(), format!("/api/v1/admin{path}"));
+    let mut client = app.api_client();
+    let path = format!("/api/v1/admin{path}");
     let request = client.request(method.clone(), &path).bearer_auth(token);
     let response = client.send(if body.is_null() { request } else { request.json(body) }).await;
     client.openapi_document().await.check(method, path.split('?').next().unwrap_or_default(), &response);
@@ -174,7 +176,10 @@ async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Va
 
 #[tokio::test]
 async fn api_routes_allow_exactly_their_roles() {
-    let (get, post, delete, none) = (&Method::GET, &Method::POST, &Method::DELETE, Value::Null);
+    let get = &Method::GET;
+    let post = &Method::POST;
+    let delete = &Method::DELETE;
+    let none = Value::Null;
     let routes = [
         (get, "/accounts", "?search=gra", none.clone(), ALL, 200),
         (get, "/accounts/{account}", "", none.clone(), ALL, 200),

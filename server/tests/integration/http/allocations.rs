@@ -41,7 +41,8 @@ fn allocations_per_request_stay_within_budget() {
         let mut count = 0;
         // The first request fills caches.
         for _ in 0..2 {
-            let (router, request) = (router.clone(), request(&browser, name));
+            let router = router.clone();
+            let request = request(&browser, name);
             let stats = allocation_counter::measure(|| runtime.block_on(serve_request(router, request)));
             count = stats.count_total;
         }

@@ -99,7 +99,8 @@ on_each_store! {
         let settings = json!({ "algorithm": "SHA256", "digits": 8, "interval": 60, "account": "Ada Byron" });
         let enrolment = browser.api_post("/totp", settings).await.expect(201);
         assert_eq!(enrolment["confirmed"], false);
-        let (uri, secret) = (enrolment["uri"].as_str().expect("a link"), enrolment["secret"].as_str().expect("a key"));
+        let uri = enrolment["uri"].as_str().expect("a link");
+        let secret = enrolment["secret"].as_str().expect("a key");
         let svg = enrolment["qr_svg"].as_str().expect("a picture");
         assert!(svg.starts_with("<svg") && !svg.contains("<script") && !svg.contains("style="), "{svg}");
         assert!(uri.starts_with("otpauth://totp/Postern:Ada%20Byron?"), "{uri}");

@@ -179,7 +179,8 @@ async fn hotp_code_is_single_use_across_processes() {
         assert_eq!(count_accepted(&responses), 1);
         app.advance(900);
     }
-    let (first, next) = (phone.hotp_code(40), phone.hotp_code(41));
+    let first = phone.hotp_code(40);
+    let next = phone.hotp_code(41);
     let pair = json!({ "otp": first, "next_otp": next });
     let responses = post_concurrently(&browsers, 50, "/hotp/resync", pair).await;
     assert_eq!(count_accepted(&responses), 1);

@@ -69,7 +69,8 @@ on_each_store! {
         let email = format!("/security-keys/{}", factors[0]["id"].as_str().expect("an id"));
         let fixed = browser.api(Method::PATCH, &email, json!({ "name": "eve@example.org" })).await;
         assert!(fixed.problem(409, "fixed-name")["detail"].as_str().expect("a string").contains("Email factors"));
-        let (kind, name) = (&factors[1]["kind"], &factors[1]["name"]);
+        let kind = &factors[1]["kind"];
+        let name = &factors[1]["name"];
         assert_eq!((kind, name), (&json!("security-key"), &json!("Green key")));
         assert_eq!(browser.api_delete(&path).await.status, 204);
         browser.api_delete(&path).await.problem(404, "not-enrolled");
@@ -156,7 +157,8 @@ on_each_store! {
         register_key(&mut browser, &mut key).await;
         let response = get_assertion(&mut browser, &mut key).await;
         let sent = (0..50).map(|_| {
-            let (mut browser, response) = (browser.clone(), response.clone());
+            let mut browser = browser.clone();
+            let response = response.clone();
             tokio::spawn(async move { put(&mut browser, AUTHENTICATION, response).await })
         });
         let mut responses = Vec::new();

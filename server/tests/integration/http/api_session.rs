@@ -41,7 +41,8 @@ on_each_store! {
             let id = factor.as_object_mut().expect("an object").remove("id").expect("an id");
             assert_eq!(id.as_str().map(str::len), Some(22), "128 bits, base64url");
         }
-        let (first, second) = ("2001-09-09T01:46:40Z", "2001-09-09T01:48:20Z");
+        let first = "2001-09-09T01:46:40Z";
+        let second = "2001-09-09T01:48:20Z";
         assert_eq!(session["level"], 2);
         assert_eq!(session["factors"], json!([
             { "kind": "email", "name": ADDRESS, "created_at": first, "last_used_at": first },

@@ -88,7 +88,8 @@ on_each_store! {
 
     async fn all_invalid_credentials_get_the_same_response(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut valid, other) = (service(&app).await, service(&app).await);
+        let mut valid = service(&app).await;
+        let other = service(&app).await;
         let mut unactivated = Service::without_key(&app.api_client());
         app.advance(31);
         unactivated.key = unactivated.request_key_by_email(&app.mail, ADA).await;
@@ -167,7 +168,8 @@ on_each_store! {
 
     async fn api_key_rotation_migrates_users_and_revokes_old_credentials(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut old, mut new) = (service(&app).await, service(&app).await);
+        let mut old = service(&app).await;
+        let mut new = service(&app).await;
         let mut users = Vec::new();
         for _ in 0..3 {
             users.push(totp_user(&app, &mut old).await);
@@ -187,7 +189,8 @@ on_each_store! {
 
     async fn api_key_rotation_requires_old_and_new_secret_and_is_irreversible(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut old, mut new) = (service(&app).await, service(&app).await);
+        let mut old = service(&app).await;
+        let mut new = service(&app).await;
         let mut third = service_for(&app, "bob@example.org").await;
         old.with_wrong_secret().rotate_to(&new).await.problem(401, "no-client");
         old.rotate_to(&new.with_wrong_secret()).await.problem(401, "no-client");
@@ -252,7 +255,8 @@ async fn disabled_client_is_rejected_immediately_by_every_process() {
 async fn rotated_credentials_are_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
-    let (mut old, new) = (service(&app).await, service(&app).await);
+    let mut old = service(&app).await;
+    let new = service(&app).await;
     let (user, phone) = totp_user(&app, &mut old).await;
     assert!(old.at(second).is_authorized().await);
     old.rotate_to(&new).await.expect(200);

@@ -28,8 +28,11 @@ async fn send_concurrently(
 ) -> Vec<TestResponse> {
     let mut tasks = JoinSet::new();
     for service in services.iter().cycle().take(50) {
-        let (mut service, method, path) = (service.clone(), method.clone(), path.to_owned());
-        let (body, headers) = (body.clone(), headers.to_vec());
+        let mut service = service.clone();
+        let method = method.clone();
+        let path = path.to_owned();
+        let body = body.clone();
+        let headers = headers.to_vec();
         tasks.spawn(async move { service.call_with_headers(method, &path, body, &headers).await });
     }
     tasks.join_all().await
@@ -93,7 +96,8 @@ async fn other_clients_user_is_indistinguishable_from_unknown_user() {
         let (key, secret) = portal.client().await;
         Service { http: portal.browser().await, key, secret, network: None }
     };
-    let (mut owner, mut other) = (new_client().await, new_client().await);
+    let mut owner = new_client().await;
+    let mut other = new_client().await;
     let (user, phone) = crate::http::clients::begin_totp(&mut owner, json!({})).await;
     owner.post(&validate_path(&user), json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
     let mut validate = async |user: &str| {

@@ -135,7 +135,8 @@ on_each_store! {
 
     async fn client_can_unblock_only_its_own_users(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
         let (user, phone) = totp_user(&app, &mut service).await;
         let unblock = format!("/totp/{user}/unblock");
         app.advance(30);
@@ -154,7 +155,8 @@ on_each_store! {
 
     async fn user_is_listed_as_locked_out_after_fifty_wrong_codes(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
         let (user, phone) = totp_user(&app, &mut service).await;
         let (second, _) = totp_user(&app, &mut service).await;
         let empty_list = json!({ "users": [] });
@@ -178,7 +180,8 @@ on_each_store! {
 
     async fn unknown_deleted_or_other_clients_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
         let (user, phone) = totp_user(&app, &mut service).await;
         let code = phone.code_at(app.unix_time() + 30);
         for (service, user) in [
@@ -213,7 +216,8 @@ on_each_store! {
 #[tokio::test(flavor = "multi_thread")]
 async fn enrolment_with_own_secret_returns_400_in_both_apis() {
     let app = TestApp::open(testkit::app::Backend::Embedded).await;
-    let (mut service, mut browser) = (service(&app).await, crate::http::helpers::visitor(&app).await);
+    let mut service = service(&app).await;
+    let mut browser = crate::http::helpers::visitor(&app).await;
     let body = json!({ "secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ" });
     for response in [
         service.post("/totp", body.clone()).await,

@@ -57,7 +57,8 @@ on_each_store! {
         assert_eq!((&sign_request["version"], &sign_request["appId"]), (&json!("U2F_V2"), &json!(APP)));
         assert_eq!(sign_request["keyHandle"], BASE64URL_NOPAD.encode(&token.key.id));
         assert_eq!(format!("/u2f/{}", sign_request["uuid"].as_str().expect("a uuid")), user);
-        let (path, signed) = (format!("{user}/auth"), token.sign(&sign_request, SHOP, |_| {}));
+        let path = format!("{user}/auth");
+        let signed = token.sign(&sign_request, SHOP, |_| {});
         let valid = put(&mut service, &path, signed.clone()).await.expect(200);
         assert_eq!(valid, json!({ "message": "Valid", "status": 200 }));
         put(&mut service, &path, signed).await.problem(400, "key-refused");
@@ -137,11 +138,13 @@ on_each_store! {
 
     async fn unknown_deleted_or_other_clients_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
         let mut token = U2fToken::new(1);
         let user = u2f_user(&mut service, &token).await;
         let signed = token.sign(&begin_authentication(&mut service, &user).await, SHOP, |_| {});
-        let (unknown, nonsense) = (format!("/u2f/{UNKNOWN_ID}"), "/u2f/nonsense".to_owned());
+        let unknown = format!("/u2f/{UNKNOWN_ID}");
+        let nonsense = "/u2f/nonsense".to_owned();
         for (service, user) in [(&mut other, &user), (&mut service.clone(), &unknown), (&mut service.clone(), &nonsense)] {
             service.post(&format!("{user}/auth"), Value::Null).await.problem(404, "not-enrolled");
             put(service, &format!("{user}/auth"), signed.clone()).await.problem(404, "not-enrolled");

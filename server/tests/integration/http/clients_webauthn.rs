@@ -55,7 +55,8 @@ on_each_store! {
     async fn one_user_registers_and_logs_in_at_two_relying_parties(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let (mut shop_key, mut bank_key) = (Authenticator::new(1), Authenticator::new(2));
+        let mut shop_key = Authenticator::new(1);
+        let mut bank_key = Authenticator::new(2);
         let creation_options = begin(&mut service, REGISTER, SHOP, None).await.expect(200);
         assert_eq!(creation_options["publicKey"]["rp"], json!({ "id": "shop.example", "name": "Shop" }));
         let entity = &creation_options["publicKey"]["user"];
@@ -68,7 +69,8 @@ on_each_store! {
         assert_eq!((same_user, other_hash), (user.clone(), key_handle_hash(&bank_key)));
         for (origin, key) in [(SHOP, &mut shop_key), (BANK, &mut bank_key)] {
             let accepted = log_in(&mut service, origin, &user, key).await.expect(200);
-            let (id, hash) = (BASE64URL_NOPAD.encode(&key.id), key_handle_hash(key));
+            let id = BASE64URL_NOPAD.encode(&key.id);
+            let hash = key_handle_hash(key);
             assert_eq!(accepted, json!({ "credentialId": id, "key_handle_hash": hash }));
         }
         let request_options = begin(&mut service, LOGIN, BANK, Some(&user)).await.expect(200);
@@ -201,8 +203,10 @@ on_each_store! {
 
     async fn list_shows_keys_of_own_user_with_last_use(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
-        let (mut shop_key, mut bank_key) = (Authenticator::new(1), Authenticator::new(2));
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
+        let mut shop_key = Authenticator::new(1);
+        let mut bank_key = Authenticator::new(2);
         let (user, shop_hash) = register_key(&mut service, SHOP, None, &mut shop_key).await;
         let (_, bank_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
         log_in(&mut service, BANK, &user, &mut bank_key).await.expect(200);
@@ -250,7 +254,8 @@ on_each_store! {
 
     async fn user_of_other_client_is_not_found(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
         let mut key = Authenticator::new(1);
         let (user, hash) = register_key(&mut service, SHOP, None, &mut key).await;
         let headers = headers(SHOP, Some(&user));
@@ -271,7 +276,8 @@ on_each_store! {
     async fn credentials_can_be_deleted_individually_or_with_their_user(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let (mut key_a, mut key_b) = (Authenticator::new(1), Authenticator::new(2));
+        let mut key_a = Authenticator::new(1);
+        let mut key_b = Authenticator::new(2);
         let (user, hash) = register_key(&mut service, SHOP, None, &mut key_a).await;
         register_key(&mut service, SHOP, Some(&user), &mut key_b).await;
         // Deletion does not require the relying party headers.

@@ -280,7 +280,8 @@ async fn slow_requests_from_a_few_networks_do_not_lock_out_others() {
     let limits = ConnectionLimits { body: Duration::from_hours(1), ..ConnectionLimits::default() };
     // Two clients take all connections, first directly and then through the proxy.
     for peers in [[2, 3], [1, 1]] {
-        let (app, mut slow_clients) = (with_limits(limits, &settings).await, Vec::new());
+        let app = with_limits(limits, &settings).await;
+        let mut slow_clients = Vec::new();
         for number in 0..32 {
             let mut client = Client::from_host(&app, peers[number % 2]).await;
             let request = format!(

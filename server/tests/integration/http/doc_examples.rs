@@ -86,7 +86,8 @@ fn curl_examples_of_api_reference_are_well_formed_requests() {
 
     let created = process.command(&["clients", "create", "ops@shop.example", "--json"]).output().expect("the binary");
     let created: serde_json::Value = serde_json::from_slice(&created.stdout).expect("JSON");
-    let (key, secret) = (&created["key"], &created["secret"]);
+    let key = &created["key"];
+    let secret = &created["secret"];
     let session = "curl -o /dev/null -b cookies.txt -c cookies.txt http://localhost:3000/api/v1/session";
     for example in examples.iter().filter(|example| !example.contains("/openapi.json")) {
         let script = format!("X_MFA_APIKEY={key} X_MFA_APISECRET={secret} ADMIN_TOKEN=x\n{session} -s\n{example} -s");

@@ -112,7 +112,8 @@ impl ChallengeSender for Sms {
     async fn status(&self, _: &Users, to: Recipient<'_>) -> Result<Delivery> {
         let Phone { number: to, code } = Phone::read(&to.factor.state);
         let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
-        let (expires_at, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
+        let expires_at = sent_at + TTL;
+        let resend_at = sent_at + RESEND_INTERVAL;
         Ok(Delivery::Sent(SentCode { to, digits: 6, expires_at, resend_at, next_attempt: NextAttempt::Left(5) }))
     }
 }
@@ -182,7 +183,8 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
         session["factors"].as_array().expect("a list").iter().map(|factor| factor["kind"].clone()).collect();
     assert_eq!((kinds, &session["level"]), (vec![json!("email"), json!("sms")], &json!(2)));
 
-    let (mut browser, used) = (pending_sign_in(&app, ADA).await, sms.last_code());
+    let mut browser = pending_sign_in(&app, ADA).await;
+    let used = sms.last_code();
     let page = browser.open("/sign-in").await;
     assert!(page.body.contains("Text message") && !page.has_form(VERIFY), "{}", page.body);
     let page = browser.submit(&page, SEND, &[]).await;

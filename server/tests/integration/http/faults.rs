@@ -220,7 +220,8 @@ async fn send(
 /// Repeats every request with a failure injected at each of its store calls.
 async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str)) {
     ErrorLog::install();
-    let (mut failures, mut all_requests) = (0, requests().await);
+    let mut failures = 0;
+    let mut all_requests = requests().await;
     // Without a token, these are refused before they reach the store.
     all_requests.retain(|(_, path, _)| !path.starts_with("/api/v1/admin/"));
     assert!(all_requests.len() > 20);

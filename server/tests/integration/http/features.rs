@@ -32,7 +32,8 @@ async fn feature_that_is_off_has_no_routes_links_or_documentation() {
 #[tokio::test]
 async fn with_restricted_sign_up_only_accounts_create_anything() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "example.org")]).await;
-    let (mut stranger, mut ada) = (app.browser(), signed_in(&app, ADA).await);
+    let mut stranger = app.browser();
+    let mut ada = signed_in(&app, ADA).await;
     for path in PAGES {
         assert!(stranger.open(path).await.path.starts_with("/sign-in"), "{path}");
         assert_eq!(ada.get(path).await.status, 200, "{path}");
@@ -89,7 +90,8 @@ async fn opening_a_quorum_session_or_drill_needs_an_account_and_taking_part_does
 #[tokio::test]
 async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_FEATURES_VAULT", "accounts")]).await;
-    let (mut program, mut ada) = (app.api_client(), signed_in(&app, ADA).await);
+    let mut program = app.api_client();
+    let mut ada = signed_in(&app, ADA).await;
     let add = async |browser: &mut Browser, secret: &str| {
         let request = with_user_hash(browser.request(Method::POST, TOTPS), TOTPS);
         let request = request.json(&json!({ "totps": [{ "enc_secret": secret }] }));
@@ -102,7 +104,8 @@ async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
 
 #[tokio::test]
 async fn logo_and_accent_colour_are_on_pages() {
-    let (folder, image) = (tempfile::tempdir().expect("a folder"), r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#);
+    let folder = tempfile::tempdir().expect("a folder");
+    let image = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
     let file = folder.path().join("logo.svg");
     std::fs::write(&file, image).expect("a file");
     let settings = [("POSTERN_PORTAL_LOGO_FILE", file.to_str().expect("UTF-8")), ("POSTERN_PORTAL_ACCENT", "#8a1c4a")];

@@ -157,7 +157,8 @@ pub fn assert_allowed(response: &TestResponse, email: &str, level: &str) {
 #[tokio::test]
 async fn access_by_domain_asks_a_passkey_user_for_an_email_code_after_90_days() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
-    let (address, mut key) = ("https://intranet.example.org/", Authenticator::new(1));
+    let address = "https://intranet.example.org/";
+    let mut key = Authenticator::new(1);
     add_key(&mut signed_in(&app, ADA).await, &mut key).await;
     app.advance(91 * 24 * 3_600);
     let mut browser = app.browser();
@@ -330,7 +331,8 @@ async fn expired_session_is_replaced_before_sign_in() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unauthenticated_api_client_gets_401_and_browser_gets_sign_in_location() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
-    let (browser, address) = (app.browser(), "https://wiki.example.org/");
+    let browser = app.browser();
+    let address = "https://wiki.example.org/";
     for (family, status) in [(ProxyFamily::Forwarded, 302), (ProxyFamily::Original, 401)] {
         let with_method = |method| auth_request(&app, &browser, family, method, address);
         let page = send(with_method("GET").header("accept", "text/html")).await;

@@ -9,7 +9,8 @@ on_each_store! {
     async fn cross_domain_sign_in_uses_single_use_browser_bound_code(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut browser = signed_in(&app, ADA).await;
-        let (address, start_page) = ("https://shop.example.net/a?b=c", "https://shop.example.net/");
+        let address = "https://shop.example.net/a?b=c";
+        let start_page = "https://shop.example.net/";
         for family in FAMILIES {
             app.advance(121);
             let check_auth = async |address: &str, cookie: &str| {

@@ -46,7 +46,8 @@ async fn request_is_allowed_only_if_forwarded_headers_are_valid() {
         ("accept", "text/html"),
     ];
     let mut runner = TestRunner::deterministic();
-    let (changes, mut allowed) = (proptest::collection::vec(change(), 0..3), 0);
+    let changes = proptest::collection::vec(change(), 0..3);
+    let mut allowed = 0;
     for _ in 0..400 {
         let changes = changes.new_tree(&mut runner).expect("a value").current();
         let mut headers: Vec<(&str, Vec<u8>)> =

@@ -160,7 +160,8 @@ async fn stalled_stream_closes_connection_despite_other_active_streams() {
 #[tokio::test(flavor = "multi_thread")]
 async fn connection_closes_at_idle_timeout() {
     testkit::own_process!();
-    let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
+    let idle = Duration::from_millis(200);
+    let header = Duration::from_hours(1);
     let portal = Portal::open(ConnectionLimits { idle, header, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
     read(get(&mut client, "/healthz", &[]).await.expect("a response")).await;
@@ -197,7 +198,8 @@ async fn shutdown_serves_a_connection_that_has_not_finished_its_handshake() {
 #[tokio::test(flavor = "multi_thread")]
 async fn cancelled_request_does_not_keep_its_connection_open() {
     testkit::own_process!();
-    let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
+    let idle = Duration::from_millis(200);
+    let header = Duration::from_hours(1);
     let portal = Portal::open(ConnectionLimits { idle, header, body: header, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
     let endless_body = Body::from_stream(futures::stream::pending::<Result<Bytes, std::io::Error>>());

@@ -210,7 +210,8 @@ on_each_store! {
             for path in ["/", "/email-code", "/totp", "/session-ended"] {
                 let plain = browser.get(path).await;
                 let response = browser.get(&format!("{path}{query}")).await;
-                let (query_body, plain_body) = (response.body_without_token(), plain.body_without_token());
+                let query_body = response.body_without_token();
+                let plain_body = plain.body_without_token();
                 assert_eq!((response.status, query_body), (200, plain_body), "{path}{query}");
             }
         }

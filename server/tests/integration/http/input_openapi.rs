@@ -325,7 +325,8 @@ on_each_store! {
     async fn invalid_path_parameters_return_400_or_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut sender = Sender::new(&app).await;
-        let (long, mut sent) = ("A".repeat(7_000), 0);
+        let long = "A".repeat(7_000);
+        let mut sent = 0;
         let invalid = ["%00", "%ff%fe", "..%2f..%2fetc", "%F0%9F%94%91", "a%0d%0ab", "-1", "*", "%25", &long];
         let description = sender.description.clone();
         for (method, template, operation) in description.operations().filter(|(_, path, _)| path.contains('{')) {

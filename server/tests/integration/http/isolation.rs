@@ -33,7 +33,8 @@ async fn concurrent_requests_do_not_leak_state_between_sessions() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut clients = Vec::new();
     for language in ["en", "de"] {
-        let (mut owner, mut guest) = (signed_in(&app, &format!("{language}@example.org")).await, visitor(&app).await);
+        let mut owner = signed_in(&app, &format!("{language}@example.org")).await;
+        let mut guest = visitor(&app).await;
         for browser in [&mut owner, &mut guest] {
             browser.post_form("/forms/language", &[("language", language), ("page", "/")]).await;
         }

@@ -135,7 +135,8 @@ impl Crawler {
     async fn admin_console(&mut self, app: &TestApp) {
         let mut browser = operator(app, Some(Role::Administrator)).await;
         self.post_forms(&mut browser, &ADMIN_FORMS).await;
-        let (action, id) = ("/forms/admin/account", app.services().admin.account(&ADA).await.expect("an account").id);
+        let action = "/forms/admin/account";
+        let id = app.services().admin.account(&ADA).await.expect("an account").id;
         self.actions.insert(action.to_owned());
         let client_id = register_application(app, "Wiki", false).await;
         self.page(&mut browser, "/admin/applications").await;

@@ -35,7 +35,8 @@ on_each_store! {
         ada.api_get("/session").await.expect(200);
         verify_address(&app, &mut ada, 1).await;
         let phone = begin_totp(&mut ada).await;
-        let (right, wrong) = (phone.code_at(app.unix_time()), phone.wrong_code_at(app.unix_time()));
+        let right = phone.code_at(app.unix_time());
+        let wrong = phone.wrong_code_at(app.unix_time());
         assert_eq!(verify_totp(&mut ada, &wrong).await.expect(200)["status"], false);
         assert_eq!(verify_totp(&mut ada, &right).await.expect(200)["status"], true);
         assert_eq!(verify_totp(&mut ada, &right).await.expect(200)["status"], false);

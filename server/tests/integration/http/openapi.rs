@@ -45,7 +45,8 @@ fn documented_routes(description: &OpenApi) -> Routes {
 
 #[tokio::test]
 async fn documented_routes_match_api_routes() {
-    let (portal, description) = (new_portal().await, description().await);
+    let portal = new_portal().await;
+    let description = description().await;
     assert_eq!(served_routes(&portal.router), documented_routes(&description));
     assert!(
         documented_routes(&description).len() >= 20,
@@ -56,7 +57,8 @@ async fn documented_routes_match_api_routes() {
 
 #[tokio::test]
 async fn undocumented_route_is_detected() {
-    let (portal, description) = (new_portal().await, documented_routes(&description().await));
+    let portal = new_portal().await;
+    let description = documented_routes(&description().await);
     let assert_detected = |path: &str, router: Router| {
         let found: Vec<_> = served_routes(&router).difference(&description).cloned().collect();
         assert_eq!(found, [(path.to_owned(), "GET".to_owned())]);
@@ -102,7 +104,8 @@ async fn every_operation_has_id_summary_tag_and_responses() {
     let description = description().await;
     let tags: Vec<&Value> = description.0["tags"].as_array().expect("tags").iter().map(|tag| &tag["name"]).collect();
     let schemes = description.0["components"]["securitySchemes"].as_object().expect("schemes");
-    let (mut ids, mut used_tags) = (BTreeSet::new(), BTreeSet::new());
+    let mut ids = BTreeSet::new();
+    let mut used_tags = BTreeSet::new();
     for (method, path, operation) in description.operations() {
         let context = format!("{method} {path}");
         let id = operation["operationId"].as_str().expect(&context);
@@ -170,7 +173,8 @@ fn collect_refs(description: &OpenApi, value: &Value, referenced: &mut BTreeSet<
 
 #[tokio::test]
 async fn api_docs_page_lists_every_operation_without_broken_anchors() {
-    let (portal, description) = (new_portal().await, description().await);
+    let portal = new_portal().await;
+    let description = description().await;
     let page = portal.browser().await.get("/api/docs").await;
     let ids = page.attributes("details.operation", "id");
     for (method, path, operation) in description.operations() {
@@ -190,7 +194,8 @@ async fn openapi_document_is_public_and_has_correct_metadata() {
         let scheme = &document["components"]["securitySchemes"]["session"];
         (document["servers"][0]["url"].clone(), scheme["name"].clone(), scheme["in"].clone())
     };
-    let (plain, https) = (TestApp::open(Backend::Embedded).await, TestApp::https(Backend::Embedded).await);
+    let plain = TestApp::open(Backend::Embedded).await;
+    let https = TestApp::https(Backend::Embedded).await;
     for (app, cookie) in [(&plain, "postern"), (&https, "__Host-postern")] {
         let mut client = app.api_client();
         let response = client.get("/api/openapi.json").await;

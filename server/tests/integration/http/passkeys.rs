@@ -30,7 +30,8 @@ async fn put(browser: &mut Browser, response: Value) -> TestResponse {
 on_each_store! {
     async fn api_client_without_session_signs_in_with_passkey(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
         add_key(&mut owner.browser, &mut key).await;
         let mut browser = app.browser();
         let response = get_assertion(&mut browser, &mut key).await;
@@ -48,7 +49,8 @@ on_each_store! {
 
     async fn sign_in_page_accepts_registered_passkey_and_rejects_unknown_passkey(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
         let page = owner.browser.open("/account").await;
         assert_eq!(page.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), Some(""));
         add_key(&mut owner.browser, &mut key).await;
@@ -158,7 +160,8 @@ async fn passkey_is_not_offered_to_account_with_key_or_to_visitor() {
 #[tokio::test]
 async fn offered_passkey_needs_recent_code_and_then_signs_in_alone() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
+    let owner = Owner::sign_up(&app, ADA).await;
+    let mut key = Authenticator::new(1);
     let (mut browser, offer) = sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await;
     app.advance(601);
     let step_up = browser.submit(&offer, CREATE, &[]).await;

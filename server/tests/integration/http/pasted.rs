@@ -61,7 +61,8 @@ on_each_store! {
     async fn pasted_client_credentials_are_normalized(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut client = service(&app).await;
-        let (key, secret) = (client.key.clone(), client.secret.clone());
+        let key = client.key.clone();
+        let secret = client.secret.clone();
         client.key = format!("{} {}\u{200b}", &key[..20], key[20..].to_uppercase());
         client.secret = format!("\u{feff}{} {}", &secret[..10], &secret[10..]);
         client.post("/totp", json!({})).await.expect(200);
@@ -112,10 +113,12 @@ on_each_store! {
         let shares: Vec<String> = split["shares"].as_array().expect("shares").iter().map(|share| {
             share.as_str().or_else(|| share["share"].as_str()).expect("a share").to_owned()
         }).collect();
-        let (first, second) = (&shares[0], &shares[1]);
+        let first = &shares[0];
+        let second = &shares[1];
         let wrapped = format!("> \u{201c}{}\r\n> {}\u{200b}\u{201d}", &first[..30], &first[30..]);
         let session = custodian.send(Method::POST, "/sessions", &json!({ "first_share": wrapped })).await.expect(200);
-        let (id, private) = (session["id"].as_str().expect("an id"), session["private"].as_str().expect("a key"));
+        let id = session["id"].as_str().expect("an id");
+        let private = session["private"].as_str().expect("a key");
         let tek = session["tek"].as_str().expect("a key");
         let armored = crate::http::quorum::age_encrypt(second, tek);
         let quoted = armored.lines().map(|line| format!("> {line} \u{200b}")).collect::<Vec<_>>().join("\r\n");

@@ -217,7 +217,8 @@ on_each_store! {
     async fn invalid_shares_are_rejected_and_valid_ones_complete_quorum(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = Custodian::new(&app);
-        let (shares, others) = (ada.deal(2, 3).await, ada.deal(2, 3).await);
+        let shares = ada.deal(2, 3).await;
+        let others = ada.deal(2, 3).await;
         let session = ada.open_session(&shares[0]).await;
         // Corrupt an inner character. Changing the last one could produce invalid base64 instead.
         let (start, end) = shares[1].split_at(shares[1].len() - 8);
@@ -291,7 +292,8 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut ada = Custodian::new(&app);
         let session = ada.open_session(&ada.clone().deal(2, 2).await[0]).await;
-        let (join, code) = (format!("/sessions/{}/shares", session.id), format!("/sessions/{}/totp", session.id));
+        let join = format!("/sessions/{}/shares", session.id);
+        let code = format!("/sessions/{}/totp", session.id);
         for (route, body, code) in [
             ("/shares", "secret_key=A&shares=5&threshold=3&shares=5", "malformed"),
             ("/shares", "secret_key=A&secret_key=A&shares=5&threshold=3", "malformed"),
@@ -332,7 +334,8 @@ async fn shares_sent_concurrently_to_two_processes_count_once_each() {
     let mut tasks = JoinSet::new();
     for (index, share) in shares.iter().enumerate().skip(1) {
         let mut custodian = if index % 2 == 0 { ada.clone() } else { ada.at(second) };
-        let (session, share) = (session.clone(), share.clone());
+        let session = session.clone();
+        let share = share.clone();
         // Each share is sent twice and counts once.
         tasks.spawn(async move {
             assert_joined(&custodian.join(&session, &share).await);
@@ -361,7 +364,8 @@ async fn slow_retried_share_is_counted_once_after_store_failure() {
             let session = ada.open_session(&shares[0]).await;
             assert_queued(&ada.join_encrypted(&session, &shares[1]).await);
             store.fail_at(call, mode);
-            let (joined, code) = (ada.join(&session, &shares[2]).await, ada.code(&session).await);
+            let joined = ada.join(&session, &shares[2]).await;
+            let code = ada.code(&session).await;
             let triggered = store.disarm();
             for response in [&joined, &code] {
                 assert!([200, 409, 503].contains(&response.status), "{mode:?} at {call}: {response:?}");

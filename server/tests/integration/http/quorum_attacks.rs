@@ -24,8 +24,11 @@ on_each_store! {
         let session = ada.open_session(&shares[0]).await;
         // One valid share arrives before the flood.
         assert_queued(&with_ip(&ada, 2).join_encrypted(&session, &shares[1]).await);
-        let (route, junk) = (format!("/sessions/{}/shares", session.id), age_encrypt("junk", &session.tek));
-        let (mut waiting, mut full, mut throttled) = (0, 0, 0);
+        let route = format!("/sessions/{}/shares", session.id);
+        let junk = age_encrypt("junk", &session.tek);
+        let mut waiting = 0;
+        let mut full = 0;
+        let mut throttled = 0;
         for network in 10..13 {
             for _ in 0..125 {
                 let response = with_ip(&ada, network).post(&route, json!({ "encrypted_share": junk })).await;
@@ -52,7 +55,8 @@ on_each_store! {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
         let shares = ada.deal(2, 3).await;
-        let (session, other) = (ada.open_session(&shares[0]).await, ada.open_session(&shares[0]).await);
+        let session = ada.open_session(&shares[0]).await;
+        let other = ada.open_session(&shares[0]).await;
         assert_joined(&ada.join(&session, &shares[1]).await);
         let mut eve = with_ip(&ada, 9);
         for id in [UNKNOWN_ID, "x", &session.id[..21], &format!("{}A", session.id)] {
@@ -85,7 +89,8 @@ on_each_store! {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
         let shares = ada.deal(2, 2).await;
-        let (split_body, session_body) = (json!({ "secret_key": "x", "shares": 2, "threshold": 2 }), json!({ "first_share": shares[0] }));
+        let split_body = json!({ "secret_key": "x", "shares": 2, "threshold": 2 });
+        let session_body = json!({ "first_share": shares[0] });
         for _ in 1..60 {
             ada.post("/shares", split_body.clone()).await.problem(400, "not-a-secret");
         }

@@ -28,7 +28,8 @@ fn custodian_statuses(page: &TestResponse) -> Vec<String> {
 on_each_store! {
     async fn drill_page_shows_which_custodians_have_responded(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, mut byron) = (app.browser(), app.browser());
+        let mut ada = app.browser();
+        let mut byron = app.browser();
         let page = ada.get("/quorum").await;
         let inputs = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", "Ada\nByron")];
         let split = ada.post(&page, "/quorum", &inputs).await;

@@ -49,7 +49,9 @@ fn contains_text(response: &TestResponse, secret: &str) -> bool {
 on_each_store! {
     async fn only_requester_sees_code_after_custodians_approve(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, mut byron, mut charles) = (app.browser(), app.browser(), app.browser());
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let mut charles = app.browser();
         let shares = deal(&mut ada, ("3", "5")).await;
         assert_eq!(shares.len(), 5);
         let (page, path) = request_code(&mut ada, &shares[0], "The domain <b>expires</b>").await;
@@ -141,8 +143,10 @@ on_each_store! {
 
     async fn invalid_share_is_redisplayed_with_error(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, mut byron) = (app.browser(), app.browser());
-        let (shares, others) = (deal(&mut ada, ("2", "3")).await, deal(&mut ada, ("2", "2")).await);
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let shares = deal(&mut ada, ("2", "3")).await;
+        let others = deal(&mut ada, ("2", "2")).await;
         let page = ada.get("/quorum/ask").await;
         for (share, reason, ttl, message) in [
             (&shares[0][..51], "", "600", "This share seems to be incomplete."),
@@ -177,7 +181,8 @@ on_each_store! {
 
     async fn event_stream_reports_progress_until_session_ends(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, byron) = (app.browser(), app.browser());
+        let mut ada = app.browser();
+        let byron = app.browser();
         let shares = deal(&mut ada, ("2", "2")).await;
         let (page, path) = request_code(&mut ada, &shares[0], "").await;
         let progress = page.attribute("#live", "data-shown").expect("a progress attribute");
@@ -245,7 +250,8 @@ async fn event_stream_ends_when_its_client_closes_the_connection() {
 #[tokio::test(flavor = "multi_thread")]
 async fn private_key_is_only_in_path_scoped_cookie() {
     let app = TestApp::https(Backend::Embedded).await;
-    let (mut ada, mut eve) = (app.browser(), app.browser());
+    let mut ada = app.browser();
+    let mut eve = app.browser();
     let shares = deal(&mut ada, ("2", "2")).await;
     let page = ada.get("/quorum/ask").await;
     let created = ada.post(&page, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;

@@ -22,7 +22,8 @@ const KEYS: [&str; 2] = [
 on_each_store! {
     async fn new_custodians_are_shown_before_replacement_is_approved(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, mut byron) = (app.browser(), app.browser());
+        let mut ada = app.browser();
+        let mut byron = app.browser();
         let shares = deal(&mut ada, ("2", "2")).await;
         let keys = KEYS.join("\r\n");
         let page = ada.get("/quorum/redeal").await;
@@ -34,7 +35,8 @@ on_each_store! {
         assert!(rejected.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
         let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
         request_page.page(200, "Your request for new custodians");
-        let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
+        let path = request_page.path.clone();
+        let replace = format!("{}/redeal", request_page.path);
         assert!(!request_page.has_form(&replace));
 
         let custodian_page = byron.get(&path).await;
@@ -65,7 +67,8 @@ on_each_store! {
 
     async fn requester_sees_error_for_forged_share(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut ada, mut byron) = (app.browser(), app.browser());
+        let mut ada = app.browser();
+        let mut byron = app.browser();
         let shares = deal(&mut ada, ("2", "2")).await;
         let page = ada.get("/quorum/redeal").await;
         let keys = KEYS.join("\n");
@@ -86,14 +89,16 @@ async fn slow_custodian_replacement_recovers_from_store_failure() {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());
             let portal = TestPortal::new(store.clone(), false).await;
-            let (mut ada, mut byron) = (portal.browser().await, portal.browser().await);
+            let mut ada = portal.browser().await;
+            let mut byron = portal.browser().await;
             let page = ada.get("/quorum").await;
             let split = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
             let shares = split.texts("article code[role=group]");
             let page = ada.get("/quorum/redeal").await;
             let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
             let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
-            let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
+            let path = request_page.path.clone();
+            let replace = format!("{}/redeal", request_page.path);
             let custodian_page = byron.get(&path).await;
             byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
             let ready = ada.get(&path).await;

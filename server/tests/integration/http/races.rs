@@ -21,7 +21,8 @@ pub async fn post_concurrently(
 ) -> Vec<TestResponse> {
     let mut tasks = JoinSet::new();
     for browser in browsers.iter().cycle().take(times) {
-        let (mut browser, body) = (browser.clone(), body.clone());
+        let mut browser = browser.clone();
+        let body = body.clone();
         tasks.spawn(async move { browser.api(Method::POST, path, body).await });
     }
     tasks.join_all().await
@@ -40,7 +41,8 @@ fn assert_statuses(responses: &[TestResponse], also_allowed: &[u16]) {
 pub fn assert_five_were_verified(responses: &[TestResponse]) {
     assert_statuses(responses, &[503]);
     let count_status = |status| responses.iter().filter(|response| response.status == status).count();
-    let (verified, unavailable) = (count_status(200), count_status(503));
+    let verified = count_status(200);
+    let unavailable = count_status(503);
     assert!(verified <= 5 && verified + unavailable >= 5, "{verified} verified, {unavailable} turned away");
     assert_eq!(count_accepted(responses), 0);
 }
@@ -98,7 +100,8 @@ on_each_store! {
         let before = acceptances().await;
         let mut form_posts = JoinSet::new();
         for _ in 0..25 {
-            let (mut browser, code) = (browser.clone(), code.clone());
+            let mut browser = browser.clone();
+            let code = code.clone();
             form_posts.spawn(async move { browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await });
         }
         let api_posts = post_concurrently(&[browser.clone()], 25, "/totp/verify", json!({ "otp": code })).await;

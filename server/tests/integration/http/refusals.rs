@@ -123,8 +123,8 @@ async fn check_administrator(collector: &mut ErrorCollector) {
 }
 
 async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mut ErrorCollector) {
-    let (id, public_id) =
-        (register_application(app, "Wiki", false).await, register_application(app, "App", true).await);
+    let id = register_application(app, "Wiki", false).await;
+    let public_id = register_application(app, "App", true).await;
     let [register, change, replace, remove] =
         ["register", "change", "replace-secret", "remove"].map(|form| format!("/forms/admin/applications/{form}"));
     for (form, id) in [(&register, ""), (&change, &id)] {
@@ -174,7 +174,8 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
         collector.expect_errors(&mut browser, &rows).await;
     }
     for form in ["/forms/email-code", "/forms/sign-in", "/forms/clients"] {
-        let (check, resend) = (format!("{form}/check"), format!("{form}/resend"));
+        let check = format!("{form}/check");
+        let resend = format!("{form}/resend");
         collector
             .expect_errors(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])])
             .await;
@@ -254,7 +255,8 @@ async fn check_visitor_factors(app: &TestApp, collector: &mut ErrorCollector) {
     let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
     let first = token.hotp_code(token.counter());
     assert_eq!(browser.api_post("/hotp/verify", json!({ "otp": first })).await.expect(200)["status"], true);
-    let (used, wrong) = (phone.code_at(app.unix_time()), phone.wrong_code_at(app.unix_time()));
+    let used = phone.code_at(app.unix_time());
+    let wrong = phone.wrong_code_at(app.unix_time());
     for (kind, used) in [("totp", &used), ("hotp", &first)] {
         let [begin, check, rename] = ["begin", "check", "rename"].map(|form| format!("/forms/{kind}/{form}"));
         let rows: [Row<'_>; 6] = [
@@ -291,7 +293,8 @@ async fn check_email_only_account(app: &TestApp, collector: &mut ErrorCollector)
 
 async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
     let mut owner = Owner::sign_up(app, ADA).await;
-    let (email, id) = (factor_id(&mut owner.browser, "email").await, factor_id(&mut owner.browser, "totp").await);
+    let email = factor_id(&mut owner.browser, "email").await;
+    let id = factor_id(&mut owner.browser, "totp").await;
     app.advance(31);
     let wrong = owner.phone.wrong_code_at(app.unix_time());
     let browser = &mut owner.browser;

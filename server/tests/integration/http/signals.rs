@@ -44,7 +44,8 @@ async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
 
 #[tokio::test]
 async fn sighup_switches_smtp_server() {
-    let (before, after) = (SmtpServer::start().await, SmtpServer::start().await);
+    let before = SmtpServer::start().await;
+    let after = SmtpServer::start().await;
     let dir = tempfile::tempdir().expect("a directory");
     let file = dir.path().join("postern.toml");
     let config_for =
@@ -68,7 +69,8 @@ async fn sighup_switches_smtp_server() {
 
 #[tokio::test]
 async fn sighup_reloads_gate_rules_only_if_valid() {
-    let (file, mail) = (tempfile::NamedTempFile::new().expect("a file"), SmtpServer::start().await);
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let mail = SmtpServer::start().await;
     let write =
         |rule: &str| std::fs::write(&file, format!("[[rule]]\nhosts = 'a.example.org'\n{rule}")).expect("written");
     write("allow = 'public'");

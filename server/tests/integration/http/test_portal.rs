@@ -88,7 +88,8 @@ impl TestPortal {
         let portal = Arc::new(portal.expect("the services start"));
         let sessions =
             Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.users.clone(), false));
-        let (shared_store, shared_portal) = (Arc::clone(&store), Arc::clone(&portal));
+        let shared_store = Arc::clone(&store);
+        let shared_portal = Arc::clone(&portal);
         let router = router::router(RouterConfig {
             factors,
             config: &config,
@@ -130,7 +131,9 @@ impl TestPortal {
 
     /// Creates an API client and returns its key and secret.
     pub async fn client(&self) -> (String, String) {
-        let (clients, network, ada) = (self.portal.clients.clone(), Network::LOCAL, "ada@example.org");
+        let clients = self.portal.clients.clone();
+        let network = Network::LOCAL;
+        let ada = "ada@example.org";
         clients.request_key(network, ada, None).await.expect("an email");
         let now = self.clock.now();
         let job = self

@@ -132,7 +132,8 @@ on_each_store! {
         ada.add(json!([{ "enc_secret": longest, "name": "ß".repeat(512) }])).await.expect(200);
         ada.replace(&longest, "A").await.expect(200);
         let before = ada.list().await.body;
-        let (long, long_name) = ("x".repeat(4097), "ß".repeat(513));
+        let long = "x".repeat(4097);
+        let long_name = "ß".repeat(513);
         for (invalid, field) in [
             (json!({ "enc_secret": "" }), "enc_secret"),
             (json!({ "enc_secret": long }), "enc_secret"),

@@ -51,7 +51,8 @@ on_each_store! {
     async fn body_over_size_limit_returns_413(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut ada = VaultClient::new(&app, HASH);
-        let (default_limit, large) = (64 * 1024, 4_608 * 1024);
+        let default_limit = 64 * 1024;
+        let large = 4_608 * 1024;
         for (method, limit) in [(Method::POST, large), (Method::DELETE, large), (Method::PUT, default_limit), (Method::GET, default_limit)] {
             ada.call(method.clone(), body(limit + 1)).await.problem(413, "too-large");
             let accepted = ada.call(method.clone(), body(limit)).await;

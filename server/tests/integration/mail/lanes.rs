@@ -59,7 +59,8 @@ fn email_with_subject(subject: &str, clock: &ManualClock) -> Email {
 
 #[tokio::test]
 async fn urgent_email_overtakes_queued_bulk_email() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     for _ in 0..4_800 {
         enqueue_in(&*store, Lane::Bulk, &email_with_subject("news", &clock), &clock).await;
     }
@@ -131,7 +132,8 @@ async fn emails_that_do_not_have_to_wait_add_no_parallel_deliveries() {
 #[tokio::test]
 async fn lease_is_renewed_during_delivery_and_expires_ten_seconds_after_a_crash() {
     assert_eq!(QueueOptions::default().lease, Duration::from_secs(10));
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let mailer = BlockingMailer::new();
     let worker = Worker::start(&store, mailer.clone(), &clock);
     enqueue(&*store, &email(&clock), &clock).await;

@@ -247,7 +247,8 @@ async fn delivery_to_a_silent_server_times_out() {
 
 #[tokio::test]
 async fn test_email_is_sent_in_every_language() {
-    let (clock, entropy) = (ManualClock::default(), SeededEntropy::new(1));
+    let clock = ManualClock::default();
+    let entropy = SeededEntropy::new(1);
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let config = configure(&server, &server.url()).expect("valid settings");
     let to: EmailAddress = "ada@example.org".parse().expect("an address");

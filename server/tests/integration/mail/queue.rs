@@ -61,7 +61,8 @@ impl Worker {
         clock: &Arc<ManualClock>,
         options: QueueOptions,
     ) -> Self {
-        let (wake, stop) = (Arc::new(Notify::new()), CancellationToken::new());
+        let wake = Arc::new(Notify::new());
+        let stop = CancellationToken::new();
         let queue = Queue::new(store.clone(), Arc::new(transport), clock.clone(), JsonEmails, wake.clone(), options);
         Self { wake, health: queue.health(), running: tokio::spawn(queue.run(stop.clone())), stop }
     }
@@ -96,7 +97,8 @@ pub async fn is_empty(store: &dyn Store, clock: &ManualClock) -> bool {
 
 #[tokio::test]
 async fn two_workers_deliver_each_email_exactly_once() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     let workers = [(); 2].map(|()| Worker::start(&store, transport(&server), &clock));
     for _ in 0..20 {
@@ -150,7 +152,8 @@ async fn worker_closes_idle_connections() {
 
 #[tokio::test]
 async fn email_is_delivered_after_an_smtp_outage() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
@@ -179,7 +182,8 @@ pub async fn wait_for_polls(store: &MemoryStore) {
 
 #[tokio::test]
 async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RejectsSender(451, "4.3.0 in trouble"));
     // Probes run in real time, and a failed one would look like a retry.
@@ -204,7 +208,8 @@ async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
 
 #[tokio::test]
 async fn expired_email_is_dropped_unsent() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     let old = email(&clock);
     // The job outlives its email, so that expiry is handled by the worker and not by the store.
@@ -226,7 +231,8 @@ async fn expired_email_is_dropped_unsent() {
 
 #[tokio::test]
 async fn permanently_rejected_or_unreadable_email_is_not_retried() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RejectsRecipient(550));
     let job = NewJob {
@@ -248,7 +254,8 @@ async fn permanently_rejected_or_unreadable_email_is_not_retried() {
 
 #[tokio::test]
 async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     enqueue(&*store, &email(&clock), &clock).await;
@@ -270,7 +277,8 @@ async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
 
 #[tokio::test]
 async fn email_is_delivered_after_a_store_outage() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     enqueue(&*store, &email(&clock), &clock).await;
     store.set_down(true);
@@ -285,7 +293,8 @@ async fn email_is_delivered_after_a_store_outage() {
 
 #[tokio::test]
 async fn probe_restores_health_without_sending_an_email() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
@@ -327,7 +336,8 @@ async fn sender_rejection_marks_smtp_unhealthy_until_a_retry_succeeds() {
         SmtpBehavior::RejectsSender(550, "5.7.60 Client does not have permissions to send as this sender"),
         SmtpBehavior::RejectsContent(554, "Message rejected: Email address is not verified."),
     ] {
-        let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+        let store = Arc::new(MemoryStore::default());
+        let clock = Arc::new(ManualClock::default());
         let server = SmtpServer::start().await;
         server.set_behavior(behavior);
         let worker = Worker::start(&store, transport(&server), &clock);
@@ -350,7 +360,8 @@ async fn sender_rejection_marks_smtp_unhealthy_until_a_retry_succeeds() {
 
 #[tokio::test]
 async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(ManualClock::default()));
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RejectsRecipient(450));
     let worker = Worker::start(&store, transport(&server), &clock);

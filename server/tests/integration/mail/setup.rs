@@ -29,7 +29,8 @@ async fn self_signed_certificate_is_trusted_as_exactly_that_certificate() {
 
 #[tokio::test]
 async fn tls_errors_say_which_setting_to_change() {
-    let (plain, tls) = (SmtpServer::start().await, SmtpServer::start_self_signed(SmtpEncryption::Tls).await);
+    let plain = SmtpServer::start().await;
+    let tls = SmtpServer::start_self_signed(SmtpEncryption::Tls).await;
     let error = probe_error(&plain, &tls.url()).await;
     assert!(error.contains("its certificate is not trusted; set smtp.ca_file"), "{error}");
     let error = probe_error(&plain, &format!("smtps://localhost:{}", plain.address.port())).await;

@@ -52,7 +52,8 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     assert_eq!(column(&json("apps list"), "name"), json!(["Forge", "Phone", "Sample application"]));
 
     let signs_from = |line: &str| json(line)["signs_from"].as_str().expect("a time").to_owned();
-    let (first, next) = (signs_from("apps rotate-keys --drop-old"), signs_from("apps rotate-keys"));
+    let first = signs_from("apps rotate-keys --drop-old");
+    let next = signs_from("apps rotate-keys");
     assert!(first[..10] < next[..10], "the next keys sign on a later day: {first}, {next}");
     expect("apps rotate-keys", 0, &format!("sign from {next}."));
 }

@@ -53,7 +53,8 @@ async fn backup_migrates_data_between_embedded_store_and_redis() {
 #[tokio::test]
 async fn backup_with_move_flag_disables_the_source_store() {
     for postern in [Postern::embedded().await, Postern::redis()] {
-        let (postern, target) = (postern.with_account().await, Postern::without_store());
+        let postern = postern.with_account().await;
+        let target = Postern::without_store();
         let file = target.process.data_dir().join("moved.backup");
         let path = file.to_str().expect("a path");
         let (status, output) = postern.run(&["backup", path, "--move"], &[], &[]);
@@ -134,11 +135,13 @@ async fn restore_from_a_backup_alone_warns_of_undone_revocations_and_is_audited(
 #[tokio::test]
 async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
     let postern = Postern::embedded().await.with_account().await;
-    let (file, dir) = (back_up(&postern), postern.process.data_dir());
+    let file = back_up(&postern);
+    let dir = postern.process.data_dir();
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     // The kernel kills the process with SIGXFSZ at its first write to a store. Opening a valid store writes to
     // it, so a placeholder stands in for the existing one.
-    let (store, copy) = (dir.join("postern.redb"), dir.join("copy"));
+    let store = dir.join("postern.redb");
+    let copy = dir.join("copy");
     std::fs::rename(&store, &copy).expect("a file");
     std::fs::write(&store, "existing").expect("a file");
     let command = postern.process.command(&["restore", file.to_str().expect("a path"), "--replace"]);
@@ -261,7 +264,8 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
 #[tokio::test]
 async fn truncated_backup_or_wrong_master_key_restores_nothing() {
     let postern = Postern::embedded().await.with_account().await.running();
-    let (file, empty) = (back_up(&postern), Postern::without_store());
+    let file = back_up(&postern);
+    let empty = Postern::without_store();
     let bytes = std::fs::read(&file).expect("a file");
     let truncated = empty.process.data_dir().join("cut.backup");
     std::fs::write(&truncated, &bytes[..bytes.len() - 1]).expect("a file");
@@ -277,9 +281,11 @@ async fn truncated_backup_or_wrong_master_key_restores_nothing() {
 #[tokio::test]
 async fn restore_fails_if_a_required_master_key_is_missing() {
     let mut postern = Postern::embedded().await.with_account().await;
-    let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
+    let old = BASE64.encode(&MASTER);
+    let new = BASE64.encode(&[8; 32]);
     postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{old}"));
-    let (file, empty) = (back_up(&postern), Postern::without_store());
+    let file = back_up(&postern);
+    let empty = Postern::without_store();
     let path = file.to_str().expect("a path");
     let restore = |args: &[&str]| empty.run(&[&["restore", path], args].concat(), &[("POSTERN_MASTER_KEY", &new)], &[]);
     for args in [&[][..], &["--check"]] {
@@ -297,7 +303,8 @@ async fn restore_fails_if_a_required_master_key_is_missing() {
 async fn master_key_can_be_rotated_while_server_is_running() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let mut postern = postern.with_account().await;
-        let (old, new) = (BASE64.encode(&MASTER), BASE64.encode(&[8; 32]));
+        let old = BASE64.encode(&MASTER);
+        let new = BASE64.encode(&[8; 32]);
         postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{old}"));
         let mut postern = postern.running();
         let (status, output) = postern.run(&["rotate-keys"], &[], &[]);

@@ -130,7 +130,8 @@ async fn permission_error_includes_setting_name_and_path() {
 fn world_executable_binary() -> tempfile::TempDir {
     let dir = tempfile::tempdir().expect("a directory");
     fs::set_permissions(dir.path(), Permissions::from_mode(0o755)).expect("permissions are set");
-    let (from, to) = (env!("CARGO_BIN_EXE_postern"), dir.path().join("postern"));
+    let from = env!("CARGO_BIN_EXE_postern");
+    let to = dir.path().join("postern");
     fs::hard_link(from, &to).or_else(|_| fs::copy(from, &to).map(drop)).expect("the binary is built");
     dir
 }

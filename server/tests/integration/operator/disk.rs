@@ -32,7 +32,8 @@ async fn portal_with_a_full_disk_is_backed_up_and_recovers() {
 #[tokio::test]
 async fn slow_damaged_file_is_reported_with_the_command_that_repairs_it() {
     let postern = Postern::embedded().await.with_account().await;
-    let (backup, path) = (back_up(&postern), postern.process.data_dir().join("postern.redb"));
+    let backup = back_up(&postern);
+    let path = postern.process.data_dir().join("postern.redb");
     let original = std::fs::read(&path).expect("a file");
     let truncated = [100, original.len() / 2].map(|len| original[..len].to_vec());
     let used_pages = original.chunks(PAGE_BYTES).enumerate().filter(|(_, page)| page[0] != 0);

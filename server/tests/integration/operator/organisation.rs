@@ -5,7 +5,8 @@ use testkit::operator::{ADA, Postern};
 use testkit::smtp::SmtpServer;
 
 async fn exercise(mut postern: Postern, is_running: bool) {
-    let (folder, mail) = (tempfile::tempdir().expect("a folder"), SmtpServer::start().await);
+    let folder = tempfile::tempdir().expect("a folder");
+    let mail = SmtpServer::start().await;
     let file = |name: &str, content: &str| {
         std::fs::write(folder.path().join(name), content).expect("a file");
         folder.path().join(name).to_string_lossy().into_owned()
@@ -29,8 +30,8 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     };
 
     expect("accounts list --search countess", 0, ADA);
-    let (bad, good) =
-        (file("bad.csv", "bob@example.org\nnobody"), file("good.csv", "address,name\nbob@example.org,Bob"));
+    let bad = file("bad.csv", "bob@example.org\nnobody");
+    let good = file("good.csv", "address,name\nbob@example.org,Bob");
     expect(&format!("accounts invite --file {bad}"), 1, "Line 2");
     expect(&format!("accounts invite --file {good} --group staff"), 0, "\nGroups given: staff (1)\n");
     let ansi = file("ansi.csv", "");

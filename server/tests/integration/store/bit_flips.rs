@@ -21,9 +21,11 @@ async fn slow_bit_flips_in_data_file_do_not_panic() {
     drop(store);
     let original = std::fs::read(&path).expect("a file");
     let nonzero_offsets: Vec<_> = (0..original.len()).filter(|offset| original[*offset] != 0).collect();
-    let (mut rng, mut rejected) = (Rng::with_seed(7), 0);
+    let mut rng = Rng::with_seed(7);
+    let mut rejected = 0;
     for _ in 0..300 {
-        let (mut corrupted, offset) = (original.clone(), nonzero_offsets[rng.usize(..nonzero_offsets.len())]);
+        let mut corrupted = original.clone();
+        let offset = nonzero_offsets[rng.usize(..nonzero_offsets.len())];
         corrupted[offset] ^= 1 << rng.u8(..8);
         std::fs::write(&path, corrupted).expect("a file");
         let opened = catch_unwind(AssertUnwindSafe(|| EmbeddedStore::open(dir.path())));

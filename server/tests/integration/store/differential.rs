@@ -286,7 +286,8 @@ impl StoreUnderTest {
             Operation::Append(entry) => store.append(entry.build(now), now).await.map(boxed),
             Operation::Recent { log, limit } => store.recent(&key(*log), *limit, now).await.map(boxed),
             Operation::Enqueue { lane, value, delay_secs, ttl_secs } => {
-                let (due, expires_at) = (now + Duration::from_secs(*delay_secs), now + Duration::from_secs(*ttl_secs));
+                let due = now + Duration::from_secs(*delay_secs);
+                let expires_at = now + Duration::from_secs(*ttl_secs);
                 store.enqueue(NewJob { lane: *lane, value: vec![*value], due, expires_at }, now).await.map(boxed)
             }
             Operation::Lease(lane, secs) => {

@@ -97,7 +97,8 @@ async fn revisions_are_not_reused_after_reopening() {
 /// Simulates power loss by copying the database file while the store is open.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn acknowledged_writes_survive_a_power_cut() {
-    let (before, after) = (tempfile::tempdir().expect("a directory"), tempfile::tempdir().expect("a directory"));
+    let before = tempfile::tempdir().expect("a directory");
+    let after = tempfile::tempdir().expect("a directory");
     let store = Arc::new(open(before.path()));
     let writers: Vec<_> = (0..50)
         .map(|name| {
@@ -251,7 +252,8 @@ async fn corrupt_row_affects_only_its_own_key() {
         corrupt_rows(dir.path(), kind);
     }
     let store = open(dir.path());
-    let (key, other) = (Key::new("slot", "name"), Key::new("slot", "other"));
+    let key = Key::new("slot", "name");
+    let other = Key::new("slot", "other");
     let policy = Policy {
         free_attempts: 9,
         first_wait: MINUTE,

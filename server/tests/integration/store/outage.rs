@@ -117,15 +117,19 @@ impl Proxy {
     /// Starts a proxy that adds `delay` in each direction.
     async fn to(server: &RedisServer, delay: Duration) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let (port, upstream_port) = (listener.local_addr().expect("an address").port(), server.port());
-        let (accepted, (blackhole, blackholed)) = (Arc::new(AtomicUsize::new(0)), watch::channel(None));
+        let port = listener.local_addr().expect("an address").port();
+        let upstream_port = server.port();
+        let accepted = Arc::new(AtomicUsize::new(0));
+        let (blackhole, blackholed) = watch::channel(None);
         let count = accepted.clone();
         tokio::spawn(async move {
             while let Ok((mut client, _)) = listener.accept().await {
-                let (number, mut blackholed) = (count.fetch_add(1, Ordering::SeqCst), blackholed.clone());
+                let number = count.fetch_add(1, Ordering::SeqCst);
+                let mut blackholed = blackholed.clone();
                 tokio::spawn(async move {
                     let mut upstream = TcpStream::connect(("127.0.0.1", upstream_port)).await.expect("the server");
-                    let ((from_client, to_client), (from_server, to_server)) = (client.split(), upstream.split());
+                    let (from_client, to_client) = client.split();
+                    let (from_server, to_server) = upstream.split();
                     tokio::select! {
                         () = forward(from_client, to_server, delay) => return,
                         () = forward(from_server, to_client, delay) => return,
@@ -213,7 +217,8 @@ async fn frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hung_connection_to_a_sentinel_is_replaced() {
-    let (server, dir) = (RedisServer::start(), tempfile::tempdir().expect("a directory"));
+    let server = RedisServer::start();
+    let dir = tempfile::tempdir().expect("a directory");
     let file = dir.path().join("sentinel.conf");
     std::fs::write(&file, format!("sentinel monitor postern 127.0.0.1 {} 1\n", server.port())).expect("a file");
     let sentinel = RedisServer::start_sentinel(&file);
@@ -234,7 +239,8 @@ async fn reset_connection_is_replaced_over_a_slow_link() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn writes_fail_while_primary_is_demoted_to_replica() {
-    let (node, other) = (RedisServer::start(), RedisServer::start());
+    let node = RedisServer::start();
+    let other = RedisServer::start();
     let store = connect(&node).await;
     assert_eq!(node.cli(&["replicaof", "127.0.0.1", &other.port().to_string()]), "OK");
     store.ping().await.expect_err("a replica");
@@ -253,7 +259,8 @@ async fn write_fails_if_too_few_replicas_acknowledge() {
         let settings = RedisSettings { wait_replicas, ..RedisSettings::default() };
         RedisStore::open(&primary.url(), settings).await.expect("a connection")
     };
-    let (one, two) = (open(1).await, open(2).await);
+    let one = open(1).await;
+    let two = open(2).await;
     until("one replica acknowledges", async || one.probe().await.is_ok()).await;
     let error = two.write(write("unacknowledged"), NOW).await.expect_err("one replica").to_string();
     assert!(error.contains("1 of 2 replicas"), "{error}");

@@ -180,7 +180,8 @@ async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
 async fn corrupt_value_affects_only_its_own_key() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    let (key, other) = (Key::new("slot", "name"), Key::new("slot", "other"));
+    let key = Key::new("slot", "name");
+    let other = Key::new("slot", "other");
     for kind in ["r", "c", "l", "t"] {
         assert_eq!(server.cli(&["set", &format!("postern:{{slot}}:{kind}:name"), "short"]), "OK");
     }
@@ -282,7 +283,8 @@ async fn stores_with_different_key_prefixes_are_isolated() {
         let settings = RedisSettings { prefix: prefix.to_owned(), ..RedisSettings::default() };
         RedisStore::open(&server.url(), settings).await.expect("a connection")
     };
-    let (one, other) = (open("one:").await, open("o*e:").await);
+    let one = open("one:").await;
+    let other = open("o*e:").await;
     let key = Key::new("slot", "name");
     let write = Write::new(key.clone(), Expect::Absent, b"value".to_vec(), None);
     one.write(write, NOW).await.expect("the store responds");

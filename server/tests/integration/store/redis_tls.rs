@@ -35,7 +35,10 @@ impl Fixture {
             }
         }
         let port = free_port();
-        let (tls_port, ca, certificate, key) = (port.to_string(), path("ours.ca"), path("ours.crt"), path("ours.key"));
+        let tls_port = port.to_string();
+        let ca = path("ours.ca");
+        let certificate = path("ours.crt");
+        let key = path("ours.key");
         let files = ["--tls-ca-cert-file", &ca, "--tls-cert-file", &certificate, "--tls-key-file", &key];
         let redis = RedisServer::start_with(&[&files[..], &["--tls-port", &tls_port]].concat());
         Self { redis, port, dir }

@@ -104,7 +104,8 @@ async fn saves_racing_a_delete_do_not_recreate_the_session() {
         fixture.sessions.create(&mut record).await.expect("the store responds");
         let tasks: Vec<_> = (0..50)
             .map(|task| {
-                let (sessions, record) = (fixture.sessions.clone(), record.clone());
+                let sessions = fixture.sessions.clone();
+                let record = record.clone();
                 tokio::spawn(async move {
                     if task == 25 { sessions.delete(&record.id).await } else { sessions.save(&record).await }
                 })
@@ -139,7 +140,8 @@ async fn colliding_session_id_is_regenerated() {
 async fn session_moved_to_another_redis_key_fails_to_decrypt() {
     let fixture = on_redis().await;
     let Backend::Redis(server) = &*fixture.backend else { panic!("not on Redis") };
-    let (mut first, mut second) = (record(&fixture.clock), record(&fixture.clock));
+    let mut first = record(&fixture.clock);
+    let mut second = record(&fixture.clock);
     fixture.sessions.create(&mut first).await.expect("the store responds");
     let first_key = server.cli(&["keys", "*"]);
     assert_eq!(server.cli(&["rename", &first_key, "aside"]), "OK");
@@ -227,7 +229,8 @@ async fn old_session_id_is_valid_until_rotation_commits() {
 async fn concurrent_rotations_yield_one_session_and_one_cookie() {
     on_both_stores(async |fixture| {
         let old = begin(&fixture).await;
-        let (one, other) = (elevated_request(&fixture, old).await, elevated_request(&fixture, old).await);
+        let one = elevated_request(&fixture, old).await;
+        let other = elevated_request(&fixture, old).await;
         let (one, other) = tokio::join!(commit(one), commit(other));
         assert!(load_session(&fixture, one.xor(other).expect("exactly one cookie")).await.is_some());
         assert_eq!(load_session(&fixture, old).await, None);
@@ -240,7 +243,8 @@ async fn concurrent_rotations_yield_one_session_and_one_cookie() {
 async fn rotation_does_not_revive_an_ended_session() {
     on_both_stores(async |fixture| {
         let id = begin(&fixture).await;
-        let (rotating, ending) = (elevated_request(&fixture, id).await, request(&fixture, &[id]).await);
+        let rotating = elevated_request(&fixture, id).await;
+        let ending = request(&fixture, &[id]).await;
         ending.end(&ending.context().expect("a session")).await.expect("a store");
         assert_eq!(commit(rotating).await, None);
         assert_record_count(&fixture, "0");

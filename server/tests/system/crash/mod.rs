@@ -65,7 +65,9 @@ impl TestApp {
 
     /// Runs visitors one at a time until `stop` is set or a response is lost. Returns every visitor that ran.
     fn worker(&self, first: Visitor, stop: Arc<AtomicBool>) -> impl Future<Output = Vec<Visitor>> + Send + use<> {
-        let (browser, next_number, steps) = (self.browser(), Arc::clone(&self.visitors), Arc::clone(&self.steps));
+        let browser = self.browser();
+        let next_number = Arc::clone(&self.visitors);
+        let steps = Arc::clone(&self.steps);
         async move {
             let mut visitors_seen = vec![first];
             while let Some(visitor) = visitors_seen.last_mut() {
@@ -91,7 +93,8 @@ async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
     // Shown when the test fails.
     println!("POSTERN_KILL_SEED={seed}");
-    let (mut rng, mut totals) = (Rng::with_seed(seed), Totals::default());
+    let mut rng = Rng::with_seed(seed);
+    let mut totals = Totals::default();
     let mut app = TestApp::open(redis);
     let mut active: Vec<Visitor> = (0..CONCURRENCY).map(|_| app.new_visitor()).collect();
     let mut done = Vec::new();

@@ -93,7 +93,9 @@ async fn write_count(metrics: SocketAddr) -> u64 {
 }
 
 async fn client_records(store: &dyn Store, client: &str) -> ClientRecords {
-    let (now, mut encryption_key_ids, mut users) = (SystemClock.now(), BTreeSet::new(), 0);
+    let now = SystemClock.now();
+    let mut encryption_key_ids = BTreeSet::new();
+    let mut users = 0;
     for kind in ["totp", "keys", "credential"] {
         let name = format!("{kind}/{client}");
         for slot in store.slots(&name, now).await.expect("the store responds") {
@@ -120,7 +122,8 @@ where
     T: Send + 'static,
     F: Future<Output = T> + Send + 'static,
 {
-    let (mut workers, mut done) = (JoinSet::new(), Vec::new());
+    let mut workers = JoinSet::new();
+    let mut done = Vec::new();
     for number in 0..count {
         if workers.len() == CONCURRENCY {
             done.push(workers.join_next().await.expect("a worker").expect("no panic"));
@@ -155,7 +158,8 @@ async fn create_users(clients: Clients, service: &Service, count: usize) -> Vec<
 async fn assert_users_intact(service: &Service, users: Vec<User>) {
     let users = Arc::new(users);
     run_concurrently(users.len(), |number| {
-        let (mut service, users) = (service.clone(), Arc::clone(&users));
+        let mut service = service.clone();
+        let users = Arc::clone(&users);
         async move {
             let user = &users[number];
             if let Some(used_code) = &user.used_code {
@@ -175,11 +179,13 @@ async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), cl
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
     // Shown when the test fails.
     println!("POSTERN_KILL_SEED={seed}");
-    let (mut rng, mut interruptions) = (Rng::with_seed(seed), 0);
+    let mut rng = Rng::with_seed(seed);
+    let mut interruptions = 0;
     // Migrating a user takes at least one write, so this bound leaves users unmigrated after every kill.
     let max_writes = u64::try_from(users / (2 * INTERRUPTIONS)).expect("a number");
     while interruptions < INTERRUPTIONS {
-        let (mut caller, to) = (old.with_new_connections(), new.clone());
+        let mut caller = old.with_new_connections();
+        let to = new.clone();
         let metrics = app.postern.metrics();
         let kill_threshold = write_count(metrics).await + rng.u64(SETUP_WRITES..max_writes);
         let rotating = tokio::spawn(async move { caller.try_rotate_to(&to).await });
@@ -193,8 +199,8 @@ async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), cl
             break;
         }
         let store = app.postern.store().await;
-        let (source, target) =
-            (client_records(&*store, client_ids.0).await, client_records(&*store, client_ids.1).await);
+        let source = client_records(&*store, client_ids.0).await;
+        let target = client_records(&*store, client_ids.1).await;
         drop(store);
         println!("killed with {} users at the source, {} at the target", source.users, target.users);
         assert!(source.users + target.users >= users, "{source:?} {target:?}");
@@ -231,8 +237,9 @@ async fn check_chained_rotation(redis: Option<RedisServer>) {
     app.postern.start_again();
     rotate_and_kill(&mut app, (&old, &new), (&from, &to), USER_COUNT).await;
 
-    let (mut old, mut new, third) =
-        (old.with_new_connections(), new.with_new_connections(), third.with_new_connections());
+    let mut old = old.with_new_connections();
+    let mut new = new.with_new_connections();
+    let third = third.with_new_connections();
     assert_sample_validates(&mut new, &users, 20).await;
     new.rotate_to(&third).await.problem(409, "rotated-elsewhere");
     let finished = old.rotate_to(&new).await.expect(200);
@@ -266,7 +273,8 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
     app.postern.start_again();
     rotate_and_kill(&mut app, (&old, &new), (&from, &to), count).await;
 
-    let (mut old, new) = (old.with_new_connections(), new.with_new_connections());
+    let mut old = old.with_new_connections();
+    let new = new.with_new_connections();
     let started_at = Instant::now();
     let summary = old.rotate_to(&new).await.expect(200);
     println!("finished after {:?}: {summary}", started_at.elapsed());
@@ -278,7 +286,8 @@ async fn check_resumed_rotation(redis: Option<RedisServer>) {
 
     app.postern.kill();
     let store = app.postern.store().await;
-    let (source, target) = (client_records(&*store, &from).await, client_records(&*store, &to).await);
+    let source = client_records(&*store, &from).await;
+    let target = client_records(&*store, &to).await;
     assert_eq!((source.users, source.encryption_key_ids.len(), target.users), (0, 0, count));
     assert!(
         target.encryption_key_ids.is_disjoint(&before.encryption_key_ids),

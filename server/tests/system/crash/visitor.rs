@@ -131,10 +131,8 @@ impl Visitor {
         if self.hotp_confirmed && self.next_counter >= 3 && self.totp_used.len() < 2 {
             return self.step_totp().await;
         }
-        let (in_flight, otp) = (
-            if self.hotp_confirmed { InFlight::VerifyHotp } else { InFlight::ConfirmHotp },
-            codes[self.next_counter].clone(),
-        );
+        let in_flight = if self.hotp_confirmed { InFlight::VerifyHotp } else { InFlight::ConfirmHotp };
+        let otp = codes[self.next_counter].clone();
         let verified = self.send_tracked(in_flight, Method::POST, "/hotp/verify", json!({ "otp": otp }), 200).await;
         let Some(verified) = verified else { return false };
         self.next_counter += 1;
@@ -233,7 +231,8 @@ impl Visitor {
 
     /// Replays every code that was ever accepted.
     pub async fn replay_everything(&mut self, totals: &mut Totals) {
-        (self.replayed, self.totp_replayed) = (0, 0);
+        self.replayed = 0;
+        self.totp_replayed = 0;
         self.check(totals).await;
     }
 

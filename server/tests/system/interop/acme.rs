@@ -87,7 +87,9 @@ impl CertificateAuthority {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn acme_certificate_is_shared_between_instances() {
-    let (http, mail, redis) = (free_port(), SmtpServer::start().await, RedisServer::start());
+    let http = free_port();
+    let mail = SmtpServer::start().await;
+    let redis = RedisServer::start();
     let authority = CertificateAuthority::start([http, 1], 90 * 86_400);
     // The CA can reach only the first instance, regardless of which instance places the order.
     let instances = [http, free_port()].map(|port| {
@@ -109,7 +111,8 @@ async fn acme_certificate_is_shared_between_instances() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn certificate_is_issued_with_tls_alpn_and_renewed_before_expiry() {
-    let (https, mail) = (free_port(), SmtpServer::start().await);
+    let https = free_port();
+    let mail = SmtpServer::start().await;
     let authority = CertificateAuthority::start([1, https], 12);
     let mut portal = authority.start_portal(Some(https), &[("POSTERN_SMTP_URL", &mail.url())]);
     let [first, second] = [(); 2].map(|()| portal.wait_for_line("new certificate"));

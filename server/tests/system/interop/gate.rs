@@ -58,7 +58,8 @@ pub async fn application() -> SocketAddr {
 
 async fn echo(stream: TcpStream) -> Option<()> {
     let mut stream = BufReader::new(stream);
-    let (mut line, mut headers) = (String::new(), Vec::new());
+    let mut line = String::new();
+    let mut headers = Vec::new();
     stream.read_line(&mut line).await.ok()?;
     loop {
         let mut header = String::new();

@@ -77,13 +77,15 @@ async fn route(server: SocketAddr, path: &str) -> Vec<String> {
 #[tokio::test(flavor = "multi_thread")]
 async fn fuzzed_public_paths_never_reach_a_protected_area() {
     let (app, _rules) = portal().await;
-    let (rules, paths) = (app.config().gate.rules, generate_paths());
+    let rules = app.config().gate.rules;
+    let paths = generate_paths();
     let public_paths = |host: &str| -> BTreeSet<&String> {
         let is_public = |target| rules.requirements(&target, &Method::get()).is_ok_and(|all| all.is_empty());
         paths.iter().filter(|path| Target::new("https", host, path).is_ok_and(is_public)).collect()
     };
     // The first host protects only /admin, the second everything but /public.
-    let (outside_admin, inside_public) = (public_paths("public.example.org"), public_paths("wiki.example.org"));
+    let outside_admin = public_paths("public.example.org");
+    let inside_public = public_paths("wiki.example.org");
     println!(
         "{PATH_COUNT} paths: {} allowed outside /admin, {} inside /public",
         outside_admin.len(),
@@ -98,7 +100,9 @@ async fn fuzzed_public_paths_never_reach_a_protected_area() {
     let node = start_script("node", &["--no-deprecation"], "path_server.mjs").await;
     for (name, server) in [("Tomcat", start_tomcat().await), ("Node", node), ("nginx", start_nginx().await)] {
         let routes: Vec<_> = stream::iter(&sent).map(|path| route(server.address, path)).buffered(16).collect().await;
-        let (mut served, mut disguised, mut bypasses) = (0, 0, Vec::new());
+        let mut served = 0;
+        let mut disguised = 0;
+        let mut bypasses = Vec::new();
         for (path, areas) in sent.iter().copied().zip(routes) {
             let reaches_admin = areas.iter().any(|area| area == "admin");
             let leaves_public = areas.iter().any(|area| area != "public");

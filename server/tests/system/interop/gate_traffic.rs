@@ -57,7 +57,8 @@ async fn join_groups(app: &TestApp) {
 async fn check_traffic(start_proxy: impl AsyncFnOnce(SocketAddr, SocketAddr) -> Proxy) {
     let mut file = vec![0; FILE_BYTES];
     fastrand::fill(&mut file);
-    let (file, path) = (Bytes::from(file), tempfile::NamedTempFile::new().expect("a file").into_temp_path());
+    let path = tempfile::NamedTempFile::new().expect("a file").into_temp_path();
+    let file = Bytes::from(file);
     std::fs::write(&path, &file).expect("written");
     // With Redis, the test can open the store while the portal runs.
     let (app, _rules) = portal_on(Backend::redis()).await;

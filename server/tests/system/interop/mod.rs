@@ -77,7 +77,8 @@ fn two_processes(redis: &RedisServer, mail: &SmtpServer) -> [Process; 2] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn quorum_with_age_and_curl_yields_the_same_code_as_oathtool() {
-    let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
+    let redis = RedisServer::start();
+    let mail = SmtpServer::start().await;
     let [first, second] = two_processes(&redis, &mail);
     let dir = tempfile::tempdir().expect("a directory");
     let status = Command::new("bash")
@@ -96,7 +97,8 @@ async fn quorum_with_age_and_curl_yields_the_same_code_as_oathtool() {
 #[tokio::test(flavor = "multi_thread")]
 async fn python_client_uses_every_mfa_api_route() {
     let python = tool("soft-webauthn/bin/python");
-    let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
+    let redis = RedisServer::start();
+    let mail = SmtpServer::start().await;
     let [first, second] = two_processes(&redis, &mail);
     let mut service = Command::new(python)
         .arg(scripts_dir().join("service.py"))

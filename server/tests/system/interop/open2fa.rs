@@ -47,7 +47,8 @@ impl<'p> Device<'p> {
     #[track_caller]
     fn run_ok(&self, arguments: &[&str]) -> String {
         let Output { status, stdout, stderr } = self.run(arguments);
-        let (output, errors) = (String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
+        let output = String::from_utf8_lossy(&stdout);
+        let errors = String::from_utf8_lossy(&stderr);
         assert!(status.success(), "open2fa {arguments:?}: {status}\n{output}\n{errors}");
         output.into_owned()
     }
@@ -84,7 +85,8 @@ async fn open2fa_cli_syncs_a_vault_between_two_devices() {
     let program = tool("bin/open2fa");
     let redis = RedisServer::start();
     let settings = [("POSTERN_REDIS_URL", &*redis.url()), ("POSTERN_MASTER_KEY", MASTER_KEY)];
-    let (first, second) = (Process::start(&settings), Process::start(&settings));
+    let first = Process::start(&settings);
+    let second = Process::start(&settings);
     let v2 = json!({ "totps": [{ "enc_secret": "v2.AAAAAAAAAAAAAAAAAAAAAAAAAAAA", "name": null }] });
     call_native_vault(&first, Method::POST, v2.clone()).await;
 

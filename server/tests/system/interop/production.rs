@@ -119,7 +119,8 @@ async fn production_example_admits_only_own_domain_with_second_factor() {
     machine.start_postern(&mut postern, &mail);
     let (_nginx, certificate) = machine.start_nginx(https).await;
     let browser = |host: &str| Browser::with_tls(https, host, &certificate);
-    let (mut portal, mut wiki) = (browser(PORTAL), browser(WIKI));
+    let mut portal = browser(PORTAL);
+    let mut wiki = browser(WIKI);
 
     let plain = raw(http, b"GET /page HTTP/1.1\r\nHost: wiki.example.org\r\nConnection: close\r\n\r\n").await;
     assert!(plain.contains("Location: https://wiki.example.org/page\r\n"), "{plain}");

@@ -224,7 +224,8 @@ fn idp_id_broker_requests_work_for_imported_and_new_users() {
     assert_eq!((&summary["unread"], &summary["left_out"]), (&json!([]), &json!([])));
 
     let mut broker = spawn_broker(&postern);
-    let (mut input, output) = (broker.stdin.take().expect("piped stdin"), broker.stdout.take().expect("piped output"));
+    let mut input = broker.stdin.take().expect("piped stdin");
+    let output = broker.stdout.take().expect("piped output");
     for prompt in BufReader::new(output).lines() {
         let prompt = serde_json::from_str(&prompt.expect("a line")).expect("JSON");
         // If the broker has exited, the assertion below reports it.

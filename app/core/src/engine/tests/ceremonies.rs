@@ -29,7 +29,8 @@ async fn ceremony_is_single_use_and_bound_to_user_kind_and_challenge() {
 
 #[tokio::test]
 async fn expired_ceremony_is_not_found() {
-    let (records, expires_at) = (Context::new(&[]).await.records, NOW + CEREMONY_LIFETIME);
+    let records = Context::new(&[]).await.records;
+    let expires_at = NOW + CEREMONY_LIFETIME;
     for (now, expected) in [(expires_at - MILLISECOND, Some(7_u8)), (expires_at, None)] {
         store(&records, ("ada", Registration), "hash", &7_u8, NOW).await.expect("a write");
         assert_eq!(take(&records, ("ada", Registration), "hash", now).await.expect("a read"), expected);

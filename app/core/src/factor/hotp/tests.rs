@@ -46,7 +46,8 @@ fn verify(state: &State, input: &str) -> Verdict {
 }
 
 fn verify_pair(state: &State, first: &str, second: &str) -> Verdict {
-    let (first, second) = (code(first), code(second));
+    let first = code(first);
+    let second = code(second);
     Hotp.verify(&state.write(), &Submission::Pair(&first, &second), now()).expect("a readable state")
 }
 
@@ -181,7 +182,8 @@ fn resync_requires_consecutive_codes_within_window() {
 #[test]
 fn resync_consumes_both_codes() {
     let state = state_at(0);
-    let (first, second) = (code_at(&state, 40), code_at(&state, 41));
+    let first = code_at(&state, 40);
+    let second = code_at(&state, 41);
     assert_wrong(&verify(&state, &first));
     let state = accepted(verify_pair(&state, &first, &second));
     assert_replayed(&verify(&state, &first));

@@ -375,7 +375,9 @@ fn webauthn(rp: &RelyingParty) -> WebauthnResult<Webauthn> {
 
 /// Returns the low-level API, for the `appid` extension, which `webauthn-rs` cannot request.
 fn webauthn_core(rp: &RelyingParty) -> WebauthnResult<WebauthnCore> {
-    let (origins, subdomains, any_port) = (vec![parse_origin(&rp.origin)?], Some(false), Some(false));
+    let origins = vec![parse_origin(&rp.origin)?];
+    let subdomains = Some(false);
+    let any_port = Some(false);
     Ok(WebauthnCore::new_unsafe_experts_only(&rp.name, &rp.id, origins, CEREMONY_LIFETIME, subdomains, any_port))
 }
 

@@ -76,7 +76,8 @@ fn is_android_app(origin: &str) -> bool {
 fn is_host_name(domain: &str) -> bool {
     let is_word_byte = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
     let is_label = |label: &str| {
-        let (first, last) = (label.bytes().next(), label.bytes().last());
+        let first = label.bytes().next();
+        let last = label.bytes().last();
         label.len() <= 63
             && [first, last].into_iter().all(|end| end.is_some_and(is_word_byte))
             && label.bytes().all(|byte| is_word_byte(byte) || byte == b'-')

@@ -229,13 +229,15 @@ impl<'a> AuthenticatorData<'a> {
         let mut attested = None;
         if flags & ATTESTED != 0 {
             let (credential, trailing) = AttestedCredential::read(rest)?;
-            (attested, rest) = (Some(credential), trailing);
+            attested = Some(credential);
+            rest = trailing;
         }
         if flags & EXTENSIONS != 0 {
             let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyResponseError::Malformed) };
             rest = trailing;
         }
-        let (backup_eligible, backed_up) = (flags & BACKUP_ELIGIBLE != 0, flags & BACKED_UP != 0);
+        let backup_eligible = flags & BACKUP_ELIGIBLE != 0;
+        let backed_up = flags & BACKED_UP != 0;
         if rest.is_empty() {
             Ok(Self { backup_eligible, backed_up, attested })
         } else {

@@ -31,7 +31,8 @@ fn key(count: u32) -> State {
 }
 
 fn assertion(count: u32, backup_eligible: bool) -> Assertion {
-    let (verified, backed_up) = (false, backup_eligible);
+    let verified = false;
+    let backed_up = backup_eligible;
     Assertion { credential_id: vec![7; 16], count, verified, backup_eligible, backed_up }
 }
 
@@ -75,7 +76,8 @@ fn synced_passkey_with_stale_counter_is_accepted_with_notice() {
     for (stored, received, increased) in
         [(0, 0, true), (0, 1, true), (1, 2, true), (1, 0, false), (7, 7, false), (900, 3, false)]
     {
-        let (before, received) = (State { backup_eligible: true, ..key(stored) }.write(), assertion(received, true));
+        let before = State { backup_eligible: true, ..key(stored) }.write();
+        let received = assertion(received, true);
         let submission = Submission::Assertion(&received);
         let verdict = SecurityKey.verify(&before, &submission, now).expect("a readable state");
         let Verdict::Correct { state } = verdict else { panic!("{stored} then {}: {verdict:?}", received.count) };
@@ -87,7 +89,8 @@ fn synced_passkey_with_stale_counter_is_accepted_with_notice() {
 
 #[test]
 fn newly_backup_eligible_key_is_updated_with_notice() {
-    let (before, received) = (key(5).write(), assertion(0, true));
+    let before = key(5).write();
+    let received = assertion(0, true);
     let submission = Submission::Assertion(&received);
     assert_eq!(SecurityKey.notice(&before, &submission).expect("a readable state"), Some(Notice::BecameSynced));
     let verdict = SecurityKey.verify(&before, &submission, Timestamp::from_secs(0)).expect("a readable state");

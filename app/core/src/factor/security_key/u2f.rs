@@ -140,7 +140,8 @@ pub fn verify_sign(
     let client_data = check_client_data("navigator.id.getAssertion", ceremony, client_data)?;
     let signed = AuthenticationMessage::read(&signature_data.0)?;
     signed.verify(&public_key(key)?, &ceremony.app_id.hash(), &client_data)?;
-    let (credential_id, count) = (key.credential_id.clone(), signed.count());
+    let credential_id = key.credential_id.clone();
+    let count = signed.count();
     Ok(Assertion { credential_id, count, verified: false, backup_eligible: false, backed_up: false })
 }
 

@@ -186,7 +186,8 @@ impl Rules {
                 return Ok(rule.requirement().into_iter().collect());
             }
         }
-        let (mut requirements, mut covered) = (Vec::new(), Vec::<&PathPrefix>::new());
+        let mut requirements = Vec::new();
+        let mut covered = Vec::<&PathPrefix>::new();
         for rule in rules {
             if rule.paths.is_empty() || rule.paths.iter().any(|prefix| prefix.depth() == 0) {
                 requirements.extend(rule.requirement());

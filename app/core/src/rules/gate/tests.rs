@@ -34,7 +34,8 @@ fn rules() -> Rules {
 
 /// The level that a request needs, 0 if it is public.
 fn level(method: &str, address: &str) -> Result<u8, Unmatched> {
-    let (rules, method) = (rules(), Method::parse(method).expect(method));
+    let rules = rules();
+    let method = Method::parse(method).expect(method);
     let requirements = rules.requirements(&address.parse().expect(address), &method)?;
     Ok(requirements.iter().map(|requirement| requirement.level).max().unwrap_or(0))
 }
@@ -100,14 +101,16 @@ fn request_matching_no_rule_is_denied() {
     ] {
         assert_eq!(level(method, address), Err(Unmatched::NoRule), "{method} {address}");
     }
-    let (rules, target) = (Rules::default(), "https://a.example/".parse().expect("a target"));
+    let rules = Rules::default();
+    let target = "https://a.example/".parse().expect("a target");
     assert_eq!(rules.requirements(&target, &Method::get()), Err(Unmatched::NoRule));
 }
 
 /// Returns the levels that a path needs on a host with these prefixes and levels.
 fn levels(prefixes: &[(&str, u8)], path: &str) -> Result<Vec<u8>, Unmatched> {
     let rules = prefixes.iter().map(|(prefix, level)| rule(&["a.example"], &[prefix], &[], restricted(*level)));
-    let (rules, target) = (Rules::new(rules.collect()), Target::new("https", "a.example", path).expect(path));
+    let rules = Rules::new(rules.collect());
+    let target = Target::new("https", "a.example", path).expect(path);
     Ok(rules.requirements(&target, &Method::get())?.iter().map(|requirement| requirement.level).collect())
 }
 
@@ -240,7 +243,8 @@ fn shadowed_rule_is_reported_as_unreachable() {
 
 #[test]
 fn requirement_checks_membership_then_level_then_proof_age() {
-    let (now, ada): (_, EmailAddress) = (Timestamp::from_secs(10_000), "Ada@example.org".parse().expect("an address"));
+    let now = Timestamp::from_secs(10_000);
+    let ada: EmailAddress = "Ada@example.org".parse().expect("an address");
     let staff: GroupName = "staff".parse().expect("a name");
     let proof = |strength, ago| Proof::new(FactorId::from([1; 16]), strength, now - Duration::from_secs(ago));
     let proofs = [proof(FactorStrength::Mail, 10), proof(FactorStrength::Code, 600)];
@@ -257,7 +261,8 @@ fn requirement_checks_membership_then_level_then_proof_age() {
         otherwise: None,
     };
     let check_at = |requirement: &Requirement, groups: &[GroupName], time| {
-        let (level, mailbox_verified_at) = (Level::for_account(&proofs, true, false), Some(now));
+        let level = Level::for_account(&proofs, true, false);
+        let mailbox_verified_at = Some(now);
         let session = SessionProofs {
             address: &ada,
             groups,
@@ -278,8 +283,8 @@ fn requirement_checks_membership_then_level_then_proof_age() {
 
     // Only access by domain needs a recent proof of the mailbox.
     let last_moment = now + Duration::from_hours(90 * 24);
-    let (by_domain, too_late) =
-        (requirement(1, None, &["@example.org", "group:staff"]), last_moment + Duration::from_secs(1));
+    let by_domain = requirement(1, None, &["@example.org", "group:staff"]);
+    let too_late = last_moment + Duration::from_secs(1);
     assert_eq!(check_at(&by_domain, &[], last_moment), Ok(()));
     assert_eq!(check_at(&by_domain, &[], too_late), Err(Shortfall::Mailbox));
     assert_eq!(check_at(&by_domain, std::slice::from_ref(&staff), too_late), Ok(()));

@@ -19,7 +19,9 @@ async fn throttle_state(store: &SharedStore, now: Timestamp) -> ThrottleState {
 /// Runs randomly timed attempts and resets, checking each result against [`Policy::attempt`].
 async fn assert_matches_policy(store: &SharedStore, policy: &Policy, steps: usize, seed: u64) {
     let rng = SeededEntropy::new(seed);
-    let (mut now, mut expected, mut expires_at) = (NOW, ThrottleState::NONE, NOW);
+    let mut now = NOW;
+    let mut expected = ThrottleState::NONE;
+    let mut expires_at = NOW;
     for step in 0..steps {
         now = now
             + match rng.below(10) {
@@ -39,7 +41,8 @@ async fn assert_matches_policy(store: &SharedStore, policy: &Policy, steps: usiz
         }
         if rng.below(60) == 0 {
             store.reset_attempts(&key("count")).await.expect("store call");
-            (expected, expires_at) = (ThrottleState::NONE, now);
+            expected = ThrottleState::NONE;
+            expires_at = now;
         }
         let (after, outcome) = policy.attempt(expected, now);
         if let Attempt::Allowed(_) = outcome {

@@ -165,7 +165,8 @@ pub async fn job_delayed_beyond_maximum_is_due_immediately(store: SharedStore) {
         store.enqueue(job(Lane::Urgent, vec![value], ahead + MINUTE * 60, NOW), NOW).await.expect("store call");
     }
     store.enqueue(job(Lane::Bulk, vec![4], ahead + MINUTE * 60, ahead), ahead).await.expect("store call");
-    let (leased_ahead, postponed) = (expect_lease(&store, ahead).await, expect_lease(&store, ahead).await);
+    let leased_ahead = expect_lease(&store, ahead).await;
+    let postponed = expect_lease(&store, ahead).await;
     store.postpone(postponed.id, ahead + MINUTE).await.expect("store call");
     let at_limit = expect_lease(&store, NOW).await;
     store.postpone(at_limit.id, NOW + MAX_POSTPONEMENT).await.expect("store call");

@@ -230,7 +230,8 @@ where
     let barrier = Arc::new(Barrier::new(task_count.into()));
     let tasks: Vec<_> = (0..task_count)
         .map(|task_id| {
-            let (barrier, task) = (barrier.clone(), task(task_id));
+            let barrier = barrier.clone();
+            let task = task(task_id);
             tokio::spawn(async move {
                 barrier.wait().await;
                 task.await

@@ -85,7 +85,8 @@ pub async fn prefix_scan_returns_matching_records_of_all_slots(store: SharedStor
     for key in [Key::new("a", "outbox"), Key::new("outbox/", "x")].iter().chain(&matching) {
         insert(&store, key.clone(), None).await;
     }
-    let (mut scan, mut keys) = (store.scan(Scope::Prefix("outbox/".into()), NOW).await.expect("store call"), vec![]);
+    let mut scan = store.scan(Scope::Prefix("outbox/".into()), NOW).await.expect("store call");
+    let mut keys = vec![];
     while let Some(values) = scan.next().await.expect("store call") {
         keys.extend(values.into_iter().map(|value| value.key));
     }

@@ -80,7 +80,8 @@ pub async fn write_updates_other_records_atomically(store: SharedStore) {
     let first = first.await;
     assert_eq!(value(&store, &key("b"), NOW).await, Some(Vec::new()), "an empty value is stored");
     assert_eq!(value(&store, &key("c"), NOW + MINUTE * 1_000_000).await, Some(b"c".to_vec()), "it has no expiry");
-    let (revision_b, revision_c) = (revision(&store, &key("b")).await, revision(&store, &key("c")).await);
+    let revision_b = revision(&store, &key("b")).await;
+    let revision_c = revision(&store, &key("c")).await;
 
     let stale = write("a", Expect::Revision(Revision(first.0 ^ 1)), b"late");
     let stale = stale.effects(records([("b", None), ("c", Some(b"late")), ("d", Some(b"late"))]));
@@ -124,7 +125,8 @@ pub async fn fifty_concurrent_increments_stop_at_the_limit(store: SharedStore) {
 pub async fn concurrent_counter_updates_are_not_lost(store: SharedStore) {
     let change = Tally { key: key("tally"), delta: 2, limit: u64::MAX };
     run_concurrently(50, |_| {
-        let (store, change) = (store.clone(), change.clone());
+        let store = store.clone();
+        let change = change.clone();
         async move { store.tally(&change).await.expect("store call") }
     })
     .await;

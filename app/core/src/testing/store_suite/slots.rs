@@ -92,7 +92,8 @@ pub async fn store_with_only_excepted_records_counts_as_empty(store: SharedStore
 
 /// Returns all values that a scan finds, without revisions, which differ between stores.
 async fn scan(store: &SharedStore, scope: Scope, now: Timestamp) -> Vec<StoredValue> {
-    let (mut scan, mut found) = (store.scan(scope, now).await.expect("a scan"), Vec::new());
+    let mut scan = store.scan(scope, now).await.expect("a scan");
+    let mut found = Vec::new();
     while let Some(values) = scan.next().await.expect("values") {
         found.extend(values);
     }
@@ -106,7 +107,8 @@ async fn scan(store: &SharedStore, scope: Scope, now: Timestamp) -> Vec<StoredVa
 }
 
 pub async fn scan_and_import_round_trip(store: SharedStore) {
-    let (shared_key, expires_at) = (Key::new("slot", "same"), NOW + MINUTE);
+    let shared_key = Key::new("slot", "same");
+    let expires_at = NOW + MINUTE;
     put(&store, "slot", "same", Some(expires_at)).await;
     put(&store, "slot", "stays", None).await;
     put(&store, "{special}%", "a/b:c", None).await;

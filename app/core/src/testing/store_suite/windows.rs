@@ -92,7 +92,8 @@ pub async fn fifty_concurrent_events_fill_a_window_exactly(store: SharedStore) {
 pub async fn window_matches_reference_model_for_random_events(store: SharedStore) {
     let rng = SeededEntropy::new(7);
     let window = Window { limit: 7, span: Duration::from_secs(10) };
-    let (mut now, mut times) = (NOW, Vec::new());
+    let mut now = NOW;
+    let mut times = Vec::new();
     for step in 0..300 {
         // The clocks of several instances differ slightly, so some calls come with an earlier time.
         now = if rng.below(20) == 0 { now - MILLISECOND * 900 } else { now + Duration::from_millis(rng.below(2_500)) };

@@ -100,7 +100,8 @@ pub fn Sessions(
             </li>
         }
     }));
-    let (idle, lifetime) = (time::timeout(timeouts.idle), time::timeout(timeouts.max_lifetime));
+    let idle = time::timeout(timeouts.idle);
+    let lifetime = time::timeout(timeouts.max_lifetime);
     let text = t!("account-sessions-text", idle = idle, lifetime = lifetime);
     view! { <Section id="sessions" title=t!("account-sessions") text>{list}{end_others}</Section> }
 }

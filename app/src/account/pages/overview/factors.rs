@@ -146,7 +146,9 @@ fn FactorRow(
     let approval = record.provenance.needs_approval.then(|| approval_form(&record, refused_fingerprint));
     let kind = (record.name != kind_name).then(|| view! { {kind_name}", " });
     let added = embed_date(&t!("account-added", time = SLOT), enrolled_at(&record));
-    let (id, refused, remove) = (record.id, refused_name.is_some(), remove_link(&record));
+    let id = record.id;
+    let refused = refused_name.is_some();
+    let remove = remove_link(&record);
     let value = refused_name.unwrap_or_else(|| record.name.clone());
     let described = t!("account-save-name-label", name = &record.name);
     view! {

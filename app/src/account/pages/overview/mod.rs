@@ -105,7 +105,8 @@ async fn load_page() -> UiResult {
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
     let events = accounts.users.activity.list(state.session.user, state.now).await?;
-    let (catalog, gate) = (catalog(), expect_context::<Gate>());
+    let catalog = catalog();
+    let gate = expect_context::<Gate>();
     let applications =
         [gate.applications(state.user()), expect_context::<Provider>().applications(state.user()).await?];
     let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
@@ -283,7 +284,8 @@ fn applications(applications: Vec<ApplicationVerdict>) -> Option<AnyView> {
 fn assigned_tokens(serials: Vec<String>) -> AnyView {
     let card = |serial: String| {
         let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", &serial).finish();
-        let (label, href) = (t!("hardware-token-set-up", serial = &serial), format!("{}?{query}", Page::ConfirmToken));
+        let label = t!("hardware-token-set-up", serial = &serial);
+        let href = format!("{}?{query}", Page::ConfirmToken);
         view! {
             <Card class="offer">
                 <h2>{t!("notification-token-assigned")}</h2>
@@ -368,7 +370,8 @@ fn AccountData(display_name: Option<String>, may_change_address: bool, may_delet
         may_delete.then(|| link(t!("account-delete"), Page::DeleteAccount, Kind::Danger)),
         (!may_change_address || !may_delete).then(|| view! { <p class="quiet">{t!("account-managed")}</p> }),
     );
-    let (name, value) = (field!(SetName.display_name), display_name.unwrap_or_default());
+    let name = field!(SetName.display_name);
+    let value = display_name.unwrap_or_default();
     view! {
         <Section id="data" title=t!("account-data")>
             <Card>

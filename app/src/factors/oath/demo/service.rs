@@ -61,7 +61,8 @@ impl DemoCode {
     fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
         let (key, account, moving_factor) = if record.kind == totp::KIND {
             let state = totp::State::read(&record.state)?;
-            let (step, secs_left) = (state.step(now), now.secs_until(state.step_ends_at(now)));
+            let step = state.step(now);
+            let secs_left = now.secs_until(state.step_ends_at(now));
             (state.key, state.account, MovingFactor::Time { step, period: state.period, secs_left })
         } else if record.kind == hotp::KIND {
             let state = hotp::State::read(&record.state)?;
@@ -183,12 +184,14 @@ impl DemoAuthenticator {
 
     /// Changes the entries. The last write wins, because a browser has one user.
     async fn update(&self, browser: Option<DeviceId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<DeviceId> {
-        let (backend, mut entries) = (&self.users.backend, self.load(browser).await?);
+        let backend = &self.users.backend;
+        let mut entries = self.load(browser).await?;
         // An id without entries is not adopted, because somebody else may have planted it.
         let browser = browser.filter(|_| !entries.is_empty()).unwrap_or_else(|| backend.entropy.id());
         change(&mut entries);
         entries.truncate(MAX_ENTRIES);
-        let (key, now) = (key(browser), backend.now());
+        let key = key(browser);
+        let now = backend.now();
         let encrypted = backend.records.seal(&key, &entries)?;
         backend.store.write(Write::new(key, Expect::Anything, encrypted, Some(now + ENTRY_TTL)), now).await?;
         Ok(browser)

@@ -64,7 +64,8 @@ pub async fn portal() -> (TestApp, Client, Browser) {
 
 pub async fn portal_on(backend: Backend) -> (TestApp, Client, Browser) {
     let app = TestApp::open(backend).await;
-    let (client, browser) = (Client::register(&app, settings("Wiki")).await, signed_in(&app, ADA).await);
+    let client = Client::register(&app, settings("Wiki")).await;
+    let browser = signed_in(&app, ADA).await;
     (app, client, browser)
 }
 
@@ -130,7 +131,9 @@ pub fn verify(jwks: &Value, token: &str) -> Option<(Value, Value)> {
     let parse = |part: &str| serde_json::from_slice::<Value>(&decode(part)).expect("JSON");
     let (header, claims) = message.split_once('.').map(|(header, claims)| (parse(header), parse(claims)))?;
     let key = jwks["keys"].as_array()?.iter().find(|key| key["kid"].is_string() && key["kid"] == header["kid"])?;
-    let (member, message, signature) = (|name| decode(text(&key[name])), message.as_bytes(), decode(signature));
+    let member = |name| decode(text(&key[name]));
+    let message = message.as_bytes();
+    let signature = decode(signature);
     let verified = match (text(&header["alg"]), text(&key["kty"])) {
         ("RS256", "RSA") => RsaPublicKeyComponents { n: member("n"), e: member("e") }.verify(
             &RSA_PKCS1_2048_8192_SHA256,
@@ -337,7 +340,8 @@ pub struct LogoutReceiver {
 
 impl LogoutReceiver {
     pub async fn start() -> Self {
-        let ((status, current), (sender, tokens)) = (watch::channel(StatusCode::OK), mpsc::unbounded_channel());
+        let (status, current) = watch::channel(StatusCode::OK);
+        let (sender, tokens) = mpsc::unbounded_channel();
         let receive = move |body: String| {
             let form: Fields = form_urlencoded::parse(body.as_bytes()).into_owned().collect();
             let status = *current.borrow();

@@ -43,7 +43,8 @@ mod basic {
         let app = TestApp::open(Backend::Embedded).await;
         let client = Client::register(&app, settings("Wiki")).await;
         for (client, address) in client.in_both_modes().into_iter().zip([ADA, GRACE]) {
-            let (mut browser, now) = (app.browser(), app.unix_time());
+            let mut browser = app.browser();
+            let now = app.unix_time();
             let page = client.authorize(&mut browser, &[("nonce", "n-0S6_WzA2Mj")]).await;
             assert!(page.text().contains("sign in to open Wiki"), "{}", page.text());
             let new_account = pass_email_step_on(&app, &mut browser, &page, address).await;
@@ -104,7 +105,8 @@ mod basic {
     async fn userinfo_get_post_header_and_post_body() {
         let (_app, client, mut browser) = portal().await;
         for client in client.in_both_modes() {
-            let (tokens, mut http) = (client.sign_in(&mut browser, &[]).await, client.http.clone());
+            let tokens = client.sign_in(&mut browser, &[]).await;
+            let mut http = client.http.clone();
             for request in [
                 http.request(Method::GET, USERINFO).bearer_auth(&tokens.access),
                 http.request(Method::POST, USERINFO).bearer_auth(&tokens.access),
@@ -145,7 +147,8 @@ mod basic {
     #[tokio::test]
     async fn prompt_login_and_max_age_1() {
         let app = TestApp::open(Backend::Embedded).await;
-        let (client, mut owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
+        let client = Client::register(&app, settings("Wiki")).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
         for client in client.in_both_modes() {
             for parameter in [("prompt", "login"), ("max_age", "1")] {
                 app.advance(2);
@@ -231,7 +234,8 @@ mod basic {
         let (_app, client, mut browser) = portal().await;
         let object =
             |uri: &str| unsigned(&BASE64URL_NOPAD.encode(json!({ "redirect_uri": uri }).to_string().as_bytes()));
-        let (good, evil) = (object(&client.redirect_uri), "https://evil.example/");
+        let good = object(&client.redirect_uri);
+        let evil = "https://evil.example/";
         for client in client.in_both_modes() {
             for (parameter, error) in [
                 (("request_uri", "https://wiki.example.org/request"), "request_uri_not_supported"),
@@ -371,7 +375,8 @@ mod rp_initiated_logout {
         let (app, client, mut browser) = portal().await;
         let hint = client.sign_in(&mut browser, &[]).await.id_token;
         let claims = hint.split('.').nth(1).expect("three parts");
-        let (algorithm, random) = (&ECDSA_P256_SHA256_FIXED_SIGNING, SystemRandom::new());
+        let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
+        let random = SystemRandom::new();
         let key = EcdsaKeyPair::generate_pkcs8(algorithm, &random).expect("a key");
         let key = EcdsaKeyPair::from_pkcs8(algorithm, key.as_ref(), &random).expect("a key");
         let header = json!({ "alg": "ES256", "typ": "JWT", "kid": client.get(JWKS).await["keys"][1]["kid"] });
@@ -415,7 +420,8 @@ mod rp_initiated_logout {
 
 #[tokio::test]
 async fn backchannel_rp_initiated_logout() {
-    let ((app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[("nonce", "n")]).await;
     let request = [("id_token_hint", &*tokens.id_token), ("post_logout_redirect_uri", SIGNED_OUT), ("state", STATE)];

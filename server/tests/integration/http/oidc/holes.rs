@@ -23,7 +23,8 @@ async fn code_is_bound_to_client_redirect_uri_and_lifetime() {
     let (app, other, mut browser) = portal().await;
     let second_uri = "https://wiki.example.org/second";
     let fields = ApplicationFields { redirect_uris: vec![CALLBACK.into(), second_uri.into()], ..settings("Notes") };
-    let (client, public) = (Client::register(&app, fields).await, Client::register_public(&app, settings("App")).await);
+    let client = Client::register(&app, fields).await;
+    let public = Client::register_public(&app, settings("App")).await;
     let [code, late] = [client.code(&mut browser, &[]).await, client.code(&mut browser, &[]).await];
     for thief in [&other, &public] {
         assert_error(&thief.redeem(&code, &[]).await, 400, "invalid_grant");
@@ -147,7 +148,9 @@ async fn script_cannot_be_a_target() {
 async fn refresh_does_not_outlive_rights() {
     let (app, _, mut ada) = portal().await;
     let fields = ApplicationFields { who: vec!["group:staff".into(), GRACE.into()], ..settings("Notes") };
-    let (client, admin, staff) = (Client::register(&app, fields).await, &app.services().admin, "staff".parse());
+    let client = Client::register(&app, fields).await;
+    let admin = &app.services().admin;
+    let staff = "staff".parse();
     let staff = staff.expect("a group name");
     admin.set_group(&ADA, &staff, true).await.expect("an account");
     let member = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
@@ -184,7 +187,8 @@ on_each_store! {
 #[tokio::test]
 async fn request_cannot_be_changed_after_it_was_checked() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, mut browser) = (Client::register(&app, settings("Wiki")).await, app.browser());
+    let client = Client::register(&app, settings("Wiki")).await;
+    let mut browser = app.browser();
     let page = client.authorize(&mut browser, &[PKCE[0], PKCE[1], ("nonce", "original")]).await;
     let action = page.form_url(forms::SEND).expect("the sign-in form");
     let resume = action.replace(forms::SEND, "/oidc/continue");

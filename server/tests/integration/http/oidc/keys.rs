@@ -22,7 +22,8 @@ fn key_ids(jwks: &Value) -> Vec<&str> {
 
 #[tokio::test]
 async fn application_can_choose_es256() {
-    let ((app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let fields = ApplicationFields { algorithm: "ES256".into(), ..receiver.settings("Notes") };
     let client = Client::register(&app, fields).await;
     let tokens = client.sign_in(&mut browser, &[]).await;
@@ -49,7 +50,8 @@ async fn instances_share_their_keys_and_keep_them_across_a_restart() {
 #[tokio::test]
 async fn rotation_publishes_keys_a_day_before_they_sign_and_keeps_the_old_ones() {
     let (app, client, mut browser) = portal().await;
-    let (old, before) = (client.sign_in(&mut browser, &[ALL_SCOPES]).await, client.get(JWKS).await);
+    let old = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let before = client.get(JWKS).await;
     let signs_from = app.services().admin.rotate_signing_keys(false).await.expect("new keys");
     assert_eq!(signs_from.unix_secs(), app.unix_time() + DAY);
     let announced = client.get(JWKS).await;
@@ -58,7 +60,8 @@ async fn rotation_publishes_keys_a_day_before_they_sign_and_keeps_the_old_ones()
     assert!(verify(&before, &last_old.id_token).is_some(), "a client may have cached the keys for a day");
     assert_eq!(key_ids(&client.get(JWKS).await)[0], last_old.header["kid"], "some clients use only the first key");
     app.advance(1);
-    let (new, after) = (client.renew(&last_old).await, client.get(JWKS).await);
+    let new = client.renew(&last_old).await;
+    let after = client.get(JWKS).await;
     assert!(verify(&before, &new.id_token).is_none() && verify(&announced, &new.id_token).is_some());
     assert_eq!(key_ids(&after)[0], new.header["kid"]);
     assert!(verify(&after, &last_old.id_token).is_some());
@@ -100,7 +103,8 @@ on_each_store! {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn trace_log_contains_no_token_or_secret() {
-    let (file, secret) = (tempfile::NamedTempFile::new().expect("a file"), "0123456789abcdefghijklmnopqrstuv");
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let secret = "0123456789abcdefghijklmnopqrstuv";
     let table = format!(
         "[[apps]]\nname = 'Wiki'\nclient_id = 'wiki'\nclient_secret = '{secret}'\nredirect_uris = ['{CALLBACK}']\nlevel = 1"
     );

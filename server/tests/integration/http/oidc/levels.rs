@@ -59,8 +59,10 @@ async fn default_minimum_level_leads_to_enrolment_whatever_the_request_says() {
 #[tokio::test]
 async fn acr_values_lead_to_step_up_and_acr_names_the_requested_level() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, mut owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
-    let (mut browser, mut key) = (owner.sign_in_again(&app, ADA).await, Authenticator::new(1));
+    let client = Client::register(&app, settings("Wiki")).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let mut browser = owner.sign_in_again(&app, ADA).await;
+    let mut key = Authenticator::new(1);
     let tokens = client.sign_in(&mut browser, &[]).await;
     assert_eq!(authentication(&tokens), json!([LEVELS[1], ["mfa", "otp"], app.unix_time()]));
     let level_3 = ("acr_values", LEVELS[2]);
@@ -132,7 +134,8 @@ async fn trusted_browser_has_level_2_but_is_neither_mfa_nor_fresh() {
 #[tokio::test]
 async fn tokens_of_a_trusted_browser_end_with_the_last_second_factor() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, mut owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
+    let client = Client::register(&app, settings("Wiki")).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
     // The session that removes the factor stays, so only its lower level can end the grant.
     owner.browser = trusted_browser(&app, &owner).await;
     let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
@@ -145,7 +148,8 @@ async fn tokens_of_a_trusted_browser_end_with_the_last_second_factor() {
 #[tokio::test]
 async fn sign_in_gives_no_code_before_the_second_factor_and_meets_prompt_login() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
+    let client = Client::register(&app, settings("Wiki")).await;
+    let owner = Owner::sign_up(&app, ADA).await;
     assert_eq!(client.error(&mut pending_sign_in(&app, ADA).await, &[SILENT]).await, "login_required");
     app.advance(721);
     let mut browser = app.browser();
@@ -159,7 +163,8 @@ async fn sign_in_gives_no_code_before_the_second_factor_and_meets_prompt_login()
 async fn prompt_login_takes_an_email_code_if_there_is_no_second_factor() {
     let (app, client, mut browser) = portal().await;
     app.advance(60);
-    let (page, before) = (client.authorize(&mut browser, &[("prompt", "login")]).await, codes_sent_to(&app, ADA).len());
+    let page = client.authorize(&mut browser, &[("prompt", "login")]).await;
+    let before = codes_sent_to(&app, ADA).len();
     let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
     app.advance(20);
     let back = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &wait_for_code(&app, ADA, before).await)]).await;
@@ -169,7 +174,8 @@ async fn prompt_login_takes_an_email_code_if_there_is_no_second_factor() {
 #[tokio::test]
 async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, mut owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
+    let client = Client::register(&app, settings("Wiki")).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
     let earlier = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
     let fresh = ApplicationFields { fresh: "10m".into(), ..settings("Wiki") };
     app.services().admin.change_application("Wiki", &fresh).await.expect("valid settings");
@@ -182,7 +188,8 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
     for max_age in ["", "10000", "18446744073709551615"] {
         assert_eq!(client.error(&mut owner.browser, &[SILENT, ("max_age", max_age)]).await, "login_required");
     }
-    let (page, code) = (client.authorize(&mut owner.browser, &[]).await, owner.next_code(&app));
+    let page = client.authorize(&mut owner.browser, &[]).await;
+    let code = owner.next_code(&app);
     let back = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
     assert_eq!(client.finish(&back).await.claims["auth_time"], app.unix_time());
 }

@@ -117,7 +117,9 @@ async fn user_names_are_unique_and_claims_are_current() {
 #[tokio::test]
 async fn client_credentials_are_accepted_in_any_place_if_they_agree() {
     let (app, _, mut browser) = portal().await;
-    let (id, secret, encoded) = ("notes", "a+b/c=d%41:e 0123456789", "a%2Bb%2Fc%3Dd%2541%3Ae+0123456789");
+    let id = "notes";
+    let secret = "a+b/c=d%41:e 0123456789";
+    let encoded = "a%2Bb%2Fc%3Dd%2541%3Ae+0123456789";
     let valid = settings("Notes").validate().expect("valid settings");
     app.services().oidc.replace_configured(vec![Application::new(id.into(), Some(secret), Source::ConfigFile, valid)]);
     let client = Client::new(app.api_client(), id, secret);
@@ -172,7 +174,8 @@ async fn bad_input_gets_oauth_errors_and_uses_nothing_up() {
         assert_eq!(browser.post_form(path, &[("state", &long.repeat(2))]).await.status, 413, "{path}");
     }
 
-    let (tokens, mut http) = (client.sign_in(&mut browser, &[ALL_SCOPES]).await, client.http.clone());
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let mut http = client.http.clone();
     let code = client.code(&mut browser, &[]).await;
     let forms: [(Pairs<'_>, &str); 8] = [
         (&[("grant_type", "")], "invalid_request"),
@@ -217,10 +220,12 @@ async fn bad_input_gets_oauth_errors_and_uses_nothing_up() {
 #[tokio::test(flavor = "multi_thread")]
 async fn store_outage_gets_oauth_errors_and_uses_nothing_up() {
     let (mut app, client, mut browser) = portal_on(Backend::Redis(RedisServer::start_durable())).await;
-    let (tokens, mut http) = (client.sign_in(&mut browser, &[ALL_SCOPES]).await, client.http.clone());
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let mut http = client.http.clone();
     let code = client.code(&mut browser, &[]).await;
     app.redis().stop();
-    let (redeemed, refreshed) = (client.redeem(&code, &[]), client.refresh(&tokens.refresh));
+    let redeemed = client.redeem(&code, &[]);
+    let refreshed = client.refresh(&tokens.refresh);
     let (a, b, c, d) = tokio::join!(redeemed, refreshed, client.userinfo(&tokens.access), http.get(JWKS));
     for response in [a, b, c, d] {
         assert_error(&response, 503, "temporarily_unavailable");
@@ -242,7 +247,8 @@ async fn only_endpoints_for_programs_allow_other_origins() {
         };
         let preflight = request(Method::OPTIONS).header("access-control-request-method", method.as_str());
         let actual = request(method);
-        let (preflight, actual) = (http.send(preflight).await, http.send(actual).await);
+        let preflight = http.send(preflight).await;
+        let actual = http.send(actual).await;
         assert_eq!(preflight.status, 204, "{path}");
         assert_eq!(preflight.header("access-control-allow-headers"), Some("authorization, *"));
         assert!(matches!(actual.status, 200 | 400 | 401), "{actual:?}");
@@ -319,8 +325,10 @@ async fn token_requests_work_with_the_headers_that_libraries_add() {
 #[tokio::test]
 async fn every_response_of_a_sign_in_lets_a_pop_up_keep_its_opener() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (client, owner) = (Client::register(&app, settings("Wiki")).await, Owner::sign_up(&app, ADA).await);
-    let (mut browser, before) = (app.browser(), codes_sent_to(&app, ADA).len());
+    let client = Client::register(&app, settings("Wiki")).await;
+    let owner = Owner::sign_up(&app, ADA).await;
+    let mut browser = app.browser();
+    let before = codes_sent_to(&app, ADA).len();
     app.advance(60);
     let mut trail = vec![browser.get(&url(AUTHORIZE, &client.parameters(&[]))).await];
     for form in [forms::SEND, forms::CHECK, forms::TOTP, ""] {

@@ -74,7 +74,8 @@ impl Cause {
 
 #[tokio::test]
 async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
-    let ((app, _, mut ada), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut ada) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let fields = ApplicationFields { who: vec!["group:staff".into(), ADA.into()], ..receiver.settings("Notes") };
     let client = Client::register(&app, fields).await;
     let mut bystander = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
@@ -82,7 +83,8 @@ async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
         println!("{cause:?}");
         app.advance(721);
         let address = format!("{cause:?}@example.org").to_lowercase();
-        let (mut owner, staff) = (Owner::sign_up(&app, &address).await, "staff".parse().expect("a group name"));
+        let mut owner = Owner::sign_up(&app, &address).await;
+        let staff = "staff".parse().expect("a group name");
         app.services().admin.set_group(&address, &staff, true).await.expect("an account");
         let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
         let code = client.code(&mut owner.browser, &[]).await;
@@ -131,7 +133,8 @@ async fn refresh_survives_session_timeout_and_later_sign_in_for_30_days() {
 
 #[tokio::test]
 async fn logout_with_expired_id_token_ends_the_tokens_of_a_timed_out_session() {
-    let ((app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let client = Client::register(&app, receiver.settings("Notes")).await;
     let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     app.advance(DAY);
@@ -160,8 +163,8 @@ async fn late_reuse_of_a_refresh_token_revokes_only_its_grant() {
 #[tokio::test]
 async fn client_revokes_only_its_own_tokens() {
     let (app, client, mut browser) = portal().await;
-    let (other, first) =
-        (Client::register(&app, settings("Notes")).await, client.sign_in(&mut browser, &[ALL_SCOPES]).await);
+    let other = Client::register(&app, settings("Notes")).await;
+    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     for token in [&*first.access, &first.refresh, "unknown"] {
         other.post(REVOKE, &[("token", token)]).await.expect(200);
         assert_error(
@@ -182,7 +185,8 @@ async fn client_revokes_only_its_own_tokens() {
 
 #[tokio::test]
 async fn securing_the_account_ends_tokens_that_a_stolen_cookie_has_obtained() {
-    let ((app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let client = Client::register(&app, receiver.settings("Notes")).await;
     let first = client.sign_in(&mut browser.clone(), &[ALL_SCOPES]).await;
     enrol_totp(&app, &mut browser).await;
@@ -205,7 +209,8 @@ async fn securing_the_account_ends_tokens_that_a_stolen_cookie_has_obtained() {
 
 #[tokio::test]
 async fn address_change_ends_the_tokens_of_a_passkey_session() {
-    let ((app, client, mut owner), mut key) = (portal().await, Authenticator::new(1));
+    let (app, client, mut owner) = portal().await;
+    let mut key = Authenticator::new(1);
     add_key(&mut owner, &mut key).await;
     let mut browser = app.browser();
     verify_key(&mut browser, "/passkeys/authentication", &mut key).await;
@@ -254,7 +259,8 @@ async fn sixth_grant_of_a_session_evicts_only_its_own_oldest() {
     let (app, client, mut first) = portal().await;
     let other_session = client.sign_in(&mut first, &[ALL_SCOPES]).await;
     app.advance(60);
-    let (mut browser, mut tabs) = (signed_in(&app, ADA).await, Vec::new());
+    let mut browser = signed_in(&app, ADA).await;
+    let mut tabs = Vec::new();
     for _ in 0..6 {
         tabs.push(client.sign_in(&mut browser, &[ALL_SCOPES]).await);
     }
@@ -265,7 +271,8 @@ async fn sixth_grant_of_a_session_evicts_only_its_own_oldest() {
 
 #[tokio::test]
 async fn slow_grant_beyond_100_evicts_the_oldest_and_sends_its_logout() {
-    let ((app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let client = Client::register(&app, receiver.settings("Notes")).await;
     let oldest = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     app.advance(1);
@@ -282,7 +289,8 @@ async fn slow_grant_beyond_100_evicts_the_oldest_and_sends_its_logout() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_start() {
-    let ((mut app, _, mut browser), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (mut app, _, mut browser) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let mut client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     app.services().users.indexer.catch_up().await.expect("a store");
@@ -310,7 +318,8 @@ async fn wait_for_refusal(app: &TestApp, status: &str) {
 
 #[tokio::test]
 async fn logout_that_the_application_refuses_is_not_retried() {
-    let ((app, _, mut ada), receiver) = (portal().await, LogoutReceiver::start().await);
+    let (app, _, mut ada) = portal().await;
+    let receiver = LogoutReceiver::start().await;
     let client = Client::register(&app, receiver.settings("Notes")).await;
     client.sign_in(&mut ada, &[]).await;
     receiver.status.send_replace(StatusCode::BAD_REQUEST);
@@ -342,7 +351,8 @@ on_each_store! {
     }
 
     async fn logout_is_delivered_after_receiver_outage_and_restart(backend: Backend) {
-        let ((mut app, _, mut browser), receiver) = (portal_on(backend).await, LogoutReceiver::start().await);
+        let (mut app, _, mut browser) = portal_on(backend).await;
+        let receiver = LogoutReceiver::start().await;
         let mut client = Client::register(&app, receiver.settings("Notes")).await;
         let tokens = client.sign_in(&mut browser, &[]).await;
         receiver.status.send_replace(StatusCode::BAD_GATEWAY);

@@ -89,7 +89,8 @@ fn signature_is_rejected_for_another_app_client_data_or_key() {
 
 #[test]
 fn truncated_message_is_rejected() {
-    let (registration, signed) = (registration(), hex(SIGN_RESPONSE));
+    let registration = registration();
+    let signed = hex(SIGN_RESPONSE);
     for end in 0..registration.len() {
         assert!(verify_registration(&registration[..end]).is_err(), "{end}");
     }
