@@ -8,12 +8,12 @@ use serde::de::DeserializeOwned;
 
 use super::outcome::UseCaseError;
 use super::{
-    CountedAttempt, InternalError, Records, Result, VerificationContext, count_attempt, refund_if_unverified,
-    reject_not_enrolled,
+    CountedAttempt, InternalError, RecordKey, Records, Result, VerificationContext, count_attempt,
+    refund_if_unverified, reject_not_enrolled,
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
 use crate::model::{KeyResponseError, Refusal, Timestamp};
-use crate::port::{Count, Expect, Key, Window, Write};
+use crate::port::{Count, Expect, Key, Window};
 use crate::rules::limits;
 
 /// Rate limit on challenges per store slot.
@@ -42,8 +42,8 @@ impl CeremonyKind {
         }
     }
 
-    fn key(self, slot: &str, challenge_hash: &str) -> Key {
-        Key::new(slot, format_args!("{}/{challenge_hash}", self.name()))
+    fn key<T>(self, slot: &str, challenge_hash: &str) -> RecordKey<T> {
+        RecordKey::new(slot, format_args!("{}/{challenge_hash}", self.name()))
     }
 }
 
@@ -62,8 +62,7 @@ pub async fn store<T: Serialize>(
         return Err(Refusal::TooManyChallenges { until }.into());
     }
     let key = kind.key(slot, challenge_hash);
-    let sealed = records.seal(&key, ceremony)?;
-    records.store.write(Write::new(key, Expect::Anything, sealed, Some(now + limits::CEREMONY_LIFETIME)), now).await?;
+    records.write(&key, Expect::Anything, ceremony, Some(now + limits::CEREMONY_LIFETIME), now).await?;
     Ok(())
 }
 

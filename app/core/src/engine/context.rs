@@ -3,10 +3,9 @@
 use async_trait::async_trait;
 
 use super::outcome::UseCaseError;
-use super::{InternalError, Records, Result};
+use super::{InternalError, RecordKey, Records, Result, Transaction};
 use crate::factor::{Factors, Notice};
 use crate::model::{FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
-use crate::port::{Key, SideEffects};
 use crate::rules::throttle::Policy;
 
 /// Defines which user is being verified and what happens on success.
@@ -26,13 +25,10 @@ pub trait VerificationContext: Sync {
     fn factors(&self) -> &Factors;
 
     /// Returns the user record's store key. Attempt counters share its slot.
-    fn user_key(&self) -> &Key;
+    fn user_key(&self) -> &RecordKey<User>;
 
     /// Returns the backoff and lockout policy for failed attempts.
     fn policy(&self, now: Timestamp) -> Policy;
-
-    /// Returns when the user record expires, or `None` if it never does.
-    fn expires_at(&self, user: &User, now: Timestamp) -> Option<Timestamp>;
 
     /// Lifts a lockout if the unlock condition is met. Returns whether to retry the attempt.
     async fn try_unlock(&self, _kind: &FactorKind, _now: Timestamp) -> Result<bool, UseCaseError<Self::Refusal>> {
@@ -78,17 +74,18 @@ pub trait VerificationContext: Sync {
         Ok(())
     }
 
-    /// Updates the user record on success, in the same write that marks the code or assertion as used.
+    /// Puts `user`, in which the code or assertion is marked as used, into the transaction, with whatever else success
+    /// changes. The engine adds the condition on the record and the reset of the attempt counter, and commits.
     ///
     /// # Errors
-    /// An error cancels the write.
-    fn accept(
+    /// An error cancels the commit.
+    async fn accept(
         &self,
-        user: &mut User,
+        user: User,
         before: Self::PriorState,
         verified: &Verified,
-        now: Timestamp,
-    ) -> Result<Committed<Self::Output>, UseCaseError<Self::Refusal>>;
+        tx: &mut Transaction<'_>,
+    ) -> Result<Self::Output, UseCaseError<Self::Refusal>>;
 }
 
 /// A successfully verified factor.
@@ -102,12 +99,4 @@ pub struct Verified {
     pub kind: FactorKind,
     /// Whether this verification confirmed a pending enrolment.
     pub confirmed_now: bool,
-}
-
-/// The result and side effects of a successful verification.
-pub struct Committed<P> {
-    /// The result for the caller.
-    pub output: P,
-    /// Changes to apply atomically. The engine adds the reset of the attempt counter.
-    pub effects: SideEffects,
 }

@@ -4,15 +4,19 @@
 pub mod ceremony;
 mod context;
 mod outcome;
+mod record_key;
 pub mod records;
+mod transaction;
 mod verify;
 
-pub use context::{Committed, VerificationContext, Verified};
+pub use context::{VerificationContext, Verified};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
-pub use records::{MAX_WRITE_ATTEMPTS, Records, Update};
+pub use record_key::RecordKey;
+pub use records::{MAX_WRITE_ATTEMPTS, Paged, Records, Update};
+pub use transaction::Transaction;
 pub use verify::{
     CountedAttempt, attempts_key, count_and_verify, count_attempt, load_uncounted, refund_if_unverified,
-    refund_on_error, reject_not_enrolled, verify, write_user,
+    refund_on_error, reject_not_enrolled, verify,
 };
 
 #[cfg(test)]

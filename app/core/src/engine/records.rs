@@ -6,16 +6,39 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
-use super::InternalError;
+use super::outcome::InternalError;
+use super::record_key::RecordKey;
 use crate::model::Timestamp;
 use crate::port::{
-    Content, Entropy, Expect, Key, LoadedRecord, Revision, SideEffects, Store, StoredValue, Write, WriteOutcome,
+    Content, Entropy, Expect, IndexRange, Key, LoadedRecord, Revision, Store, StoredValue, Write, WriteOutcome,
 };
 use crate::rules::record_sizes;
 use crate::seal::Sealer;
 
 /// The maximum number of compare-and-set attempts, far above normal contention.
 pub const MAX_WRITE_ATTEMPTS: u32 = 100;
+
+/// A page of a list.
+#[derive(Clone, Debug)]
+pub struct Paged<T> {
+    /// The entries.
+    pub items: Vec<T>,
+    /// The cursor of the next page, or `None` at the end of the list.
+    pub next: Option<String>,
+}
+
+impl<T> Default for Paged<T> {
+    fn default() -> Self {
+        Self { items: Vec::new(), next: None }
+    }
+}
+
+impl<T> Paged<T> {
+    /// Converts the entries.
+    pub fn map<U>(self, convert: impl FnMut(T) -> U) -> Paged<U> {
+        Paged { items: self.items.into_iter().map(convert).collect(), next: self.next }
+    }
+}
 
 /// Typed, encrypted access to the store.
 pub struct Records {
@@ -29,7 +52,7 @@ pub struct Records {
 
 impl Records {
     /// Starts a read-modify-write of the record at `key`; see [`Update`].
-    pub const fn update<'a>(&'a self, key: &'a Key, now: Timestamp) -> Update<'a> {
+    pub const fn update<'a, T>(&'a self, key: &'a RecordKey<T>, now: Timestamp) -> Update<'a, T> {
         Update { records: self, key, now, expect: Expect::Absent, loads: 0 }
     }
 
@@ -39,7 +62,7 @@ impl Records {
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn load<T: DeserializeOwned>(
         &self,
-        key: &Key,
+        key: &RecordKey<T>,
         now: Timestamp,
     ) -> Result<Option<(T, Revision)>, InternalError> {
         match self.store.load(key, now).await? {
@@ -48,27 +71,51 @@ impl Records {
         }
     }
 
-    /// Loads the records at `keys`, in order. All keys must share a slot.
+    /// Loads the records at `keys`, in order. All keys must share a placement.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
     pub async fn load_each<T: DeserializeOwned>(
         &self,
-        keys: &[Key],
+        keys: &[RecordKey<T>],
         now: Timestamp,
     ) -> Result<Vec<Option<T>>, InternalError> {
-        let loaded = self.store.load_each(keys, now).await?;
+        let untyped: Vec<Key> = keys.iter().map(RecordKey::untyped).collect();
+        let loaded = self.store.load_each(&untyped, now).await?;
         keys.iter()
             .zip(loaded)
             .map(|(key, stored)| stored.map(|stored| self.open(key, &stored.value)).transpose())
             .collect()
     }
 
+    /// Returns a page of an ordered index.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. Corrupt records are logged and skipped.
+    pub async fn page<T: DeserializeOwned>(
+        &self,
+        range: &IndexRange,
+        now: Timestamp,
+    ) -> Result<Paged<T>, InternalError> {
+        let records = self.store.range(range, now).await?;
+        let next = records.last().filter(|_| records.len() == range.limit).map(|(position, _)| position.clone());
+        let mut items = Vec::new();
+        for (position, record) in records {
+            let opened = open(&self.sealer, &range.key(&position), &record.value);
+            items.extend(InternalError::skip_unreadable(opened.map(Some))?);
+        }
+        Ok(Paged { items, next })
+    }
+
     /// Returns and deletes a record, so that at most one caller gets it.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
-    pub async fn take<T: DeserializeOwned>(&self, key: &Key, now: Timestamp) -> Result<Option<T>, InternalError> {
+    pub async fn take<T: DeserializeOwned>(
+        &self,
+        key: &RecordKey<T>,
+        now: Timestamp,
+    ) -> Result<Option<T>, InternalError> {
         self.store.take(key, now).await?.map(|sealed| self.open(key, &sealed)).transpose()
     }
 
@@ -78,7 +125,7 @@ impl Records {
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn decrypt_stored<T: DeserializeOwned>(
         &self,
-        key: &Key,
+        key: &RecordKey<T>,
         stored: &LoadedRecord,
     ) -> Result<(T, Revision), InternalError> {
         Ok((self.open(key, &stored.value)?, stored.revision))
@@ -88,7 +135,7 @@ impl Records {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn open<T: DeserializeOwned>(&self, key: &Key, sealed: &[u8]) -> Result<T, InternalError> {
+    pub fn open<T: DeserializeOwned>(&self, key: &RecordKey<T>, sealed: &[u8]) -> Result<T, InternalError> {
         open(&self.sealer, key, sealed)
     }
 
@@ -98,7 +145,7 @@ impl Records {
     /// See [`InternalError::skip_unreadable`].
     pub fn decrypt_scanned<T: DeserializeOwned>(&self, value: &StoredValue) -> Result<Option<T>, InternalError> {
         let Content::Record(record, _) = &value.content else { return Ok(None) };
-        InternalError::skip_unreadable(self.open(&value.key, &record.value).map(Some))
+        InternalError::skip_unreadable(open(&self.sealer, &value.key, &record.value).map(Some))
     }
 
     /// Re-encrypts a record with the newest master key.
@@ -117,21 +164,20 @@ impl Records {
     /// Fails if the store is unavailable or the record is too large.
     pub async fn write<T: Serialize>(
         &self,
-        key: &Key,
+        key: &RecordKey<T>,
         expect: Expect,
         value: &T,
         expires_at: Option<Timestamp>,
-        effects: SideEffects,
         now: Timestamp,
     ) -> Result<Option<Revision>, InternalError> {
-        Update { records: self, key, now, expect, loads: 0 }.write(value, expires_at, effects).await
+        Update { records: self, key, now, expect, loads: 0 }.write(value, expires_at).await
     }
 
     /// Encodes and encrypts a record.
     ///
     /// # Errors
     /// Fails if the record exceeds the size limit for its type.
-    pub fn seal<T: Serialize>(&self, key: &Key, value: &T) -> Result<Vec<u8>, InternalError> {
+    pub fn seal<T: Serialize>(&self, key: &RecordKey<T>, value: &T) -> Result<Vec<u8>, InternalError> {
         seal(&self.sealer, key, value, &*self.entropy)
     }
 }
@@ -169,13 +215,14 @@ pub fn seal<T: Serialize>(
 }
 
 /// A read-modify-write of one record with optimistic locking. On a conflict, the caller reloads and retries.
+/// For more than one record, see [`Transaction`](super::Transaction).
 ///
 /// ```text
 /// let mut update = records.update(&key, now);
 /// loop {
 ///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
 ///     client.disabled_at.get_or_insert(now);
-///     if update.write(&client, None, SideEffects::default()).await?.is_some() {
+///     if update.write(&client, None).await?.is_some() {
 ///         return Ok(());
 ///     }
 /// }
@@ -184,26 +231,24 @@ pub fn seal<T: Serialize>(
 /// Nothing changes until [`write`](Self::write) or [`delete`](Self::delete) is called. The API does not take a closure
 /// because the compiler cannot prove that a borrowing async closure's future is `Send`.
 #[must_use]
-pub struct Update<'a> {
+pub struct Update<'a, T> {
     records: &'a Records,
-    key: &'a Key,
+    key: &'a RecordKey<T>,
     now: Timestamp,
     /// The precondition for the next write: the revision that was last loaded.
     expect: Expect,
     loads: u32,
 }
 
-impl Update<'_> {
-    /// Returns the key of the record.
-    pub const fn key(&self) -> &Key {
-        self.key
-    }
-
+impl<T> Update<'_, T> {
     /// Loads the record, or returns `None` if there is none.
     ///
     /// # Errors
     /// Fails with [`InternalError::Contended`] after [`MAX_WRITE_ATTEMPTS`] loads.
-    pub async fn load<T: DeserializeOwned>(&mut self) -> Result<Option<T>, InternalError> {
+    pub async fn load(&mut self) -> Result<Option<T>, InternalError>
+    where
+        T: DeserializeOwned,
+    {
         if self.loads == MAX_WRITE_ATTEMPTS {
             return Err(InternalError::Contended);
         }
@@ -213,18 +258,16 @@ impl Update<'_> {
         Ok(loaded.map(|(record, _)| record))
     }
 
-    /// Atomically writes the record and applies `effects`. Returns `None` on a conflict.
+    /// Writes the record. Returns `None` on a conflict.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
-    pub async fn write<T: Serialize>(
-        &self,
-        value: &T,
-        expires_at: Option<Timestamp>,
-        effects: SideEffects,
-    ) -> Result<Option<Revision>, InternalError> {
+    pub async fn write(&self, value: &T, expires_at: Option<Timestamp>) -> Result<Option<Revision>, InternalError>
+    where
+        T: Serialize,
+    {
         let sealed = self.records.seal(self.key, value)?;
-        let write = Write::new(self.key.clone(), self.expect, sealed, expires_at).effects(effects);
+        let write = Write::new(self.key.untyped(), self.expect, sealed, expires_at);
         Ok(match self.records.store.write(write, self.now).await? {
             WriteOutcome::Done(revision) => Some(revision),
             WriteOutcome::Conflict => None,
@@ -258,15 +301,15 @@ mod tests {
 
     /// Increments a stored counter, simulating `conflicts` concurrent increments between load and write.
     async fn add_one(records: &Records, mut conflicts: u32) -> Result<u32, InternalError> {
-        let key = Key::new("slot", record_sizes::SIZES[0].0);
-        let mut update = records.update(&key, NOW);
+        let key = RecordKey::new("slot", record_sizes::SIZES[0].0);
+        let mut update = records.update::<u32>(&key, NOW);
         loop {
-            let sum = update.load::<u32>().await?.unwrap_or_default() + 1;
+            let sum = update.load().await?.unwrap_or_default() + 1;
             if conflicts > 0 {
                 conflicts -= 1;
-                records.write(&key, Expect::Anything, &sum, None, SideEffects::default(), NOW).await?;
+                records.write(&key, Expect::Anything, &sum, None, NOW).await?;
             }
-            if update.write(&sum, None, SideEffects::default()).await?.is_some() {
+            if update.write(&sum, None).await?.is_some() {
                 return Ok(sum);
             }
         }
@@ -283,21 +326,21 @@ mod tests {
     #[tokio::test]
     async fn delete_fails_if_record_changed_since_load() {
         let records = records();
-        let key = Key::new("slot", record_sizes::SIZES[0].0);
+        let key = RecordKey::new("slot", record_sizes::SIZES[0].0);
         add_one(&records, 0).await.expect("a sum");
-        let mut update = records.update(&key, NOW);
-        update.load::<u32>().await.expect("a record");
+        let mut update = records.update::<u32>(&key, NOW);
+        update.load().await.expect("a record");
         add_one(&records, 0).await.expect("a sum");
         assert!(!update.delete().await.expect("a store"));
-        update.load::<u32>().await.expect("a record");
+        update.load().await.expect("a record");
         assert!(update.delete().await.expect("a store"));
-        assert!(update.load::<u32>().await.expect("a store").is_none());
+        assert!(update.load().await.expect("a store").is_none());
     }
 
     #[tokio::test]
     async fn load_each_preserves_key_order() {
         let records = records();
-        let keys = ["note", record_sizes::SIZES[0].0].map(|name| Key::new("slot", name));
+        let keys = ["note", record_sizes::SIZES[0].0].map(|name| RecordKey::new("slot", name));
         add_one(&records, 0).await.expect("a sum");
         assert_eq!(records.load_each::<u32>(&keys, NOW).await.expect("a store"), [None, Some(1)]);
     }
@@ -305,18 +348,18 @@ mod tests {
     #[test]
     fn scanned_value_is_skipped_unless_it_is_a_readable_record() {
         let records = records();
-        let key = Key::new("slot", "holder");
+        let key = RecordKey::new("slot", "user");
         let record = |value| Content::Record(LoadedRecord { value, revision: Revision(1) }, None);
         let sealed = records.seal(&key, &7).expect("a record");
         for (content, expected) in [(record(sealed), Some(7)), (record(vec![0]), None), (Content::Sum(7), None)] {
-            let value = StoredValue { key: key.clone(), content };
+            let value = StoredValue { key: key.untyped(), content };
             assert_eq!(records.decrypt_scanned::<u32>(&value).expect("no error"), expected);
         }
     }
 
     #[test]
     fn re_encrypted_record_is_readable_without_the_old_master_key() {
-        let key = Key::new("slot", "holder");
+        let key = RecordKey::new("slot", "user");
         let old = records().seal(&key, &7).expect("a record");
         let master_keys = [Secret::new([2; 32]), Secret::new([1; 32])];
         let rotated = Records { sealer: Arc::new(Sealer::new(&master_keys).expect("keys")), ..records() };
@@ -328,7 +371,7 @@ mod tests {
     fn oversized_record_is_rejected() {
         let records = records();
         for (name, max_bytes, _) in record_sizes::SIZES {
-            let key = Key::new("slot", name);
+            let key = RecordKey::new("slot", name);
             let text = |length: usize| "x".repeat(length);
             // Subtract MessagePack's variable-size string header.
             let max_len = if *max_bytes > usize::from(u16::MAX) + 5 { max_bytes - 5 } else { max_bytes - 3 };

@@ -29,7 +29,7 @@ async fn correct_code_resets_failures_logs_event_and_updates_user() {
     assert_eq!((verified.id, verified.kind, verified.confirmed_now), (id(2), CODE, false));
     assert_eq!(context.failures(&CODE).await, 0);
     assert_eq!(context.store.recent(&context.log, 10, later).await.expect("a log"), [b"factor 2"]);
-    let user = context.user(NOW + USER_TTL).await.expect("a renewed holder");
+    let user = context.user(NOW + USER_TTL).await.expect("a renewed user");
     assert_eq!((user.factors[1].confirmed_at, user.factors[1].last_used_at), (Some(NOW), Some(later)));
     assert!(context.user(later + USER_TTL).await.is_none());
 }
@@ -125,7 +125,7 @@ async fn conflicting_write_is_retried_up_to_the_limit() {
 
 #[tokio::test]
 async fn store_error_refunds_only_its_own_attempt() {
-    for faults in [&["attempt"][..], &["write"], &["conflict", "load"]] {
+    for faults in [&["attempt"][..], &["commit"], &["conflict", "load"]] {
         let context = Context::new(&[code(1)]).await;
         refusal(submit(&context, 0, NOW).await);
         for fault in faults {
@@ -141,9 +141,9 @@ async fn store_error_refunds_only_its_own_attempt() {
 async fn failed_attempt_refund_is_retried_twice() {
     for (faults, failures) in [(2, 0), (3, 1)] {
         let context = Context::new(&[code(1)]).await;
-        context.store.inject("write", 1);
+        context.store.inject("commit", 1);
         context.store.inject(stringify!(refund_attempt), faults);
-        assert_eq!(internal_error(submit(&context, 1, NOW).await).to_string(), "store: write");
+        assert_eq!(internal_error(submit(&context, 1, NOW).await).to_string(), "store: commit");
         assert_eq!(context.failures(&CODE).await, failures);
     }
 }

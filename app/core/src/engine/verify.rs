@@ -1,12 +1,13 @@
 //! Attempt counting, verification and replay protection.
 
-use super::context::{Committed, VerificationContext, Verified};
+use super::context::{VerificationContext, Verified};
 use super::outcome::{InternalError, Result, UseCaseError};
 use super::records::MAX_WRITE_ATTEMPTS;
+use super::transaction::Transaction;
 use crate::factor::{Factor, Submission, Unreadable, Verdict};
 use crate::metrics;
 use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, NextAttempt, Refusal, Timestamp, User};
-use crate::port::{Expect, Key, LoadedRecord, Revision, SideEffects, Store};
+use crate::port::{Expect, Key, LoadedRecord, Store};
 use crate::rules::throttle::{Attempt, Policy};
 
 /// The maximum number of retries when an attempt is refunded.
@@ -205,7 +206,7 @@ async fn verify_and_consume<D: VerificationContext>(
     next: NextAttempt,
     now: Timestamp,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
-    let (mut user, revision) = context.records().decrypt_stored::<User>(context.user_key(), stored)?;
+    let (mut user, revision) = context.records().decrypt_stored(context.user_key(), stored)?;
     let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
     let Some((record, verdict)) = verify_candidates(&mut user, factor, context, submission, now)? else {
         // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
@@ -233,30 +234,19 @@ async fn verify_and_consume<D: VerificationContext>(
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let Committed { output: passed, effects } = context.accept(&mut user, prior_state, &verified, now)?;
-    let effects = SideEffects { reset: Some(attempts_key(context.user_key(), &factor.kind())), ..effects };
-    if write_user(context, &user, Expect::Revision(revision), effects, now).await?.is_none() {
+    let notice = notice.map(|notice| (notice, user.clone()));
+    let mut tx = Transaction::new(context.records(), now);
+    tx.expect(context.user_key(), Expect::Revision(revision));
+    tx.reset_attempts(attempts_key(context.user_key(), &factor.kind()));
+    let passed = context.accept(user, prior_state, &verified, &mut tx).await?;
+    if !tx.commit().await? {
         return Ok(Outcome::Conflict);
     }
     // The verification is already committed, so a failed notification does not fail the request.
-    if let Some(notice) = notice {
+    if let Some((notice, user)) = notice {
         metrics::best_effort("notice", context.on_notice(&user, &verified, notice, now).await);
     }
     Ok(Outcome::Passed(passed))
-}
-
-/// Writes the user record. Returns `None` if the precondition `expect` fails.
-///
-/// # Errors
-/// Fails if the store is unavailable or the record is too large.
-pub async fn write_user(
-    context: &impl VerificationContext,
-    user: &User,
-    expect: Expect,
-    effects: SideEffects,
-    now: Timestamp,
-) -> Result<Option<Revision>, InternalError> {
-    context.records().write(context.user_key(), expect, user, context.expires_at(user, now), effects, now).await
 }
 
 /// Verifies the submission against each eligible factor. Returns the factor that matches, or else one that detects a

@@ -3,8 +3,8 @@
 use async_trait::async_trait;
 
 use super::store::{
-    Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan, Scope, Store,
-    StoredValue, Tally, Window, Write, WriteOutcome,
+    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan,
+    Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -54,7 +54,7 @@ forwarded! {
     load(key: &Key, now: Timestamp) -> Option<LoadedRecord>;
     load_each(keys: &[Key], now: Timestamp) -> Vec<Option<LoadedRecord>>;
     range(range: &IndexRange, now: Timestamp) -> Vec<(String, LoadedRecord)>;
-    write(write: Write, now: Timestamp) -> WriteOutcome;
+    commit(commit: Commit, now: Timestamp) -> WriteOutcome;
     delete(key: &Key, expect: Expect, now: Timestamp) -> bool;
     take(key: &Key, now: Timestamp) -> Option<Vec<u8>>;
     attempt(count: &Key, policy: &Policy, record: &Key, now: Timestamp) -> (Attempt, Option<LoadedRecord>);

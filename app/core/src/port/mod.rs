@@ -11,9 +11,9 @@ use crate::model::{Email, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
 pub use store::{
-    Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
-    Order, PORTAL_SLOT, Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write,
-    WriteOutcome, is_long_lived,
+    Commit, Content, Count, Expect, IDENTITY, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
+    MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob, Operation, Order, PORTAL_SLOT, RecordChange, Revision, Scan, Scope,
+    Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome, is_long_lived,
 };
 pub use work::{BlockingPool, Work, WorkError, WorkOrder, WorkPriority, WorkSlot};
 

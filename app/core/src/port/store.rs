@@ -22,8 +22,11 @@ use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 /// Separates the index from the position in the name of an ordered key.
 const POSITION_SEPARATOR: &str = "/#";
 
-/// A store key. Keys with the same `slot` (the hash tag on Redis Cluster) are co-located and can be updated atomically.
-/// `name` identifies the value within the slot.
+/// The [placement](Key::placement) of identity data and of the job queue.
+pub const IDENTITY: &str = "identity";
+
+/// A store key. `slot` names what the value belongs to, such as a user or a session, and `name` identifies the value
+/// within the slot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Key {
     slot: String,
@@ -41,12 +44,28 @@ impl Key {
         Self::new(slot, format_args!("{index}{POSITION_SEPARATOR}{position}"))
     }
 
+    /// Returns the slot for identity data that belongs to `owner`.
+    pub fn identity_slot(owner: impl fmt::Display) -> String {
+        format!("{IDENTITY}:{owner}")
+    }
+
+    /// Returns the owner that was passed to [`Self::identity_slot`], or `None` if the key is not of identity data.
+    pub fn identity_owner(&self) -> Option<&str> {
+        self.slot.strip_prefix(IDENTITY)?.strip_prefix(':')
+    }
+
+    /// Returns where the value is stored: on Redis Cluster, its hash tag. Only keys with the same placement can be used
+    /// in one operation. All identity data shares one, and every other slot has its own.
+    pub fn placement(&self) -> &str {
+        if self.identity_owner().is_some() { IDENTITY } else { &self.slot }
+    }
+
     /// Returns the index and the position of an [ordered key](Self::ordered).
     pub fn index_position(&self) -> Option<(&str, &str)> {
         self.name.split_once(POSITION_SEPARATOR)
     }
 
-    /// Returns the slot, which is the partition key.
+    /// Returns the slot.
     pub fn slot(&self) -> &str {
         &self.slot
     }
@@ -57,7 +76,7 @@ impl Key {
     }
 }
 
-/// Formats the key as `{slot}:name`, the notation of Redis Cluster's hash tags.
+/// Formats the key as `{slot}:name`.
 impl fmt::Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{{{}}}:{}", self.slot, self.name)
@@ -132,7 +151,7 @@ impl Expect {
     }
 }
 
-/// A write of one record, with side effects that happen in the same atomic step.
+/// A conditional write of one record.
 #[derive(Clone, Debug)]
 pub struct Write {
     /// The record to write.
@@ -143,39 +162,93 @@ pub struct Write {
     pub value: Vec<u8>,
     /// When the record expires. `None`: never.
     pub expires_at: Option<Timestamp>,
-    /// Other changes to apply atomically.
-    pub effects: SideEffects,
 }
 
 impl Write {
-    /// Returns a write without side effects.
-    pub fn new(key: Key, expect: Expect, value: Vec<u8>, expires_at: Option<Timestamp>) -> Self {
-        Self { key, expect, value, expires_at, effects: SideEffects::default() }
-    }
-
-    /// Adds side effects.
-    #[must_use]
-    pub fn effects(mut self, effects: SideEffects) -> Self {
-        self.effects = effects;
-        self
+    /// Builds a write from its parts.
+    pub const fn new(key: Key, expect: Expect, value: Vec<u8>, expires_at: Option<Timestamp>) -> Self {
+        Self { key, expect, value, expires_at }
     }
 }
 
-/// Changes applied atomically with a write. Their keys must be in the record's slot.
+/// What a commit does to a record.
+#[derive(Clone, Debug)]
+pub enum Operation {
+    /// Nothing: only the condition is checked.
+    Check,
+    /// Creates or replaces the record.
+    Put {
+        /// The new bytes.
+        value: Vec<u8>,
+        /// When the record expires. `None`: never.
+        expires_at: Option<Timestamp>,
+    },
+    /// Deletes the record, if there is one.
+    Delete,
+}
+
+/// One record's part in a commit.
+#[derive(Clone, Debug)]
+pub struct RecordChange {
+    /// The record.
+    pub key: Key,
+    /// The precondition.
+    pub expect: Expect,
+    /// What happens to the record.
+    pub operation: Operation,
+}
+
+impl From<Write> for RecordChange {
+    fn from(Write { key, expect, value, expires_at }: Write) -> Self {
+        Self { key, expect, operation: Operation::Put { value, expires_at } }
+    }
+}
+
+/// The maximum number of records, counters, log entries and jobs in a commit. Redis serves nobody else while it applies
+/// one.
+pub const MAX_COMMIT_SIZE: usize = 1_000;
+
+/// Changes that happen together or not at all.
 #[derive(Clone, Debug, Default)]
-pub struct SideEffects {
-    /// An attempt count to reset.
-    pub reset: Option<Key>,
-    /// An entry to append to a log.
-    pub event: Option<LogEntry>,
-    /// Other records to overwrite without expiry (`Some`) or delete (`None`). Keys must be unique.
-    pub records: Vec<(Key, Option<Vec<u8>>)>,
+pub struct Commit {
+    /// The records to check, put and delete. Each key occurs once.
+    pub records: Vec<RecordChange>,
+    /// The attempt counters to reset.
+    pub resets: Vec<Key>,
+    /// The entries to append to logs, in order.
+    pub entries: Vec<LogEntry>,
+    /// The jobs to queue. The queue has the placement [`IDENTITY`].
+    pub jobs: Vec<NewJob>,
 }
 
-impl SideEffects {
-    /// Returns side effects that only append an entry to a log, if there is one.
-    pub fn event(event: Option<LogEntry>) -> Self {
-        Self { event, ..Self::default() }
+impl Commit {
+    /// Checks the rules that Redis Cluster needs. Every store applies them, so that a mistake shows on any of them.
+    ///
+    /// # Errors
+    /// Fails if the commit mixes [placements](Key::placement), names a record twice or exceeds [`MAX_COMMIT_SIZE`].
+    pub fn validate(&self) -> Result<()> {
+        let invalid = |reason: &str| Err(StoreError(format!("invalid commit: {reason}")));
+        if self.records.len() + self.resets.len() + self.entries.len() + self.jobs.len() > MAX_COMMIT_SIZE {
+            return invalid("it is too large");
+        }
+        let records = self.records.iter().map(|change| &change.key);
+        let keys = records.clone().chain(&self.resets).chain(self.entries.iter().map(|entry| &entry.log));
+        let mut placements = keys.map(Key::placement).chain(self.jobs.iter().map(|_| IDENTITY));
+        if let Some(first) = placements.next()
+            && placements.any(|placement| placement != first)
+        {
+            return invalid("it mixes placements");
+        }
+        if self.records.len() > 1 && records.collect::<BTreeSet<_>>().len() < self.records.len() {
+            return invalid("it names a record twice");
+        }
+        Ok(())
+    }
+}
+
+impl From<Write> for Commit {
+    fn from(write: Write) -> Self {
+        Self { records: vec![write.into()], ..Self::default() }
     }
 }
 
@@ -212,12 +285,12 @@ pub struct LogEntry {
     pub expires_at: Option<Timestamp>,
 }
 
-/// The result of a write.
+/// The result of a commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteOutcome {
-    /// The write succeeded. Holds the new revision.
+    /// Everything was applied. Holds the revision of the records that were put.
     Done(Revision),
-    /// The condition does not hold; nothing changed.
+    /// A condition does not hold; nothing changed.
     Conflict,
 }
 
@@ -289,11 +362,13 @@ pub enum Lane {
     Bulk,
     /// Back-channel logouts of OpenID Connect.
     Logout,
+    /// What a change to an account means for other records, where that is too much for the change's own commit.
+    FollowUp,
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 3] = [Self::Urgent, Self::Bulk, Self::Logout];
+    pub const ALL: [Self; 4] = [Self::Urgent, Self::Bulk, Self::Logout, Self::FollowUp];
 }
 
 /// A job to be queued.
@@ -344,8 +419,6 @@ pub fn is_long_lived(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
 pub enum Scope {
     /// The records with this name, in every slot.
     Named(String),
-    /// The records whose names begin with this text, in every slot.
-    Prefix(String),
     /// Everything except rate limit windows and queued jobs.
     Everything,
 }
@@ -355,7 +428,6 @@ impl Scope {
     pub fn includes(&self, key: &Key) -> bool {
         match self {
             Self::Named(name) => key.name() == name,
-            Self::Prefix(prefix) => key.name().starts_with(prefix),
             Self::Everything => true,
         }
     }
@@ -443,15 +515,21 @@ pub trait Store: Send + Sync + 'static {
     /// Returns the record, or `None` if it does not exist or has expired.
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>>;
 
-    /// Loads the records at `keys`, in order. All keys must share a slot.
+    /// Loads the records at `keys`, in order. All keys must share a placement.
     async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>>;
 
     /// Returns the live records of a page of an ordered index, with their positions. A page is shorter than its limit
     /// only at the end of the index. The cost does not depend on the size of the index.
     async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>>;
 
-    /// Writes a record with its side effects, if the condition holds.
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome>;
+    /// Applies all of a commit if its conditions hold, and otherwise nothing. Also fails, without a change, if the commit
+    /// is [invalid](Commit::validate). A commit that only deletes records succeeds even if Redis is full.
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome>;
+
+    /// Commits a single record.
+    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
+        self.commit(write.into(), now).await
+    }
 
     /// Deletes the record if it is live and meets the condition. Returns whether it was deleted; of several concurrent
     /// callers exactly one gets `true`.
@@ -462,7 +540,7 @@ pub trait Store: Send + Sync + 'static {
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>>;
 
     /// Atomically applies [`Policy::attempt`] and, if the attempt is allowed, loads `record`. Both keys must share a
-    /// slot.
+    /// placement.
     async fn attempt(
         &self,
         count: &Key,
@@ -501,7 +579,7 @@ pub trait Store: Send + Sync + 'static {
         Ok(self.recent_each(std::slice::from_ref(log), limit, now).await?.pop().unwrap_or_default())
     }
 
-    /// Returns the newest entries of each log, newest first, at most `limit` of each. The logs are in one slot.
+    /// Returns the newest entries of each log, newest first, at most `limit` of each. The logs share a placement.
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>>;
 
     /// Adds a job to the queue.

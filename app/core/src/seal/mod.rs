@@ -186,10 +186,10 @@ mod tests {
     fn record_moved_to_another_store_key_fails_to_decrypt() {
         let entropy = CountingEntropy(0.into());
         let sealer = sealer(&[1]);
-        let record_key = Key::new("ada", "holder");
+        let record_key = Key::new("ada", "user");
         let sealed = sealer.seal(&record_key, b"secret", &entropy);
         assert_eq!(sealer.open(&record_key, &sealed).expect("open").as_slice(), b"secret");
-        for other_key in [Key::new("eve", "holder"), Key::new("ada", "flash"), Key::new("adah", "older")] {
+        for other_key in [Key::new("eve", "user"), Key::new("ada", "flash"), Key::new("adau", "ser")] {
             assert_eq!(sealer.open(&other_key, &sealed).err(), Some(UnsealError::Corrupt));
         }
     }
@@ -197,7 +197,7 @@ mod tests {
     #[test]
     fn tampered_or_truncated_record_fails_to_decrypt() {
         let sealer = sealer(&[1]);
-        let record_key = Key::new("ada", "holder");
+        let record_key = Key::new("ada", "user");
         let sealed = sealer.seal(&record_key, b"secret", &CountingEntropy(0.into()));
         for index in 0..sealed.len() {
             let mut changed = sealed.clone();
@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn newest_master_key_encrypts_and_older_keys_still_decrypt() {
-        let record_key = Key::new("ada", "holder");
+        let record_key = Key::new("ada", "user");
         let old = sealer(&[1]).seal(&record_key, b"secret", &CountingEntropy(0.into()));
         let both = sealer(&[2, 1]);
         assert_eq!(both.open(&record_key, &old).expect("open").as_slice(), b"secret");

@@ -8,8 +8,9 @@ use async_trait::async_trait;
 
 use crate::model::Timestamp;
 use crate::port::{
-    Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
-    Order, Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
+    NewJob, Operation, Order, RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
+    WriteOutcome,
 };
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -78,7 +79,8 @@ impl MemoryStore {
         self.last_call.store(0, Ordering::SeqCst);
     }
 
-    /// Simulates a full disk: record writes and deletes fail, but counters still work.
+    /// Simulates a full disk: [`Store::delete`], imports and commits that add something fail. Counters still work, and so
+    /// does a commit that only deletes records, as in a full Redis.
     pub fn set_full(&self, full: bool) {
         self.full.store(full, Ordering::SeqCst);
     }
@@ -206,19 +208,34 @@ impl Rows {
             .map_or(ThrottleState::NONE, |(state, _)| *state)
     }
 
-    fn effects(&mut self, effects: SideEffects, revision: Revision, now: Timestamp) {
-        for (key, value) in effects.records {
-            match value {
-                Some(value) => _ = self.records.insert(key, (LoadedRecord { value, revision }, None)),
-                None => _ = self.records.remove(&key),
+    /// Applies a commit whose conditions hold, and returns the revision of its records.
+    fn apply(&mut self, commit: Commit, now: Timestamp) -> Revision {
+        let revision = Revision(self.next_number());
+        for RecordChange { key, operation, .. } in commit.records {
+            match operation {
+                Operation::Check => {}
+                Operation::Put { value, expires_at } => {
+                    self.records.insert(key, (LoadedRecord { value, revision }, expires_at));
+                }
+                Operation::Delete => _ = self.records.remove(&key),
             }
         }
-        if let Some(count) = effects.reset {
-            self.counts.remove(&count);
+        for count in &commit.resets {
+            self.counts.remove(count);
         }
-        if let Some(entry) = effects.event {
+        for entry in commit.entries {
             self.append(entry, now);
         }
+        for job in commit.jobs {
+            self.enqueue(job);
+        }
+        revision
+    }
+
+    fn enqueue(&mut self, NewJob { lane, value, due, expires_at }: NewJob) {
+        let number = self.next_number();
+        self.jobs.insert(JobId { lane, number }, Job { value, due, lease: 0, expires_at });
+        self.due.insert((lane, due, number));
     }
 
     fn append(&mut self, entry: LogEntry, now: Timestamp) {
@@ -287,16 +304,18 @@ impl Store for MemoryStore {
         Ok(page)
     }
 
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+        commit.validate()?;
         let mut rows = self.rows()?;
-        self.check_space()?;
-        if !write.expect.is_met_by(rows.live(&write.key, now).map(|stored| stored.revision)) {
+        let puts = commit.records.iter().any(|change| matches!(change.operation, Operation::Put { .. }));
+        if puts || !commit.entries.is_empty() || !commit.jobs.is_empty() {
+            self.check_space()?;
+        }
+        let revision_of = |key: &Key| rows.live(key, now).map(|stored| stored.revision);
+        if !commit.records.iter().all(|change| change.expect.is_met_by(revision_of(&change.key))) {
             return Ok(WriteOutcome::Conflict);
         }
-        let revision = Revision(rows.next_number());
-        rows.records.insert(write.key, (LoadedRecord { value: write.value, revision }, write.expires_at));
-        rows.effects(write.effects, revision, now);
-        Ok(WriteOutcome::Done(revision))
+        Ok(WriteOutcome::Done(rows.apply(commit, now)))
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
@@ -391,11 +410,7 @@ impl Store for MemoryStore {
     }
 
     async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
-        let mut rows = self.rows()?;
-        let NewJob { lane, value, due, expires_at } = job;
-        let number = rows.next_number();
-        rows.jobs.insert(JobId { lane, number }, Job { value, due, lease: 0, expires_at });
-        rows.due.insert((lane, due, number));
+        self.rows()?.enqueue(job);
         Ok(())
     }
 

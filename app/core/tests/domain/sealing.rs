@@ -36,7 +36,7 @@ proptest! {
         suffix in proptest::collection::vec(any::<u8>(), 1..9),
     ) {
         let sealer = Sealer::with_key(&Secret::new([7; 32]));
-        let record_key = Key::new("ada", "holder");
+        let record_key = Key::new("ada", "user");
         let sealed = sealer.seal(&record_key, &plaintext, &SeededEntropy::new(1));
         let index = index.index(sealed.len());
         let mut changed = sealed.clone();

@@ -5,13 +5,15 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use crate::engine::{self, Committed, InternalError, Records, Result, UseCaseError, VerificationContext, Verified};
+use crate::engine::{
+    self, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext, Verified,
+};
 use crate::factor::security_key::{self, Assertion, SecurityKey, State};
 use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 use crate::model::{
     FactorId, FactorKind, FactorRecord, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp, User,
 };
-use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreError, Write, WriteOutcome};
+use crate::port::{self, Commit, Expect, Key, LogEntry, Store, StoreError, WriteOutcome};
 use crate::rules::throttle::Policy;
 use crate::seal::Sealer;
 use crate::testing::{MemoryStore, SeededEntropy};
@@ -102,7 +104,7 @@ pub struct FaultyStore {
 }
 
 impl FaultyStore {
-    /// Fails the next `times` calls of the operation named `fault`. With `conflict`, writes conflict instead.
+    /// Fails the next `times` calls of the operation named `fault`. With `conflict`, commits conflict instead.
     pub fn inject(&self, fault: &'static str, times: u32) {
         self.faults.lock().expect("a lock").extend((0..times).map(|_| fault));
     }
@@ -126,11 +128,11 @@ impl port::StoreDecorator for FaultyStore {
         if self.consume(operation) { Err(StoreError(operation.to_owned())) } else { call.await }
     }
 
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome, StoreError> {
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
         if self.consume("conflict") {
             return Ok(WriteOutcome::Conflict);
         }
-        self.around("write", self.inner.write(write, now)).await
+        self.around("commit", self.inner.commit(commit, now)).await
     }
 }
 
@@ -138,7 +140,7 @@ impl port::StoreDecorator for FaultyStore {
 pub struct Context {
     pub store: Arc<FaultyStore>,
     pub records: Records,
-    pub user_key: Key,
+    pub user_key: RecordKey<User>,
     pub log: Key,
     pub admission: Result<(), Refusal>,
     factors: Factors,
@@ -152,13 +154,17 @@ impl Context {
         let context = Self {
             records: Records { store: store.clone(), sealer, entropy: Arc::new(SeededEntropy::new(1)) },
             store,
-            user_key: Key::new("ada", "holder"),
+            user_key: RecordKey::new("ada", "user"),
             log: Key::new("ada", "activity"),
             admission: Ok(()),
             factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),
         };
         let user = User { factors: factors.to_vec(), ..User::default() };
-        engine::write_user(&context, &user, Expect::Absent, SideEffects::default(), NOW).await.expect("a write");
+        context
+            .records
+            .write(&context.user_key, Expect::Absent, &user, Some(NOW + USER_TTL), NOW)
+            .await
+            .expect("a write");
         context
     }
 
@@ -171,6 +177,7 @@ impl Context {
     }
 }
 
+#[async_trait]
 impl VerificationContext for Context {
     type PriorState = ();
     type Output = Verified;
@@ -184,7 +191,7 @@ impl VerificationContext for Context {
         &self.factors
     }
 
-    fn user_key(&self) -> &Key {
+    fn user_key(&self) -> &RecordKey<User> {
         &self.user_key
     }
 
@@ -192,18 +199,20 @@ impl VerificationContext for Context {
         Policy { free_attempts: 3, first_wait: BACKOFF, blocked_at: 4, ..crate::rules::limits::FACTOR }
     }
 
-    fn expires_at(&self, _: &User, now: Timestamp) -> Option<Timestamp> {
-        Some(now + USER_TTL)
-    }
-
     fn admit(&self, _: &User, _: Timestamp) -> Result<(), Refusal> {
         self.admission.clone()
     }
 
-    fn accept(&self, _: &mut User, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
-        let event =
-            LogEntry { log: self.log.clone(), value: verified.name.clone().into(), capacity: 10, expires_at: None };
-        Ok(Committed { output: verified.clone(), effects: crate::port::SideEffects::event(Some(event)) })
+    async fn accept(&self, user: User, (): (), verified: &Verified, tx: &mut Transaction<'_>) -> Result<Verified> {
+        let expires_at = tx.now + USER_TTL;
+        tx.put(&self.user_key, &user, Some(expires_at))?;
+        tx.append(LogEntry {
+            log: self.log.clone(),
+            value: verified.name.clone().into(),
+            capacity: 10,
+            expires_at: None,
+        });
+        Ok(verified.clone())
     }
 }
 
@@ -233,16 +242,12 @@ impl VerificationContext for HookedContext {
         self.inner.factors()
     }
 
-    fn user_key(&self) -> &Key {
+    fn user_key(&self) -> &RecordKey<User> {
         self.inner.user_key()
     }
 
     fn policy(&self, now: Timestamp) -> Policy {
         Policy { blocked_at: 1, ..self.inner.policy(now) }
-    }
-
-    fn expires_at(&self, _: &User, _: Timestamp) -> Option<Timestamp> {
-        None
     }
 
     async fn try_unlock(&self, kind: &FactorKind, _: Timestamp) -> Result<bool> {
@@ -268,8 +273,8 @@ impl VerificationContext for HookedContext {
         Ok(self.inner.store.ping().await?)
     }
 
-    fn accept(&self, user: &mut User, (): (), verified: &Verified, now: Timestamp) -> Result<Committed<Verified>> {
-        self.inner.accept(user, (), verified, now)
+    async fn accept(&self, user: User, (): (), verified: &Verified, tx: &mut Transaction<'_>) -> Result<Verified> {
+        self.inner.accept(user, (), verified, tx).await
     }
 }
 

@@ -15,7 +15,10 @@ fn job(value: &[u8], now: Timestamp) -> NewJob {
 pub async fn similar_keys_do_not_collide(store: SharedStore) {
     let keys = || {
         let pairs = KEY_FRAGMENTS.iter().flat_map(|slot| KEY_FRAGMENTS.iter().map(move |name| (slot, name)));
-        pairs.flat_map(|(slot, name)| [Key::new(slot, name), Key::new(format!("{slot}a"), format!("{name}a"))])
+        pairs.flat_map(|(slot, name)| {
+            let longer = Key::new(format!("{slot}a"), format!("{name}a"));
+            [Key::new(slot, name), longer, Key::new(Key::identity_slot(slot), name)]
+        })
     };
     // Each key stores its index in the list. For duplicate keys, the last write wins.
     let mut expected = std::collections::BTreeMap::new();

@@ -11,13 +11,14 @@
 #![allow(missing_docs, reason = "the name of a requirement is its description")]
 
 pub mod attempts;
+pub mod commits;
 pub mod jobs;
 pub mod keys;
 pub mod logs;
 pub mod ordered;
 pub mod records;
-pub mod side_effects;
 pub mod slots;
+pub mod sums;
 pub mod windows;
 
 use std::future::Future;
@@ -69,9 +70,7 @@ macro_rules! store_suite {
                 index_is_paged_in_both_directions,
                 indexes_and_slots_are_separate,
                 page_skips_expired_deleted_and_taken_records,
-                side_effects_update_an_index_atomically,
                 imported_record_is_indexed,
-                prefix_scan_returns_matching_records_of_all_slots,
             }
             attempts {
                 attempts_follow_the_policy,
@@ -90,11 +89,20 @@ macro_rules! store_suite {
                 refunded_attempt_cancels_only_its_own_backoff,
                 refund_after_reset_changes_nothing,
             }
-            side_effects {
-                write_resets_attempt_counter_and_logs_event,
-                conflicting_write_neither_resets_nor_logs,
-                one_of_fifty_concurrent_writes_logs_its_event,
-                write_updates_other_records_atomically,
+            commits {
+                commit_puts_checks_and_deletes_records_of_several_slots,
+                commit_with_one_failed_condition_changes_nothing,
+                records_of_a_commit_expire_separately,
+                commit_updates_the_indexes_of_its_records,
+                commit_resets_counters_appends_entries_and_queues_jobs,
+                commit_needs_no_records,
+                commit_that_mixes_placements_is_refused,
+                commit_that_names_a_record_twice_is_refused,
+                commit_is_applied_up_to_its_size_limit,
+                one_of_fifty_concurrent_commits_logs_its_entry_and_queues_its_job,
+                concurrent_transfers_between_two_records_keep_their_sum,
+            }
+            sums {
                 sum_limit_applies_to_increments_only,
                 fifty_concurrent_increments_stop_at_the_limit,
                 concurrent_counter_updates_are_not_lost,
@@ -201,7 +209,7 @@ const POLICY: Policy = Policy {
 const WINDOW: Window = Window { limit: 5, span: Duration::from_hours(1) };
 
 fn key(name: &str) -> Key {
-    Key::new("holder", name)
+    Key::new("user", name)
 }
 
 /// Returns a write that expires a minute after [`NOW`].
@@ -247,7 +255,8 @@ where
 
 #[cfg(test)]
 mod tests {
-    use super::SharedStore;
+    use super::{NOW, SharedStore, write};
+    use crate::port::{Commit, Expect, Operation, RecordChange, Store as _};
     use crate::testing::MemoryStore;
 
     fn make_store() -> std::future::Ready<(SharedStore, ())> {
@@ -256,18 +265,31 @@ mod tests {
 
     store_suite!(make_store);
 
+    #[tokio::test]
+    async fn full_memory_store_accepts_only_commits_that_add_nothing() {
+        let store = MemoryStore::default();
+        let insert = write("a", Expect::Absent, b"one");
+        store.write(insert.clone(), NOW).await.expect("a store");
+        store.set_full(true);
+        let delete = RecordChange { key: insert.key.clone(), expect: Expect::Anything, operation: Operation::Delete };
+        store.commit(Commit { records: vec![delete], ..Commit::default() }, NOW).await.expect("a deletion");
+        store.write(insert, NOW).await.expect_err("the store is full");
+        assert!(store.records().is_empty());
+    }
+
     #[test]
     fn suite_runs_every_requirement() {
         let suite = include_str!("mod.rs");
         for group in [
             include_str!("attempts.rs"),
+            include_str!("commits.rs"),
             include_str!("jobs.rs"),
             include_str!("keys.rs"),
             include_str!("logs.rs"),
             include_str!("ordered.rs"),
             include_str!("records.rs"),
             include_str!("slots.rs"),
-            include_str!("side_effects.rs"),
+            include_str!("sums.rs"),
             include_str!("windows.rs"),
         ] {
             for requirement in group.lines().filter_map(|line| line.strip_prefix("pub async fn ")) {

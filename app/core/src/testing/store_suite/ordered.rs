@@ -1,14 +1,12 @@
 //! Conformance tests for ordered indexes.
 
-use super::{MINUTE, NOW, SharedStore, write, write_ok};
+use super::{MINUTE, NOW, SharedStore, write_ok};
 use crate::model::Timestamp;
 use crate::port::Order::{Ascending, Descending};
-use crate::port::{
-    Content, Expect, IndexRange, Key, LoadedRecord, Order, Revision, Scope, SideEffects, StoredValue, Write,
-};
+use crate::port::{Content, Expect, IndexRange, Key, LoadedRecord, Order, Revision, StoredValue, Write};
 
 fn key(position: &str) -> Key {
-    Key::ordered("holder", "index", position)
+    Key::ordered("user", "index", position)
 }
 
 async fn insert(store: &SharedStore, key: Key, expires_at: Option<Timestamp>) {
@@ -18,7 +16,7 @@ async fn insert(store: &SharedStore, key: Key, expires_at: Option<Timestamp>) {
 
 /// Returns the positions of a page, a minute after [`NOW`]. Each record must contain its position.
 async fn page(store: &SharedStore, order: Order, after: Option<&str>, limit: usize) -> Vec<String> {
-    let range = IndexRange { slot: "holder".into(), index: "index".into(), order, after: after.map(Into::into), limit };
+    let range = IndexRange { slot: "user".into(), index: "index".into(), order, after: after.map(Into::into), limit };
     let records = store.range(&range, NOW + MINUTE).await.expect("store call");
     assert!(records.iter().all(|(position, record)| record.value == position.as_bytes()));
     records.into_iter().map(|(position, _)| position).collect()
@@ -40,11 +38,11 @@ pub async fn index_is_paged_in_both_directions(store: SharedStore) {
 }
 
 pub async fn indexes_and_slots_are_separate(store: SharedStore) {
-    let others = [("holder", "inde"), ("holder", "index2"), ("holder", "index/x"), ("other", "index")];
+    let others = [("user", "inde"), ("user", "index2"), ("user", "index/x"), ("other", "index")];
     for (slot, index) in others {
         insert(&store, Key::ordered(slot, index, "other"), None).await;
     }
-    insert(&store, Key::new("holder", "index"), None).await;
+    insert(&store, Key::new("user", "index"), None).await;
     insert(&store, key("own"), None).await;
     assert_eq!(page(&store, Ascending, None, 9).await, ["own"]);
     assert_eq!(page(&store, Descending, None, 9).await, ["own"]);
@@ -63,33 +61,8 @@ pub async fn page_skips_expired_deleted_and_taken_records(store: SharedStore) {
     assert_eq!(page(&store, Ascending, None, 2).await, ["c", "d"]);
 }
 
-pub async fn side_effects_update_an_index_atomically(store: SharedStore) {
-    insert(&store, key("a"), None).await;
-    let replace = |old, new: &str| {
-        let records = vec![(key(old), None), (key(new), Some(new.into()))];
-        write("head", Expect::Absent, b"").effects(SideEffects { records, ..SideEffects::default() })
-    };
-    write_ok(&store, replace("a", "b"), NOW).await;
-    store.write(replace("b", "c"), NOW).await.expect("store call");
-    assert_eq!(page(&store, Ascending, None, 9).await, ["b"], "the second write conflicts");
-}
-
 pub async fn imported_record_is_indexed(store: SharedStore) {
     let content = Content::Record(LoadedRecord { value: b"a".to_vec(), revision: Revision(1) }, None);
     store.import(vec![StoredValue { key: key("a"), content }], NOW).await.expect("store call");
     assert_eq!(page(&store, Ascending, None, 9).await, ["a"]);
-}
-
-pub async fn prefix_scan_returns_matching_records_of_all_slots(store: SharedStore) {
-    let matching = [Key::new("a", "outbox/1"), Key::new("b", "outbox/2")];
-    for key in [Key::new("a", "outbox"), Key::new("outbox/", "x")].iter().chain(&matching) {
-        insert(&store, key.clone(), None).await;
-    }
-    let mut scan = store.scan(Scope::Prefix("outbox/".into()), NOW).await.expect("store call");
-    let mut keys = vec![];
-    while let Some(values) = scan.next().await.expect("store call") {
-        keys.extend(values.into_iter().map(|value| value.key));
-    }
-    keys.sort();
-    assert_eq!(keys, matching);
 }

@@ -37,7 +37,7 @@ pub async fn slot_listing_ignores_non_record_values(store: SharedStore) {
     store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
     let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
     store.append(entry, NOW).await.expect("store call");
-    let job = NewJob { lane: Lane::Urgent, value: b"letter".to_vec(), due: NOW, expires_at: NOW + MINUTE };
+    let job = NewJob { lane: Lane::Urgent, value: b"email".to_vec(), due: NOW, expires_at: NOW + MINUTE };
     store.enqueue(job, NOW).await.expect("store call");
     assert!(slots(&store, "here", NOW).await.is_empty());
 }
@@ -48,9 +48,10 @@ pub async fn slots_with_special_characters_are_returned_unchanged(store: SharedS
     for name in special {
         for slot in special {
             put(&store, slot, name, Some(NOW + MINUTE)).await;
+            put(&store, &Key::identity_slot(slot), name, Some(NOW + MINUTE)).await;
         }
     }
-    let mut all = special.map(str::to_owned);
+    let mut all = [special.map(str::to_owned), special.map(Key::identity_slot)].concat();
     all.sort_unstable();
     for name in special {
         assert_eq!(slots(&store, name, NOW).await, all, "{name:?}");

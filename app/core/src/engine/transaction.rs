@@ -1,0 +1,218 @@
+//! Optimistic transactions over several records.
+
+use std::pin::Pin;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::outcome::InternalError;
+use super::record_key::RecordKey;
+use super::records::{MAX_WRITE_ATTEMPTS, Records};
+use crate::model::Timestamp;
+use crate::port::{Commit, Expect, Key, LogEntry, NewJob, Operation, RecordChange, WriteOutcome};
+
+type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
+
+/// Collects changes to records of one [placement](Key::placement), and commits them if nothing that was read has
+/// changed meanwhile. After a conflict it is empty again, and the caller starts over.
+///
+/// ```text
+/// let mut tx = Transaction::new(records, now);
+/// loop {
+///     let mut token = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+///     token.user = None;
+///     tx.put(&key, &token, None)?;
+///     audit.stage(&mut tx, event.clone())?;
+///     if tx.commit().await? {
+///         return Ok(());
+///     }
+/// }
+/// ```
+///
+/// The API does not take a closure because the compiler cannot prove that a borrowing async closure's future is `Send`.
+#[must_use]
+pub struct Transaction<'a> {
+    /// The time of all reads and writes.
+    pub now: Timestamp,
+    records: &'a Records,
+    commit: Commit,
+    after_commit: Vec<Task>,
+    conflicts: u32,
+}
+
+impl<'a> Transaction<'a> {
+    /// Begins a transaction. This does not call the store.
+    pub fn new(records: &'a Records, now: Timestamp) -> Self {
+        Self { now, records, commit: Commit::default(), after_commit: Vec::new(), conflicts: 0 }
+    }
+
+    /// Returns a record as this transaction would leave it. The commit fails if somebody else changes or creates it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is unreadable.
+    pub async fn get<T: DeserializeOwned>(&mut self, key: &RecordKey<T>) -> Result<Option<T>, InternalError> {
+        match self.commit.records.iter().find(|change| change.key == **key).map(|change| &change.operation) {
+            Some(Operation::Put { value, .. }) => return self.records.open(key, value).map(Some),
+            Some(Operation::Delete) => return Ok(None),
+            Some(Operation::Check) | None => {}
+        }
+        let loaded = self.records.load(key, self.now).await?;
+        self.expect(key, loaded.as_ref().map_or(Expect::Absent, |(_, revision)| Expect::Revision(*revision)));
+        Ok(loaded.map(|(record, _)| record))
+    }
+
+    /// Adds the condition for a record that was read in another way. The first condition for a key stays.
+    pub fn expect(&mut self, key: &Key, expect: Expect) {
+        let change = self.change_of(key);
+        if change.expect == Expect::Anything {
+            change.expect = expect;
+        }
+    }
+
+    /// Creates or replaces a record. `expires_at` is `None` for never.
+    ///
+    /// # Errors
+    /// Fails if the record exceeds the size limit for its type.
+    pub fn put<T: Serialize>(
+        &mut self,
+        key: &RecordKey<T>,
+        value: &T,
+        expires_at: Option<Timestamp>,
+    ) -> Result<(), InternalError> {
+        let value = self.records.seal(key, value)?;
+        self.change_of(key).operation = Operation::Put { value, expires_at };
+        Ok(())
+    }
+
+    /// Deletes a record, if there is one.
+    pub fn delete(&mut self, key: &Key) {
+        self.change_of(key).operation = Operation::Delete;
+    }
+
+    /// Resets an attempt counter.
+    pub fn reset_attempts(&mut self, counter: Key) {
+        self.commit.resets.push(counter);
+    }
+
+    /// Appends an entry to a log.
+    pub fn append(&mut self, entry: LogEntry) {
+        self.commit.entries.push(entry);
+    }
+
+    /// Empties a log, by an entry that has already expired: the newest entry sets the expiry of the whole log.
+    pub fn clear_log(&mut self, log: Key) {
+        self.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(self.now) });
+    }
+
+    /// Queues a job.
+    pub fn enqueue(&mut self, job: NewJob) {
+        self.commit.jobs.push(job);
+    }
+
+    /// Runs `task` once the commit has succeeded. A crash can lose it, so it suits only things like waking a worker.
+    pub fn after_commit(&mut self, task: impl Future<Output = ()> + Send + 'static) {
+        self.after_commit.push(Box::pin(task));
+    }
+
+    /// Applies all changes. Returns `false`, having applied none, if a record has changed since it was read.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, and with [`InternalError::Contended`] at conflict number
+    /// [`MAX_WRITE_ATTEMPTS`].
+    pub async fn commit(&mut self) -> Result<bool, InternalError> {
+        let commit = std::mem::take(&mut self.commit);
+        let tasks = std::mem::take(&mut self.after_commit);
+        if self.records.store.commit(commit, self.now).await? == WriteOutcome::Conflict {
+            self.conflicts += 1;
+            return if self.conflicts < MAX_WRITE_ATTEMPTS { Ok(false) } else { Err(InternalError::Contended) };
+        }
+        for task in tasks {
+            task.await;
+        }
+        Ok(true)
+    }
+
+    fn change_of(&mut self, key: &Key) -> &mut RecordChange {
+        let changes = &mut self.commit.records;
+        match changes.iter().position(|change| change.key == *key) {
+            Some(index) => &mut changes[index],
+            None => changes.push_mut(RecordChange {
+                key: key.clone(),
+                expect: Expect::Anything,
+                operation: Operation::Check,
+            }),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicU32, Ordering};
+
+    use super::*;
+    use crate::model::Secret;
+    use crate::seal::Sealer;
+    use crate::testing::{MemoryStore, SeededEntropy};
+
+    const NOW: Timestamp = Timestamp::from_secs(1_000);
+
+    fn records() -> Records {
+        Records {
+            store: Arc::<MemoryStore>::default(),
+            sealer: Arc::new(Sealer::with_key(&Secret::new([1; 32]))),
+            entropy: Arc::new(SeededEntropy::new(1)),
+        }
+    }
+
+    fn key(owner: &str) -> RecordKey<u32> {
+        RecordKey::new(Key::identity_slot(owner), "user")
+    }
+
+    #[tokio::test]
+    async fn transaction_reads_its_own_changes() {
+        let records = records();
+        records.write(&key("bob"), Expect::Absent, &2, None, NOW).await.expect("a store");
+        let mut tx = Transaction::new(&records, NOW);
+        tx.put(&key("ada"), &1, None).expect("a small record");
+        tx.delete(&key("bob"));
+        assert_eq!(tx.get(&key("ada")).await.expect("a store"), Some(1));
+        assert_eq!(tx.get(&key("bob")).await.expect("a store"), None);
+    }
+
+    #[tokio::test]
+    async fn change_to_a_record_that_was_only_read_cancels_the_commit_and_its_tasks() {
+        let records = records();
+        let runs = Arc::new(AtomicU32::new(0));
+        let mut tx = Transaction::new(&records, NOW);
+        for is_disturbed in [true, false] {
+            tx.get(&key("bob")).await.expect("a store");
+            tx.put(&key("ada"), &1, None).expect("a small record");
+            let counter = Arc::clone(&runs);
+            tx.after_commit(async move {
+                counter.fetch_add(1, Ordering::Relaxed);
+            });
+            if is_disturbed {
+                records.write(&key("bob"), Expect::Absent, &2, None, NOW).await.expect("a store");
+                // Reading it again must not renew the condition.
+                tx.get(&key("bob")).await.expect("a store");
+            }
+            assert_eq!(tx.commit().await.expect("a store"), !is_disturbed);
+            assert_eq!(records.load(&key("ada"), NOW).await.expect("a store").is_some(), !is_disturbed);
+        }
+        assert_eq!(runs.load(Ordering::Relaxed), 1);
+    }
+
+    #[tokio::test]
+    async fn endless_conflicts_end_in_an_error() {
+        let records = records();
+        records.write(&key("ada"), Expect::Absent, &1, None, NOW).await.expect("a store");
+        let mut tx = Transaction::new(&records, NOW);
+        for _ in 1..MAX_WRITE_ATTEMPTS {
+            tx.expect(&key("ada"), Expect::Absent);
+            assert!(!tx.commit().await.expect("a store"));
+        }
+        tx.expect(&key("ada"), Expect::Absent);
+        assert!(matches!(tx.commit().await, Err(InternalError::Contended)));
+    }
+}
