@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use fred::prelude::{Client, ClientLike as _, Error, ErrorKind, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand};
 use futures::future::try_join_all;
+use postern_app::audit::StoreMemory;
 use postern_core::model::Timestamp;
 use postern_core::port::Key;
 
@@ -33,6 +34,13 @@ impl RedisStore {
             reads.push(async move { NodeInfo::read(pool.next()).await });
         }
         try_join_all(reads).await.map_err(to_store_error)
+    }
+
+    /// Returns the memory of the primary that holds identity data, if it reports a limit.
+    pub(crate) async fn identity_memory(&self) -> Result<Option<StoreMemory>> {
+        let name = self.names.name(Kind::Record, &Key::new(Key::identity_slot("probe"), "probe"));
+        let read = |client: Client| async move { NodeInfo::read(&client).await };
+        Ok(self.send(&name, Ack::Primary, read).await.map_err(to_store_error)?.memory())
     }
 
     pub(crate) async fn version(&self) -> Result<String> {

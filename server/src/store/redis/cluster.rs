@@ -19,7 +19,7 @@ use tokio::time::{sleep, timeout};
 use super::connections::{Connections, POOL_SIZE};
 use super::errors::{describe, failure};
 use super::pool::{Connector, RETRY_INTERVAL, SupervisedPool};
-use super::router::{Shard, Shards};
+use super::shard::{Shard, Shards};
 
 /// How often the slot table is read. A failover causes no redirect, so this is how it is noticed.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);

@@ -16,6 +16,15 @@ const MAX_TTL_MILLIS: i64 = 100 * 365 * 24 * 3_600_000;
 /// Sentinel expiry time for values that never expire.
 const NO_EXPIRY: i64 = i64::MAX;
 
+#[expect(clippy::needless_pass_by_value, reason = "most arguments are numbers")]
+pub(super) fn arg(number: impl ToString) -> Value {
+    Value::from(number.to_string())
+}
+
+pub(super) fn time_arg(now: Timestamp) -> Value {
+    arg(now.as_millis())
+}
+
 /// Returns the time to live in milliseconds. It is relative, since the clock of Redis may differ.
 pub(super) fn ttl(expires_at: Timestamp, now: Timestamp) -> i64 {
     expires_at.as_millis().saturating_sub(now.as_millis()).clamp(0, MAX_TTL_MILLIS) + GRACE_MILLIS

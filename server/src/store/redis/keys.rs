@@ -1,10 +1,14 @@
-//! Redis key format: `postern:{slot}:kind:name`, where `postern:` is the configured prefix.
+//! Redis key names, where `postern:` is the configured prefix and the braces enclose the hash tag:
+//!
+//! - `postern:{identity}/owner:kind:name` for identity data,
+//! - `postern:{identity}:queue:name` for the job queue,
+//! - `postern:{slot}:kind:name` for everything else.
 
 use std::borrow::Cow;
 use std::sync::Arc;
 
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
-use postern_core::port::{Key, Lane};
+use postern_core::port::{IDENTITY, Key, Lane};
 
 /// The value type, which gives each type its own key namespace.
 #[derive(Clone, Copy, Debug)]
@@ -21,53 +25,73 @@ const KINDS: [Kind; 5] = [Kind::Record, Kind::Count, Kind::Window, Kind::Log, Ki
 
 /// Builds and parses Redis key names. Deployments can share a Redis by using different prefixes.
 #[derive(Clone, Debug)]
-pub(super) struct KeyNames(Arc<str>);
+pub(super) struct KeyNames {
+    prefix: Arc<str>,
+    /// What the keys of the job queue start with, including `prefix`.
+    queue: Arc<str>,
+}
 
 impl KeyNames {
     pub(super) fn new(prefix: &str) -> Self {
-        Self(prefix.into())
+        Self { prefix: prefix.into(), queue: format!("{prefix}{{{IDENTITY}}}:queue:").into() }
+    }
+
+    pub(super) fn with_queue_of_0_1_0(&self) -> Self {
+        Self { prefix: Arc::clone(&self.prefix), queue: format!("{}{{queue}}:", self.prefix).into() }
     }
 
     pub(super) fn prefix(&self) -> &str {
-        &self.0
+        &self.prefix
     }
 
     pub(super) fn name(&self, kind: Kind, key: &Key) -> String {
-        format!("{}{{{}}}:{}:{}", self.0, hash_tag(key.slot()), char::from(kind as u8), key.name())
+        self.format(char::from(kind as u8), key)
     }
 
     /// Returns the name of the sorted set that holds the positions of an ordered index.
     pub(super) fn index(&self, slot: &str, index: &str) -> String {
-        format!("{}{{{}}}:i:{index}", self.0, hash_tag(slot))
+        self.format('i', &Key::new(slot, index))
     }
 
-    /// Returns the name of the sorted set that lists `key`, if it is an ordered key.
-    pub(super) fn index_of(&self, key: &Key) -> Option<String> {
-        key.index_position().map(|(index, _)| self.index(key.slot(), index))
+    fn format(&self, kind: char, key: &Key) -> String {
+        const RESERVED: &AsciiSet = &CONTROLS.add(b':').add(b'%');
+        let prefix = &self.prefix;
+        let name = key.name();
+        match key.identity_owner() {
+            Some(owner) => format!("{prefix}{{{IDENTITY}}}/{}:{kind}:{name}", utf8_percent_encode(owner, RESERVED)),
+            None => format!("{prefix}{{{}}}:{kind}:{name}", hash_tag(key.slot())),
+        }
     }
 
     /// Parses a key name. Returns `None` for keys of indexes, of the job queue and of other applications.
     pub(super) fn parse(&self, name: &[u8]) -> Option<(Kind, Key)> {
-        let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.0)?;
+        let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.prefix)?;
         let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;
-        let (kind, name) = rest.strip_prefix(':')?.split_once(':')?;
+        let (owner, rest) = rest.split_once(':')?;
+        let (kind, name) = rest.split_once(':')?;
         let kind = KINDS.into_iter().find(|known| kind.as_bytes() == [*known as u8])?;
-        Some((kind, Key::new(slot(hash_tag)?, name)))
+        let slot = if owner.is_empty() {
+            slot(hash_tag)?
+        } else {
+            let owner = owner.strip_prefix('/').filter(|_| hash_tag == IDENTITY)?;
+            Key::identity_slot(percent_decode_str(owner).decode_utf8().ok()?)
+        };
+        Some((kind, Key::new(slot, name)))
     }
 
     /// Returns a `SCAN` pattern that matches all of this store's keys.
     pub(super) fn pattern(&self) -> String {
-        format!("{}{{*", escape_glob(&self.0))
+        format!("{}{{*", escape_glob(&self.prefix))
     }
 
     /// Returns a `SCAN` pattern for records called `name`. It may yield false positives.
     pub(super) fn record_pattern(&self, name: &str) -> String {
-        format!("{}}}:r:{}", self.pattern(), escape_glob(name))
+        format!("{}:r:{}", self.pattern(), escape_glob(name))
     }
 
     /// Returns a Redis key in the job queue namespace.
     pub(super) fn queue(&self, name: &str) -> String {
-        format!("{}{{queue}}:{name}", self.0)
+        format!("{}{name}", self.queue)
     }
 
     /// Returns the Redis key of the sorted set that schedules jobs with this priority.
@@ -76,6 +100,7 @@ impl KeyNames {
             Lane::Urgent => self.queue("due"),
             Lane::Bulk => self.queue("due-bulk"),
             Lane::Logout => self.queue("due-logout"),
+            Lane::FollowUp => self.queue("due-follow-up"),
         }
     }
 }
@@ -130,5 +155,25 @@ mod tests {
         for (slot, name) in ["", "a", "}", "{", "a}b", "%", "%7D"].into_iter().zip(names) {
             assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, key)) if key == Key::new(slot, "x")));
         }
+    }
+
+    #[test]
+    fn identity_data_and_the_queue_share_a_hash_tag() {
+        let keys = KeyNames::new("postern:");
+        for (owner, name) in [
+            ("ada", "postern:{identity}/ada:r:x"),
+            ("", "postern:{identity}/:r:x"),
+            ("a:r", "postern:{identity}/a%3Ar:r:x"),
+            ("{%3A}", "postern:{identity}/{%253A}:r:x"),
+        ] {
+            let key = Key::new(Key::identity_slot(owner), "x");
+            assert_eq!(keys.name(Kind::Record, &key), name);
+            assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, parsed)) if parsed == key), "{name}");
+        }
+        let index = keys.index(&Key::identity_slot("ada"), "x");
+        assert_eq!(index, "postern:{identity}/ada:i:x");
+        let job = keys.queue("job:1");
+        assert_eq!(job, "postern:{identity}:queue:job:1");
+        assert!(keys.parse(index.as_bytes()).is_none() && keys.parse(job.as_bytes()).is_none());
     }
 }

@@ -4,6 +4,7 @@
 mod checks;
 mod cluster;
 mod codec;
+mod commit;
 mod connections;
 mod dns;
 mod errors;
@@ -15,10 +16,11 @@ mod scan;
 mod scripts;
 mod sentinels;
 mod sessions;
+mod shard;
 mod standalone;
 mod tls;
 
-use std::collections::BTreeSet;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
@@ -26,15 +28,15 @@ use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterfac
 use fred::prelude::{Client, ClientLike as _, Config, Error, FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 use fred::types::{ClusterHash, CustomCommand, Expiration};
-use fred::util::redis_keyslot;
 use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
-    Order, Revision, Scan, Scope, SideEffects, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
+    NewJob, Order, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
+use self::codec::{arg, time_arg};
 use self::errors::{describe, failure, is_permanent};
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
@@ -62,7 +64,8 @@ pub struct RedisStore {
 /// When a command counts as done.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Ack {
-    /// Once the primary has replied. For reads, and for what a failover may lose: counters, logs and queued jobs.
+    /// Once the primary has replied. For reads, and for what a failover may lose: counters, and log entries and jobs
+    /// outside of commits.
     Primary,
     /// Once `redis.wait_replicas` replicas have it too.
     Replicas,
@@ -93,6 +96,13 @@ impl RedisStore {
         Ok(store)
     }
 
+    /// Returns the same store with the job queue of version 0.1.0, so that the upgrade can lease and finish its jobs. That
+    /// queue has a hash tag of its own, so a commit of the returned store must not contain jobs.
+    #[must_use]
+    pub fn with_queue_of_0_1_0(&self) -> Self {
+        Self { names: self.names.with_queue_of_0_1_0(), ..self.clone() }
+    }
+
     /// Sends one command to the primary that has `key`. Commands share the first connection, so that those of
     /// concurrent requests are pipelined. Only those that wait for replicas, which blocks a connection, use the others.
     async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>
@@ -104,8 +114,8 @@ impl RedisStore {
         self.router
             .send(key.as_bytes(), |pool| async move {
                 let (shared, others) = pool.clients().split_at(1);
-                let other = usize::from(redis_keyslot(key.as_bytes())).checked_rem(others.len());
-                let client = other.filter(|_| required > 0).map_or(&shared[0], |index| &others[index]);
+                let other = if required > 0 { pick(others, key) } else { None };
+                let client = other.unwrap_or(&shared[0]);
                 let reply = batched(command(client.clone())).await?;
                 await_replicas(client, required).await?;
                 Ok(reply)
@@ -132,10 +142,16 @@ impl RedisStore {
         self.eval(script, &keys, &args, Ack::Primary).await.map_err(to_store_error)
     }
 
-    /// Runs a compare-and-set script on `keys[0]` and waits for replication. Returns `false` on a conflict.
+    /// Runs a compare-and-set script and waits for replication. Returns `false` on a conflict.
     async fn run_replicated(&self, script: &Script, keys: Vec<String>, args: Vec<Value>) -> Result<bool> {
         let reply: i64 = self.eval(script, &keys, &args, Ack::Replicas).await.map_err(to_store_error)?;
         if let 0 | 1 = reply { Ok(reply == 1) } else { Err(unexpected_reply()) }
+    }
+
+    /// Applies a commit that has no records, without waiting for replicas.
+    async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
+        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), now);
+        self.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
 
     async fn get(&self, key: &str) -> Result<Option<Vec<u8>>> {
@@ -144,16 +160,14 @@ impl RedisStore {
 
     /// Returns up to `limit` positions of an index that come after `after`.
     async fn positions(&self, range: &IndexRange, after: Option<&str>, limit: usize) -> Result<Vec<String>> {
-        let name = &self.names.index(&range.slot, &range.index);
-        let limit = Some((0, i64::try_from(limit).unwrap_or(i64::MAX)));
-        let start = |end: &str| after.map_or_else(|| end.to_owned(), |after| format!("({after}"));
-        let read = |client: Client| async move {
-            match range.order {
-                Order::Ascending => client.zrangebylex(name, start("-"), "+", limit).await,
-                Order::Descending => client.zrevrangebylex(name, start("+"), "-", limit).await,
-            }
+        let (command, first, last) = match range.order {
+            Order::Ascending => ("ZRANGEBYLEX", "-", "+"),
+            Order::Descending => ("ZREVRANGEBYLEX", "+", "-"),
         };
-        self.send(name, Ack::Primary, read).await.map_err(to_store_error)
+        let first = after.map_or_else(|| first.to_owned(), |after| format!("({after}"));
+        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+        let keys = vec![self.names.index(&range.slot, &range.index)];
+        self.run(&scripts::POSITIONS, keys, vec![command.into(), first.into(), last.into(), limit.into()]).await
     }
 
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
@@ -203,6 +217,12 @@ async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Route
     }
 }
 
+/// Picks a connection by the whole key name. The hash tag would put all identity data on one.
+fn pick<'a>(clients: &'a [Client], key: &str) -> Option<&'a Client> {
+    let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(key);
+    clients.get(usize::try_from(hash.checked_rem(clients.len() as u64)?).ok()?)
+}
+
 /// Sends a command so that those of other ready requests can share its system call.
 ///
 /// fred writes to the socket whenever its queue is empty, and tokio runs the task that was woken last first (the LIFO
@@ -234,23 +254,8 @@ fn to_store_error(error: Error) -> StoreError {
     if codec::is_corruption(&error) { codec::corrupt("value") } else { StoreError(describe(&error)) }
 }
 
-#[expect(clippy::needless_pass_by_value, reason = "most arguments are numbers")]
-fn arg(number: impl ToString) -> Value {
-    Value::from(number.to_string())
-}
-
-fn time_arg(now: Timestamp) -> Value {
-    arg(now.as_millis())
-}
-
 fn span_millis(span: Duration) -> i64 {
     i64::try_from(span.as_millis()).unwrap_or(i64::MAX)
-}
-
-/// Returns the arguments of a script that appends to a log: the entry, the last index to keep, and the time to live.
-fn entry_args(entry: &LogEntry, now: Timestamp) -> [Value; 3] {
-    let last = i64::try_from(entry.capacity).unwrap_or(i64::MAX).saturating_sub(1);
-    [codec::encode_entry(entry.expires_at, &entry.value), arg(last), codec::ttl_arg(entry.expires_at, now)]
 }
 
 /// Returns the backoff delay for each failure count, from `free_attempts` until the delay reaches its maximum.
@@ -294,40 +299,22 @@ impl Store for RedisStore {
         Ok(page)
     }
 
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+        commit.validate()?;
         let revision = Revision(random()?);
-        let SideEffects { reset, event, records } = write.effects;
-        let record = self.names.name(Kind::Record, &write.key);
-        // Unused script keys need a placeholder in the same cluster hash slot.
-        let or_placeholder = |name: Option<String>| name.unwrap_or_else(|| record.clone());
-        let mut keys = vec![
-            record.clone(),
-            or_placeholder(reset.as_ref().map(|count| self.names.name(Kind::Count, count))),
-            or_placeholder(event.as_ref().map(|event| self.names.name(Kind::Log, &event.log))),
-        ];
-        let mut args = vec![
-            time_arg(now),
-            codec::encode_condition(write.expect),
-            codec::encode_record(revision, write.expires_at, &write.value),
-            codec::ttl_arg(write.expires_at, now),
-            arg(u8::from(reset.is_some())),
-        ];
-        args.extend(event.as_ref().map_or([arg(""), arg(""), arg("")], |event| entry_args(event, now)));
-        let mut indexes = BTreeSet::from_iter(self.names.index_of(&write.key));
-        for (key, value) in records {
-            indexes.extend(self.names.index_of(&key));
-            keys.push(self.names.name(Kind::Record, &key));
-            args.push(value.map_or_else(|| arg(""), |value| codec::encode_record(revision, None, &value)));
-        }
-        keys.extend(indexes);
-        let is_written = self.run_replicated(&scripts::WRITE, keys, args).await?;
-        Ok(if is_written { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
+        let (keys, args) = commit::encode(&self.names, &commit, revision, now);
+        let is_applied = self.run_replicated(&scripts::COMMIT, keys, args).await?;
+        Ok(if is_applied { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
-        let args = vec![time_arg(now), codec::encode_condition(expect)];
-        let keys = std::iter::once(self.names.name(Kind::Record, key)).chain(self.names.index_of(key));
-        self.run_replicated(&scripts::DELETE, keys.collect(), args).await
+        let mut keys = vec![self.names.name(Kind::Record, key)];
+        let mut args = vec![time_arg(now), codec::encode_condition(expect)];
+        if let Some((index, position)) = key.index_position() {
+            keys.push(self.names.index(key.slot(), index));
+            args.push(arg(position));
+        }
+        self.run_replicated(&scripts::DELETE, keys, args).await
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
@@ -411,9 +398,7 @@ impl Store for RedisStore {
     }
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
-        let mut args = vec![time_arg(now)];
-        args.extend(entry_args(&entry, now));
-        self.run::<()>(&scripts::APPEND, vec![self.names.name(Kind::Log, &entry.log)], args).await
+        self.commit_on_primary(Commit { entries: vec![entry], ..Commit::default() }, now).await
     }
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
@@ -431,10 +416,7 @@ impl Store for RedisStore {
     }
 
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()> {
-        let NewJob { lane, value, due, expires_at } = job;
-        let job = codec::encode_entry(Some(expires_at), &value);
-        let args = vec![time_arg(due), job, arg(codec::ttl(expires_at, now)), arg(self.names.queue("job:"))];
-        self.run::<()>(&scripts::ENQUEUE, vec![self.names.schedule(lane), self.names.queue("last")], args).await
+        self.commit_on_primary(Commit { jobs: vec![job], ..Commit::default() }, now).await
     }
 
     async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {

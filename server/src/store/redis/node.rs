@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use fred::prelude::{Client, ClientLike as _, Error, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand, InfoKind};
+use postern_app::audit::StoreMemory;
 
 use super::errors::failure;
 use crate::telemetry::RateLimit;
@@ -134,11 +135,14 @@ impl NodeInfo {
         }
     }
 
+    /// Returns `None` if the node has no `maxmemory`, or does not report it.
+    pub(super) fn memory(&self) -> Option<StoreMemory> {
+        Some(StoreMemory { used: self.number("used_memory")?, max: self.number("maxmemory").filter(|max| *max > 0)? })
+    }
+
     /// Returns an error if the memory is full, and logs a warning if it is nearly full.
     fn check_memory(&self) -> Result<(), String> {
-        let (Some(max @ 1..), Some(used)) = (self.number("maxmemory"), self.number("used_memory")) else {
-            return Ok(());
-        };
+        let Some(StoreMemory { used, max }) = self.memory() else { return Ok(()) };
         if used >= max {
             return Err(format!("Redis is out of memory: {used} of {max} bytes used"));
         }

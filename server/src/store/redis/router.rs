@@ -1,12 +1,10 @@
 //! Sends each command to the primary that has its key. Without Redis Cluster, one primary has all keys.
 
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
 
 use fred::prelude::{ClientLike as _, Config, FredResult, Pool, Server, ServerConfig, Value};
 use fred::types::{ClusterHash, CustomCommand};
-use fred::util::redis_keyslot;
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -15,29 +13,12 @@ use super::connections::{COMMAND_TIMEOUT, Connections};
 use super::errors::failure;
 use super::pool::SupervisedPool;
 use super::sentinels::Sentinels;
+use super::shard::{Shard, Shards};
 use super::standalone::Standalone;
 
 /// The pause before a command is sent again while its slot is being migrated.
 const MIGRATION_PAUSE: Duration = Duration::from_millis(10);
 const MIGRATING: &str = "the hash slot is being migrated to another Redis node";
-
-/// A primary and its hash slots.
-pub(super) struct Shard {
-    /// The address of the primary. Without Redis Cluster, the first one in the URL.
-    pub server: Server,
-    pub slots: Vec<RangeInclusive<u16>>,
-    pub pool: SupervisedPool,
-}
-
-/// All shards. Replaced whenever a slot changes its primary.
-pub(super) type Shards = Arc<[Shard]>;
-
-impl Shard {
-    pub fn owns(&self, key: &[u8]) -> bool {
-        let slot = redis_keyslot(key);
-        self.slots.iter().any(|range| range.contains(&slot))
-    }
-}
 
 /// A handle to all connections. Dropping the last one disconnects.
 #[derive(Clone)]

@@ -9,7 +9,8 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Content, Scan, Scope, StoredValue};
 
 use super::keys::{KeyNames, Kind};
-use super::router::{Router, Shards};
+use super::router::Router;
+use super::shard::Shards;
 use super::{codec, to_store_error};
 use crate::store::error::{Result, report_skipped_value, store_error};
 
@@ -73,7 +74,6 @@ impl Scan for RedisScan {
         let pool = shard.pool.get().map_err(to_store_error)?;
         let pattern = match &self.scope {
             Scope::Named(name) => self.names.record_pattern(name),
-            Scope::Prefix(prefix) => self.names.record_pattern(prefix) + "*",
             Scope::Everything => self.names.pattern(),
         };
         let page = pool.next().scan_page(self.cursor.clone(), pattern, Some(PAGE_SIZE), None).await;

@@ -9,8 +9,8 @@ use std::time::Duration;
 use postern::store::{EmbeddedStore, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Expect, JobId, Key, Lane, LoadedRecord, LogEntry, NewJob, Revision, SideEffects, Store, Tally, Window, Write,
-    WriteOutcome,
+    self, Commit, Expect, JobId, Key, Lane, LoadedRecord, LogEntry, NewJob, RecordChange, Revision, Store, Tally,
+    Window, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
 use postern_core::testing::MemoryStore;
@@ -53,7 +53,7 @@ enum Expected {
 enum Operation {
     Load(u8),
     LoadEach(Vec<u8>),
-    Write { record: u8, expected: Expected, value: u8, ttl_secs: Option<u64>, effects: Effects },
+    Commit(Changes),
     Delete(u8, Expected),
     Take(u8),
     Attempt { count: u8, record: u8 },
@@ -65,7 +65,7 @@ enum Operation {
     FullUntil(u8),
     Append(Entry),
     Recent { log: u8, limit: usize },
-    Enqueue { lane: Lane, value: u8, delay_secs: u64, ttl_secs: u64 },
+    Enqueue(Job),
     Lease(Lane, u64),
     Finish(usize),
     Postpone(usize, u64),
@@ -73,11 +73,27 @@ enum Operation {
 }
 
 #[derive(Clone, Debug)]
-struct Effects {
-    reset: Option<u8>,
-    event: Option<Entry>,
-    /// At most one change to a second record: `None` deletes it.
-    other_record: Vec<Option<u8>>,
+struct Changes {
+    /// For each key, its part in the commit, if it has one.
+    records: Vec<Option<(Expected, Action)>>,
+    resets: Vec<u8>,
+    entries: Vec<Entry>,
+    jobs: Vec<Job>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Action {
+    Check,
+    Put { value: u8, ttl_secs: Option<u64> },
+    Delete,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Job {
+    lane: Lane,
+    value: u8,
+    delay_secs: u64,
+    ttl_secs: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -121,22 +137,32 @@ fn tally_change() -> impl Strategy<Value = TallyChange> {
     (name(), -5..9_i64, 0..12_u64).prop_map(|(name, delta, limit)| TallyChange { name, delta, limit })
 }
 
-fn effects() -> impl Strategy<Value = Effects> {
-    let parts = (option::of(name()), option::of(entry()), vec(option::of(any::<u8>()), 0..2));
-    parts.prop_map(|(reset, event, other_record)| Effects { reset, event, other_record })
+fn lane() -> impl Strategy<Value = Lane> {
+    select(Lane::ALL.to_vec())
+}
+
+fn job() -> impl Strategy<Value = Job> {
+    let parts = (lane(), any::<u8>(), seconds(), seconds());
+    parts.prop_map(|(lane, value, delay_secs, ttl_secs)| Job { lane, value, delay_secs, ttl_secs })
+}
+
+fn action() -> impl Strategy<Value = Action> {
+    prop_oneof![
+        4 => (any::<u8>(), option::of(seconds())).prop_map(|(value, ttl_secs)| Action::Put { value, ttl_secs }),
+        1 => Just(Action::Check),
+        1 => Just(Action::Delete),
+    ]
+}
+
+fn changes() -> impl Strategy<Value = Changes> {
+    let records = vec(option::weighted(0.7, (expected(), action())), usize::from(KEY_COUNT));
+    let parts = (records, vec(name(), 0..3), vec(entry(), 0..3), vec(job(), 0..3));
+    parts.prop_map(|(records, resets, entries, jobs)| Changes { records, resets, entries, jobs })
 }
 
 fn record_operations() -> impl Strategy<Value = Operation> {
-    let write = (name(), expected(), any::<u8>(), option::of(seconds()), effects());
-    let write = write.prop_map(|(record, expected, value, ttl_secs, effects)| Operation::Write {
-        record,
-        expected,
-        value,
-        ttl_secs,
-        effects,
-    });
     prop_oneof![
-        4 => write,
+        4 => changes().prop_map(Operation::Commit),
         2 => name().prop_map(Operation::Load),
         1 => vec(name(), 0..4).prop_map(Operation::LoadEach),
         1 => (name(), expected()).prop_map(|(record, expected)| Operation::Delete(record, expected)),
@@ -160,10 +186,8 @@ fn counter_operations() -> impl Strategy<Value = Operation> {
 }
 
 fn job_operations() -> impl Strategy<Value = Operation> {
-    let lane = || select(Lane::ALL.to_vec());
     prop_oneof![
-        3 => (lane(), any::<u8>(), seconds(), seconds())
-            .prop_map(|(lane, value, delay_secs, ttl_secs)| Operation::Enqueue { lane, value, delay_secs, ttl_secs }),
+        3 => job().prop_map(Operation::Enqueue),
         4 => (lane(), seconds()).prop_map(|(lane, secs)| Operation::Lease(lane, secs)),
         1 => (0..4_usize).prop_map(Operation::Finish),
         1 => (0..4_usize, seconds()).prop_map(|(job, secs)| Operation::Postpone(job, secs)),
@@ -185,10 +209,7 @@ impl Operation {
     /// Returns whether the operation is well defined under clock skew. Record operations are not, because a fast clock
     /// may expire records early.
     fn survives_clock_ahead(&self) -> bool {
-        matches!(
-            self,
-            Self::Attempt { .. } | Self::Count(_) | Self::Enqueue { .. } | Self::Lease(..) | Self::Postpone(..)
-        )
+        matches!(self, Self::Attempt { .. } | Self::Count(_) | Self::Enqueue(_) | Self::Lease(..) | Self::Postpone(..))
     }
 }
 
@@ -241,6 +262,31 @@ impl StoreUnderTest {
         stored.map(|LoadedRecord { value, revision }| (value, self.revision_index(key, revision)))
     }
 
+    /// Applies a commit. Returns the revision index of each record that it put, or `None` on a conflict.
+    async fn commit(&mut self, changes: &Changes, now: Timestamp) -> Result<Option<Vec<usize>>, port::StoreError> {
+        let mut commit = Commit {
+            records: Vec::new(),
+            resets: changes.resets.iter().copied().map(key).collect(),
+            entries: changes.entries.iter().map(|entry| entry.build(now)).collect(),
+            jobs: changes.jobs.iter().map(|job| job.build(now)).collect(),
+        };
+        let mut put_keys = Vec::new();
+        for (name, change) in (0..KEY_COUNT).zip(&changes.records) {
+            let Some((expected, action)) = *change else { continue };
+            let operation = match action {
+                Action::Check => port::Operation::Check,
+                Action::Put { value, ttl_secs } => {
+                    put_keys.push(key(name));
+                    port::Operation::Put { value: vec![value], expires_at: expiry(ttl_secs, now) }
+                }
+                Action::Delete => port::Operation::Delete,
+            };
+            commit.records.push(RecordChange { key: key(name), expect: self.expect(&key(name), expected), operation });
+        }
+        let WriteOutcome::Done(revision) = self.store.commit(commit, now).await? else { return Ok(None) };
+        Ok(Some(put_keys.iter().map(|key| self.revision_index(key, revision)).collect()))
+    }
+
     /// Applies an operation and formats the result, with indexes in place of revisions and ids.
     async fn apply(&mut self, operation: &Operation, now: Timestamp) -> String {
         let store = Arc::clone(&self.store);
@@ -256,15 +302,7 @@ impl StoreUnderTest {
                     Box::new(normalized.collect::<Vec<_>>()) as _
                 })
             }
-            Operation::Write { record, expected, value, ttl_secs, effects } => {
-                let key = key(*record);
-                let write = Write::new(key.clone(), self.expect(&key, *expected), vec![*value], expiry(*ttl_secs, now));
-                let written = store.write(write.effects(effects.build(*record, now)), now).await;
-                written.map(|written| match written {
-                    WriteOutcome::Done(revision) => Box::new(self.revision_index(&key, revision)) as _,
-                    conflict @ WriteOutcome::Conflict => Box::new(conflict) as _,
-                })
-            }
+            Operation::Commit(changes) => self.commit(changes, now).await.map(boxed),
             Operation::Delete(record, expected) => {
                 let key = key(*record);
                 store.delete(&key, self.expect(&key, *expected), now).await.map(boxed)
@@ -285,11 +323,7 @@ impl StoreUnderTest {
             Operation::FullUntil(window) => store.full_until(&key(*window), &WINDOW, now).await.map(boxed),
             Operation::Append(entry) => store.append(entry.build(now), now).await.map(boxed),
             Operation::Recent { log, limit } => store.recent(&key(*log), *limit, now).await.map(boxed),
-            Operation::Enqueue { lane, value, delay_secs, ttl_secs } => {
-                let due = now + Duration::from_secs(*delay_secs);
-                let expires_at = now + Duration::from_secs(*ttl_secs);
-                store.enqueue(NewJob { lane: *lane, value: vec![*value], due, expires_at }, now).await.map(boxed)
-            }
+            Operation::Enqueue(job) => store.enqueue(job.build(now), now).await.map(boxed),
             Operation::Lease(lane, secs) => {
                 let leased = store.lease(*lane, now + Duration::from_secs(*secs), now).await;
                 leased.map(|leased| {
@@ -321,22 +355,19 @@ fn boxed(result: impl Debug + 'static) -> Box<dyn Debug> {
     Box::new(result)
 }
 
+/// Returns a key with a slot of its own. All of them share a placement.
 fn key(name: u8) -> Key {
-    Key::new("slot", name)
+    Key::new(Key::identity_slot(name), name)
 }
 
 fn expiry(ttl_secs: Option<u64>, now: Timestamp) -> Option<Timestamp> {
     ttl_secs.map(|secs| now + Duration::from_secs(secs))
 }
 
-impl Effects {
-    fn build(&self, record: u8, now: Timestamp) -> SideEffects {
-        let other = key((record + 1) % KEY_COUNT);
-        SideEffects {
-            reset: self.reset.map(key),
-            event: self.event.map(|entry| entry.build(now)),
-            records: self.other_record.iter().map(|value| (other.clone(), value.map(|value| vec![value]))).collect(),
-        }
+impl Job {
+    fn build(self, now: Timestamp) -> NewJob {
+        let due = now + Duration::from_secs(self.delay_secs);
+        NewJob { lane: self.lane, value: vec![self.value], due, expires_at: now + Duration::from_secs(self.ttl_secs) }
     }
 }
 

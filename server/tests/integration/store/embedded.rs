@@ -8,8 +8,8 @@ use std::time::Duration;
 use postern::store::EmbeddedStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Revision, SideEffects, Store, StoredValue, Window,
-    Write, WriteOutcome,
+    Commit, Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Operation, RecordChange, Revision, Store,
+    StoredValue, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
 use tempfile::TempDir;
@@ -264,13 +264,13 @@ async fn corrupt_row_affects_only_its_own_key() {
         ttl: MINUTE,
     };
     let event = LogEntry { log: key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
-    let write = insert("other", None).effects(SideEffects::event(Some(event)));
+    let commit = Commit { entries: vec![event], ..Commit::from(insert("other", None)) };
     // Runs the calls concurrently so that they are batched into one transaction.
     let rewrite = Write { expect: Expect::Anything, ..insert("third", None) };
     let (error, attempt, done, third, taken) = tokio::join!(
         store.write(insert("name", None), NOW),
         store.attempt(&key, &policy, &other, NOW),
-        store.write(write, NOW),
+        store.commit(commit, NOW),
         store.write(rewrite, NOW),
         store.take(&key, NOW),
     );
@@ -283,6 +283,30 @@ async fn corrupt_row_affects_only_its_own_key() {
     assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
     assert_eq!(store.slots("name", NOW).await.expect("the store responds"), [] as [&str; 0]);
     store.sweep(NOW + MINUTE * 2).await.expect("the store responds");
+}
+
+#[tokio::test]
+async fn corrupt_row_fails_a_commit_whole_unless_it_is_replaced_without_a_condition() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
+    for name in ["a", "b"] {
+        store.write(insert(name, None), NOW).await.expect("the store responds");
+    }
+    drop(store);
+    corrupt_rows(dir.path(), b'r');
+    let store = open(dir.path());
+    let commit = |expect| {
+        let replace = Write { expect: Expect::Anything, ..insert("a", None) };
+        let delete = RecordChange { key: Key::new("slot", "b"), expect, operation: Operation::Delete };
+        Commit { records: vec![insert("new", None).into(), replace.into(), delete], ..Commit::default() }
+    };
+    let error = store.commit(commit(Expect::Absent), NOW).await.expect_err("a corrupt row").to_string();
+    assert!(error.contains("corrupt"), "{error}");
+    assert_eq!(store.load(&Key::new("slot", "new"), NOW).await.expect("the store responds"), None);
+    store.commit(commit(Expect::Anything), NOW).await.expect("the store responds");
+    let keys = ["new", "a", "b"].map(|name| Key::new("slot", name));
+    let loaded = store.load_each(&keys, NOW).await.expect("no row is corrupt");
+    assert!(matches!(loaded[..], [Some(_), Some(_), None]), "{loaded:?}");
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
 //! The store conformance suite against a real Redis, and Redis-specific behaviour.
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
@@ -7,7 +8,10 @@ use std::time::Duration;
 use postern::config::RedisSettings;
 use postern::store::RedisStore;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, Lane, LogEntry, NewJob, SideEffects, Store, Tally, Window, Write, WriteOutcome};
+use postern_core::port::{
+    Commit, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Operation, Order, RecordChange, Store, Tally, Window,
+    Write, WriteOutcome,
+};
 use postern_core::rules::throttle::Policy;
 use testkit::browser::Browser;
 use testkit::process::Process;
@@ -48,6 +52,97 @@ fn job(value: u8) -> NewJob {
     NewJob { lane: Lane::Urgent, value: vec![value], due: NOW, expires_at: NOW + MINUTE }
 }
 
+fn insert(key: Key) -> RecordChange {
+    Write::new(key, Expect::Absent, b"value".to_vec(), None).into()
+}
+
+fn delete(key: Key) -> RecordChange {
+    RecordChange { key, expect: Expect::Anything, operation: Operation::Delete }
+}
+
+fn commit_of(records: impl IntoIterator<Item = RecordChange>) -> Commit {
+    Commit { records: records.into_iter().collect(), ..Commit::default() }
+}
+
+/// Returns an ordered key of identity data.
+fn listed(owner: &str) -> Key {
+    Key::ordered(Key::identity_slot(owner), "list", "position")
+}
+
+fn key_names(server: &RedisServer) -> BTreeSet<String> {
+    server.cli(&["keys", "*"]).lines().map(str::to_owned).collect()
+}
+
+#[tokio::test]
+async fn commit_with_a_damaged_index_or_schedule_writes_nothing() {
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    let records = [insert(listed("a")), insert(listed("b")), delete(listed("c"))];
+    let commit = Commit { jobs: vec![NewJob { lane: Lane::Bulk, ..job(1) }, job(2)], ..commit_of(records) };
+    for name in ["postern:{identity}/b:i:list", "postern:{identity}/c:i:list", "postern:{identity}:queue:due"] {
+        assert_eq!(server.cli(&["set", name, "no sorted set"]), "OK");
+        let error = store.commit(commit.clone(), NOW).await.expect_err("a damaged key").to_string();
+        assert!(error.contains("corrupt"), "{error}");
+        assert_eq!(server.cli(&["del", name]), "1");
+        assert_eq!(key_names(&server), BTreeSet::new(), "{name}");
+    }
+}
+
+#[tokio::test]
+async fn foreign_score_in_an_index_is_an_error_and_hides_no_record() {
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    store.commit(commit_of([insert(listed("ada"))]), NOW).await.expect("the store responds");
+    let range = IndexRange {
+        slot: Key::identity_slot("ada"),
+        index: "list".to_owned(),
+        order: Order::Ascending,
+        after: Some("b".to_owned()),
+        limit: 10,
+    };
+    assert_eq!(store.range(&range, NOW).await.expect("the store responds").len(), 1);
+    assert_eq!(server.cli(&["zadd", "postern:{identity}/ada:i:list", "1", "a"]), "1");
+    let error = store.range(&range, NOW).await.expect_err("the index is modified").to_string();
+    assert!(error.contains("was modified"), "{error}");
+}
+
+#[tokio::test]
+async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    store.commit(commit_of([insert(listed("old"))]), NOW).await.expect("the store responds");
+    let before = key_names(&server);
+    assert_eq!(server.cli(&["config", "set", "maxmemory", "1"]), "OK");
+    let check = RecordChange { key: listed("other"), expect: Expect::Absent, operation: Operation::Check };
+    let deletion = commit_of([check, delete(listed("old"))]);
+    let entry = LogEntry { log: listed("new"), value: vec![1], capacity: 1, expires_at: None };
+    for commit in [
+        commit_of([delete(listed("old")), insert(listed("new"))]),
+        Commit { entries: vec![entry], ..deletion.clone() },
+        Commit { jobs: vec![job(1)], ..deletion.clone() },
+    ] {
+        let error = store.commit(commit, NOW).await.expect_err("Redis is full").to_string();
+        assert!(error.contains("OOM"), "{error}");
+        assert_eq!(key_names(&server), before);
+    }
+    store.commit(deletion, NOW).await.expect("a deletion needs no memory");
+    assert_eq!(key_names(&server), BTreeSet::new());
+}
+
+#[tokio::test]
+async fn queue_of_0_1_0_is_separate_and_has_its_old_names() {
+    let server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    let old = store.with_queue_of_0_1_0();
+    old.enqueue(job(1), NOW).await.expect("the store responds");
+    let id = server.cli(&["zrange", "postern:{queue}:due", "0", "-1"]);
+    assert_eq!(server.cli(&["exists", &format!("postern:{{queue}}:job:{id}")]), "1");
+    assert_eq!(store.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds"), None);
+    let leased = old.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds").expect("a job");
+    old.finish(leased.id).await.expect("the store responds");
+    assert_eq!(server.cli(&["keys", "*"]), "postern:{queue}:last");
+}
+
 #[tokio::test]
 async fn only_expiring_values_have_a_ttl() {
     let server = RedisServer::start();
@@ -56,7 +151,10 @@ async fn only_expiring_values_have_a_ttl() {
     let event =
         LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
     let write = Write::new(shared_key.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
-    store.write(write.effects(SideEffects::event(Some(event.clone()))), NOW).await.expect("the store responds");
+    store
+        .commit(Commit { entries: vec![event.clone()], ..Commit::from(write) }, NOW)
+        .await
+        .expect("the store responds");
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 3, span: MINUTE }, NOW).await.expect("the store responds");
     store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("the store responds");
@@ -65,12 +163,8 @@ async fn only_expiring_values_have_a_ttl() {
         .await
         .expect("the store responds");
     store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job");
-    let persistent =
-        Write::new(Key::new("slot", "stays"), Expect::Absent, b"value".to_vec(), None).effects(SideEffects {
-            records: vec![(Key::new("slot", "stays too"), Some(b"value".to_vec()))],
-            ..SideEffects::default()
-        });
-    store.write(persistent, NOW).await.expect("the store responds");
+    let persistent = commit_of(["stays", "stays too"].map(|name| insert(Key::new("slot", name))));
+    store.commit(persistent, NOW).await.expect("the store responds");
     store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
     let keys = server.cli(&["keys", "*"]);
@@ -158,17 +252,17 @@ async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
     for value in 1..=3 {
         store.enqueue(job(value), NOW).await.expect("the store responds");
     }
-    let names = server.cli(&["zrange", "postern:{queue}:due", "0", "-1"]);
+    let names = server.cli(&["zrange", "postern:{identity}:queue:due", "0", "-1"]);
     let names: Vec<_> = names.lines().collect();
-    assert_eq!(server.cli(&["set", &format!("postern:{{queue}}:job:{}", names[0]), "short", "keepttl"]), "OK");
-    assert_eq!(server.cli(&["del", &format!("postern:{{queue}}:job:{}", names[1])]), "1");
-    assert_eq!(server.cli(&["lpush", &format!("postern:{{queue}}:job:{}", names[1]), "a list"]), "1");
+    assert_eq!(server.cli(&["set", &format!("postern:{{identity}}:queue:job:{}", names[0]), "short", "keepttl"]), "OK");
+    assert_eq!(server.cli(&["del", &format!("postern:{{identity}}:queue:job:{}", names[1])]), "1");
+    assert_eq!(server.cli(&["lpush", &format!("postern:{{identity}}:queue:job:{}", names[1]), "a list"]), "1");
     let leased = store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the third");
     assert_eq!(leased.value, [3]);
-    let quarantined = server.cli(&["get", &format!("postern:{{queue}}:corrupt:{}", names[0])]);
+    let quarantined = server.cli(&["get", &format!("postern:{{identity}}:queue:corrupt:{}", names[0])]);
     assert_eq!(quarantined, "short", "kept for inspection");
     assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds"), None);
-    assert_eq!(server.cli(&["set", "postern:{queue}:last", "no number"]), "OK");
+    assert_eq!(server.cli(&["set", "postern:{identity}:queue:last", "no number"]), "OK");
     store.enqueue(job(4), NOW).await.expect("the store responds");
     assert_eq!(
         store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value,
@@ -197,9 +291,9 @@ async fn corrupt_value_affects_only_its_own_key() {
     assert_eq!(store.write(absent, NOW).await.expect("the store responds"), WriteOutcome::Conflict);
     // A corrupt log does not block a write that appends to it.
     let event = LogEntry { log: key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: None };
-    let write =
-        Write::new(other.clone(), Expect::Absent, b"value".to_vec(), None).effects(SideEffects::event(Some(event)));
-    assert!(matches!(store.write(write, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
+    let write = Write::new(other.clone(), Expect::Absent, b"value".to_vec(), None);
+    let commit = Commit { entries: vec![event], ..Commit::from(write) };
+    assert!(matches!(store.commit(commit, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
     assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
     let error =
         store.tally(&Tally { key: key.clone(), delta: 1, limit: 9 }).await.expect_err("a damaged sum").to_string();

@@ -186,7 +186,7 @@ async fn begin(fixture: &Fixture) -> Id {
 
 async fn elevated_request(fixture: &Fixture, id: Id) -> CurrentSession {
     let session = request(fixture, &[id]).await;
-    session.context().expect("a session").elevation.record(true);
+    session.context().expect("a session").rotation.request();
     session
 }
 

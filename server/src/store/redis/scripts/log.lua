@@ -2,14 +2,17 @@
 
 -- `last`: index of the last entry to keep, -1 for none. `ttl`: '' if the log does not expire.
 local function append(log, entry, last, ttl, now)
-  -- Reset a corrupt log, so that it cannot block the writes being logged.
-  local newest = redis.pcall('LINDEX', log, 0)
-  if newest and (type(newest) ~= 'string' or #newest < 8 or struct.unpack('>i8', newest) <= now) then
-    redis.call('DEL', log)
-  end
   if tonumber(last) < 0 then
     redis.call('DEL', log)
     return
+  end
+  -- Reset a corrupt log, so that it cannot block the writes being logged.
+  local newest = redis.pcall('LINDEX', log, 0)
+  if type(newest) == 'table' then
+    redis.call('DEL', log)
+  elseif newest and (#newest < 8 or struct.unpack('>i8', newest) <= now) then
+    -- Trimmed rather than deleted: while its hash slot is being migrated, a deleted key cannot be written again.
+    last = 0
   end
   redis.call('LPUSH', log, entry)
   redis.call('LTRIM', log, 0, last)

@@ -6,6 +6,7 @@ local commands = {
   {'PTTL', key}, {'PEXPIRE', key, 1}, {'PERSIST', key}, {'LINDEX', key, 0}, {'LRANGE', key, 0, 0},
   {'LTRIM', key, 0, 0}, {'ZADD', key, 'XX', 0, ''}, {'ZCARD', key}, {'ZRANGE', key, 0, 0}, {'ZREVRANGE', key, 0, 0},
   {'ZRANGEBYSCORE', key, 0, 0}, {'ZREVRANGEBYSCORE', key, 0, 0}, {'ZREM', key, ''}, {'ZREMRANGEBYSCORE', key, 0, 0},
+  {'ZCOUNT', key, 0, 0}, {'ZRANGEBYLEX', key, '-', '+'}, {'ZREVRANGEBYLEX', key, '+', '-'},
   {'TIME'}, {'LPUSH', key, ''}, {'SET', key, '', 'PX', 1000}, {'GETDEL', key},
 }
 for _, command in ipairs(commands) do

@@ -18,15 +18,3 @@ local function is_met(expected, current)
   if expected == '' then return current == nil end
   return current == expected
 end
-
--- Runs ZADD or ZREM on the index of a record, if its key is ordered. Callers declare the index in KEYS.
-local function update_index(key, is_present)
-  if string.find(key, '/#', 1, true) then
-    local slot, index, position = string.match(key, '^(.-}):r:(.-)/#(.*)$')
-    if is_present and slot then
-      redis.call('ZADD', slot .. ':i:' .. index, 0, position)
-    elseif slot then
-      redis.call('ZREM', slot .. ':i:' .. index, position)
-    end
-  end
-end

@@ -1,0 +1,57 @@
+//! Encodes a commit as the keys and arguments of `scripts/commit.lua`, which describes their order.
+
+use fred::prelude::Value;
+use postern_core::model::Timestamp;
+use postern_core::port::{Commit, Operation, RecordChange, Revision};
+
+use super::codec::{self, arg, time_arg};
+use super::keys::{KeyNames, Kind};
+
+/// Returns `KEYS` and `ARGV`. `revision` is that of the records that are put.
+pub(super) fn encode(
+    names: &KeyNames,
+    commit: &Commit,
+    revision: Revision,
+    now: Timestamp,
+) -> (Vec<String>, Vec<Value>) {
+    let mut keys = Vec::new();
+    let mut args = vec![time_arg(now), arg(commit.records.len())];
+    for RecordChange { key, expect, operation } in &commit.records {
+        keys.push(names.name(Kind::Record, key));
+        args.push(codec::encode_condition(*expect));
+        match operation {
+            Operation::Check => {
+                args.push("check".into());
+                continue;
+            }
+            Operation::Put { value, expires_at } => {
+                args.push("put".into());
+                args.push(codec::encode_record(revision, *expires_at, value));
+                args.push(codec::ttl_arg(*expires_at, now));
+            }
+            Operation::Delete => args.push("delete".into()),
+        }
+        if let Some((index, position)) = key.index_position() {
+            keys.push(names.index(key.slot(), index));
+            args.extend([arg(1), arg(position)]);
+        } else {
+            args.push(arg(0));
+        }
+    }
+    args.push(arg(commit.jobs.len()));
+    for job in &commit.jobs {
+        keys.extend([names.schedule(job.lane), names.queue("last")]);
+        let value = codec::encode_entry(Some(job.expires_at), &job.value);
+        args.extend([arg(names.queue("job:")), time_arg(job.due), value, arg(codec::ttl(job.expires_at, now))]);
+    }
+    args.push(arg(commit.entries.len()));
+    for entry in &commit.entries {
+        keys.push(names.name(Kind::Log, &entry.log));
+        let value = codec::encode_entry(entry.expires_at, &entry.value);
+        let last = i64::try_from(entry.capacity).unwrap_or(i64::MAX).saturating_sub(1);
+        args.extend([value, arg(last), codec::ttl_arg(entry.expires_at, now)]);
+    }
+    args.push(arg(commit.resets.len()));
+    keys.extend(commit.resets.iter().map(|count| names.name(Kind::Count, count)));
+    (keys, args)
+}

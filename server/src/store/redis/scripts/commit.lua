@@ -1,0 +1,82 @@
+-- Implements `Store::commit`. Returns 1 if everything was applied, and 0 on a conflict.
+-- ARGV starts with now. Four lists follow, each after its length, whose items take these KEYS and ARGV in turn:
+--   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
+--            a check, '1' with the index's key and the position if the key is ordered, and otherwise '0'.
+--   jobs:    the schedule's key; the last id's key; the key prefix of jobs; the due time; expiry and value; the TTL.
+--   entries: the log's key; the entry; the last index to keep; the TTL or ''.
+--   resets:  the counter's key.
+local keys_read, args_read = 0, 0
+
+local function next_key()
+  keys_read = keys_read + 1
+  return KEYS[keys_read]
+end
+
+local function next_arg()
+  args_read = args_read + 1
+  return ARGV[args_read]
+end
+
+-- Returns the next key, which is that of a sorted set. Fails with WRONGTYPE if it holds something else.
+local function next_sorted_set()
+  local key = next_key()
+  redis.call('ZCARD', key)
+  return key
+end
+
+-- Redis does not roll a script back, so whatever can fail is checked before the first write.
+local now = tonumber(next_arg())
+local records = {}
+for i = 1, tonumber(next_arg()) do
+  local key = next_key()
+  local expected = next_arg()
+  if expected ~= '*' and not is_met(expected, revision_of(key, now)) then
+    return 0
+  end
+  local operation = next_arg()
+  local is_put = operation == 'put'
+  local record = {key = key, operation = operation, value = is_put and next_arg(), ttl = is_put and next_arg()}
+  if operation ~= 'check' and next_arg() == '1' then
+    record.index = next_sorted_set()
+    record.position = next_arg()
+  end
+  records[i] = record
+end
+local jobs = {}
+for i = 1, tonumber(next_arg()) do
+  jobs[i] = {next_sorted_set(), next_key(), next_arg(), next_arg(), next_arg(), next_arg()}
+end
+
+-- Jobs come first: their keys are not in KEYS, so Redis can refuse them while the hash slot is being migrated.
+for _, job in ipairs(jobs) do
+  enqueue(unpack(job))
+end
+for _, record in ipairs(records) do
+  if record.operation == 'put' then
+    if record.ttl == '' then
+      redis.call('SET', record.key, record.value)
+    else
+      redis.call('SET', record.key, record.value, 'PX', record.ttl)
+    end
+    if record.index then
+      redis.call('ZADD', record.index, 0, record.position)
+    end
+  end
+end
+for _ = 1, tonumber(next_arg()) do
+  append(next_key(), next_arg(), next_arg(), next_arg(), now)
+end
+
+-- Deletions come last: Redis checks `maxmemory` only at a script's first write, and lets a deletion pass.
+for _, record in ipairs(records) do
+  if record.operation == 'delete' then
+    redis.call('DEL', record.key)
+    if record.index then
+      redis.call('ZREM', record.index, record.position)
+    end
+  end
+end
+for _ = 1, tonumber(next_arg()) do
+  redis.call('DEL', next_key())
+end
+return 1
