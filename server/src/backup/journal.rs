@@ -269,13 +269,13 @@ mod tests {
         [hash, &[0; 45]].concat()
     }
 
-    /// Returns a journal of two entries, and the offsets at which they end.
+    /// Returns a journal of two commits with two changes each, and the offsets at which they end.
     fn journal() -> (Vec<u8>, [usize; 2]) {
         let mut bytes = [MAGIC, &[0; 8]].concat();
         let end_offsets = [1, 2].map(|number| {
-            let change =
-                Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20].into(), expires_at: None };
-            let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] };
+            let change = Change::Written { key: Key::new("ada", "user"), value: vec![7; 20].into(), expires_at: None };
+            let deletion = Change::Deleted(Key::new("ada", "former"));
+            let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change, deletion] };
             bytes.extend(frame(&rmp_serde::to_vec(&entry).expect("MessagePack")));
             bytes.extend(frame(&seal(&Sha256::digest(&bytes))));
             bytes.len()
@@ -289,7 +289,8 @@ mod tests {
         file.write_all(bytes)?;
         let mut reader = JournalReader::open(file.path())?.expect("a header");
         let mut count = 0;
-        while reader.next(|hash, encrypted_hash| seal(hash) == encrypted_hash)?.is_some() {
+        while let Some(entry) = reader.next(|hash, encrypted_hash| seal(hash) == encrypted_hash)? {
+            assert_eq!(entry.changes.len(), 2, "a commit is read whole or not at all");
             count += 1;
         }
         Ok((count, reader.is_truncated))

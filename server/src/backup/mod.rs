@@ -12,6 +12,6 @@ mod schedule;
 
 pub(crate) use export::{Export, write_file};
 pub(crate) use files::{BackupFile, list_backups, newest_backup, parent_dir};
-pub(crate) use format::{Decoder, Header, read_header};
+pub(crate) use format::{Decoder, Encoder, Header, read_header};
 pub(crate) use replay::Replay;
 pub(crate) use schedule::BackupSchedule;

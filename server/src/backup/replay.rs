@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_app::maintenance::{MAX_COMMIT_DISTANCE, is_account_key};
+use postern_app::maintenance::{MAX_COMMIT_DISTANCE, is_unique_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 
@@ -148,9 +148,9 @@ impl Replay {
         !is_replaced && self.should_restore(value)
     }
 
-    /// Skips short-lived values, whose deletion is not journaled. Account deletions are logged separately.
+    /// Skips short-lived values, whose deletion is not journaled.
     fn should_restore(&self, value: &StoredValue) -> bool {
-        value.is_long_lived(self.as_of) || is_account_key(&value.key)
+        value.is_long_lived(self.as_of) || is_unique_key(&value.key)
     }
 
     /// Returns the replayed values, excluding short-lived values.
@@ -195,14 +195,28 @@ mod tests {
     }
 
     #[test]
-    fn replay_restores_account_close_to_expiry() {
+    fn replay_restores_reserved_address_close_to_expiry() {
         let records = HashMap::new();
         let logs = HashMap::new();
         let as_of = Timestamp::from_secs(0);
         let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
         let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
         let content = Content::Record(record, Some(Timestamp::from_secs(60)));
-        assert!(replay.is_unchanged(&StoredValue { key: Key::new("ada", "holder"), content }));
+        assert!(replay.is_unchanged(&StoredValue { key: Key::new("ada", "account-of-address"), content }));
+    }
+
+    #[test]
+    fn replayed_commit_moves_a_record_between_slots() {
+        let as_of = Timestamp::from_secs(0);
+        let mut replay =
+            Replay { as_of, position: None, is_truncated: false, records: HashMap::new(), logs: HashMap::new() };
+        let stored = |owner: &str| StoredValue {
+            key: Key::new(Key::identity_slot(owner), "token"),
+            content: Content::Record(LoadedRecord { value: vec![1], revision: Revision(0) }, None),
+        };
+        replay.apply(Change::Deleted(stored("ada").key), as_of);
+        replay.apply(Change::Written { key: stored("bob").key, value: vec![1].into(), expires_at: None }, as_of);
+        assert_eq!(replay.apply_to(vec![stored("ada"), stored("eve")]), [stored("eve"), stored("bob")]);
     }
 
     #[test]

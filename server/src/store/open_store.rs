@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_app::admin::status_api::StoreStatus;
+use postern_app::audit::StoreMemory;
 use postern_app::backend::Backend;
 use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;
@@ -102,6 +103,14 @@ impl OpenStore {
         Arc::clone(&self.store)
     }
 
+    /// Returns the store with the job queue of version 0.1.0, which on Redis has other keys.
+    pub fn with_queue_of_0_1_0(&self) -> Arc<dyn Store> {
+        match &self.adapter {
+            Adapter::Embedded(_) => self.store(),
+            Adapter::Redis(redis) => Arc::new(redis.with_queue_of_0_1_0()),
+        }
+    }
+
     pub async fn status(&self) -> StoreStatus {
         let is_up = self.store.ping().await.is_ok();
         let (is_shared, version) = match &self.adapter {
@@ -125,6 +134,15 @@ impl OpenStore {
         match &self.adapter {
             Adapter::Embedded(_) => Ok(Vec::new()),
             Adapter::Redis(redis) => redis.advice(now).await,
+        }
+    }
+
+    /// Returns the memory of the Redis primary that holds identity data. `None` if it has no `maxmemory`, and for the
+    /// embedded store.
+    pub async fn identity_memory(&self) -> Result<Option<StoreMemory>, StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(None),
+            Adapter::Redis(redis) => redis.identity_memory().await,
         }
     }
 

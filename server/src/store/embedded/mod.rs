@@ -16,8 +16,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan, Scope,
-    Store, StoredValue, Tally, Window, Write, WriteOutcome,
+    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan,
+    Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use redb::ReadTransaction;
@@ -226,9 +226,13 @@ impl Store for EmbeddedStore {
         self.read(move |transaction| transaction.open_table(ROWS)?.page(&range, now)).await
     }
 
-    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
-        self.mark_written(&write.key);
-        self.writer.run(move |tables| tables.write(write, now)).await
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+        commit.validate()?;
+        match commit.records.first() {
+            Some(change) => self.mark_written(&change.key),
+            None => self.was_written.store(true, Ordering::Relaxed),
+        }
+        self.writer.run(move |tables| tables.commit(commit, now)).await
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
@@ -350,7 +354,48 @@ impl Store for EmbeddedStore {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::mpsc::{Sender, channel};
+
+    use postern_core::port::{Operation, RecordChange, Write};
+
     use super::*;
+
+    impl ChangeLog for Sender<Vec<Change>> {
+        fn record(&self, _number: u64, changes: Vec<Change>) {
+            self.send(changes).expect("a receiver");
+        }
+    }
+
+    #[tokio::test]
+    async fn commit_is_one_journal_entry_and_a_conflict_is_none() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let now = Timestamp::from_secs(1);
+        let key = |owner: &str| Key::new(Key::identity_slot(owner), "user");
+        let insert = |owner: &str| Write::new(key(owner), Expect::Absent, vec![1], None);
+        store.write(insert("ada"), now).await.expect("a store");
+        let (sender, journal) = channel::<Vec<Change>>();
+        store.record_changes(Box::new(sender));
+        let delete = RecordChange { key: key("ada"), expect: Expect::Anything, operation: Operation::Delete };
+        let commit = Commit {
+            records: vec![delete, insert("bob").into()],
+            entries: vec![LogEntry { log: key("bob"), value: vec![2], capacity: 1, expires_at: None }],
+            ..Commit::default()
+        };
+        assert_ne!(store.commit(commit.clone(), now).await.expect("a store"), WriteOutcome::Conflict);
+        assert_eq!(store.commit(commit, now).await.expect("a store"), WriteOutcome::Conflict);
+        let entries: Vec<Vec<Change>> = journal.try_iter().collect();
+        assert_eq!(entries.len(), 1, "{entries:?}");
+        assert!(
+            matches!(entries[0][..], [Change::Deleted(_), Change::Written { .. }, Change::Appended(_)]),
+            "{entries:?}"
+        );
+    }
+
+    #[test]
+    fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
+        assert_eq!([Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp].map(|lane| lane as u8), [0, 1, 2, 3]);
+    }
 
     #[test]
     fn low_disk_space_is_reported() {

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Revision, StoredValue, Tally,
-    Window, Write, WriteOutcome, is_long_lived,
+    Commit, Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Operation,
+    RecordChange, Revision, StoredValue, Tally, Window, WriteOutcome, is_long_lived,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use serde_bytes::ByteBuf;
@@ -23,25 +23,29 @@ const QUARANTINE_TTL: Duration = Duration::from_hours(30 * 24);
 const SEQUENCE: &str = "sequence";
 
 impl Tables<'_> {
-    pub fn write(&mut self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
-        let current = self.rows.live::<LoadedRecord>(&write.key, now)?;
-        if !write.expect.is_met_by(current.map(|record| record.revision)) {
-            return Ok(WriteOutcome::Conflict);
-        }
-        let revision = Revision(self.increment(SEQUENCE)?);
-        self.put_record(write.key, LoadedRecord { value: write.value, revision }, write.expires_at, now)?;
-        for (key, value) in write.effects.records {
-            match value {
-                Some(value) => self.put_record(key, LoadedRecord { value, revision }, None, now)?,
-                None => self.remove_record(&key, now)?,
+    /// Only a condition can fail on a corrupt row, and all conditions are checked before the first write.
+    pub fn commit(&mut self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+        for change in commit.records.iter().filter(|change| change.expect != Expect::Anything) {
+            let current = self.rows.live::<LoadedRecord>(&change.key, now)?;
+            if !change.expect.is_met_by(current.map(|record| record.revision)) {
+                return Ok(WriteOutcome::Conflict);
             }
         }
-        if let Some(count) = write.effects.reset {
-            self.reset_attempts(&count)?;
+        // Taking a revision is a write, which would make a commit that only checks wait for the disk.
+        let puts = commit.records.iter().any(|change| matches!(change.operation, Operation::Put { .. }));
+        let revision = Revision(if puts { self.increment(SEQUENCE)? } else { 0 });
+        for RecordChange { key, operation, .. } in commit.records {
+            match operation {
+                Operation::Check => {}
+                Operation::Put { value, expires_at } => {
+                    self.put_record(key, LoadedRecord { value, revision }, expires_at, now)?;
+                }
+                Operation::Delete => self.remove_record(&key, now)?,
+            }
         }
-        if let Some(entry) = write.effects.event {
-            self.append(entry, now)?;
-        }
+        commit.resets.iter().try_for_each(|count| self.reset_attempts(count))?;
+        commit.entries.into_iter().try_for_each(|entry| self.append(entry, now))?;
+        commit.jobs.into_iter().try_for_each(|job| self.enqueue(job))?;
         Ok(WriteOutcome::Done(revision))
     }
 
