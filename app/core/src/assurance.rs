@@ -7,8 +7,8 @@
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Proof, Refusal,
-    SessionHandle, Timestamp, User,
+    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Issuer, Proof,
+    Refusal, SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -300,13 +300,23 @@ pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
     }
 }
 
-/// Disables an account: revokes all access and the recovery link. Its factors and history are kept.
+/// Disables an account: revokes all access, its recovery link, its invitation and what it has issued. Its factors,
+/// groups and history are kept.
 pub fn disable(user: &mut User, now: Timestamp) {
     revoke_access(user, None);
     if let Some(account) = &mut user.account {
         account.disabled_at.get_or_insert(now);
         account.recovery_link = None;
+        account.changes.withdraw_all(now);
+        if let Some(invitation) = &mut account.invitation {
+            invitation.is_revoked = true;
+        }
     }
+}
+
+/// Returns whether an invitation or a recovery link still has the backing of its issuer, whose record is `user`.
+pub fn upholds(user: Option<&User>, issuer: Issuer) -> bool {
+    user.and_then(|user| user.account.as_ref()).is_some_and(|account| !account.changes.is_withdrawn(issuer.change))
 }
 
 /// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.
@@ -335,14 +345,16 @@ pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.provenance.added_by >= since
 }
 
-/// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors that
-/// were added by that change or later. Removes no confirmed factor and restores nothing.
+/// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors and
+/// withdraws the invitations and recovery links of that change and later ones. Removes no confirmed factor and restores
+/// nothing.
 pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Timestamp) {
     remember_required_strength(user);
     revoke_access(user, None);
     let Some(account) = &mut user.account else { return };
     account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
     account.forget_devices();
+    account.changes.withdraw_since(since, now);
     account.changes.record_report(address, since, now);
 }
 

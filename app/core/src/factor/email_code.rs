@@ -8,7 +8,7 @@ use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{EmailAddress, FactorKind, FactorState, FactorStrength, Secret, Timestamp, User};
 
 /// The identifier of this factor kind.
-pub const KIND: FactorKind = FactorKind::new("email");
+pub const KIND: FactorKind = FactorKind::EMAIL;
 
 /// The assurance level of an email code.
 pub const STRENGTH: FactorStrength = FactorStrength::Mail;

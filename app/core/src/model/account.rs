@@ -7,7 +7,7 @@ use serde_bytes::ByteBuf;
 
 use super::{
     AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState,
-    FactorStrength, GroupName, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
+    FactorStrength, GroupName, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -29,10 +29,13 @@ pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 /// The account-specific data of a [`User`](super::User). The account's address is its email factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Account {
-    /// The unique name, which never changes.
+    /// The unique name, which never changes after the first sign-in.
     pub user_name: UserName,
     /// The name of the person.
     pub display_name: Option<String>,
+    /// Set until the first sign-in of somebody who was invited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invitation: Option<PendingInvitation>,
     /// When an operator disabled the account.
     pub disabled_at: Option<Timestamp>,
     /// The administrative role.
@@ -45,10 +48,12 @@ pub struct Account {
     pub created_at: Timestamp,
     /// When the last sign-in took place; initially the time of creation.
     pub last_sign_in: Timestamp,
+    /// When the record was last written, which every use of the account does. `None` in records of version 0.1.0.
+    #[serde(default)]
+    pub last_active_at: Option<Timestamp>,
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
-    #[serde(rename = "required_grade")]
     pub(crate) required_strength: FactorStrength,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
@@ -77,6 +82,28 @@ pub struct Account {
     pub app_passwords: Vec<AppPassword>,
 }
 
+/// An invitation that was not accepted yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PendingInvitation {
+    /// When the invitation expires.
+    pub expires_at: Timestamp,
+    /// Whether it was revoked, so that only a new one helps.
+    pub is_revoked: bool,
+    /// Whether the inviter had `accounts:manage`, and so vouches for the person.
+    pub is_from_administrator: bool,
+    /// The inviter, with whose role the invitation is revoked. `None` for the command line.
+    pub issuer: Option<Issuer>,
+    /// Whoever has sent it again, with whose role it expires.
+    pub resent_by: Option<Issuer>,
+}
+
+impl PendingInvitation {
+    /// Returns whether the invitation has neither expired nor been revoked. Its issuers must be checked too.
+    pub fn is_open(&self, now: Timestamp) -> bool {
+        !self.is_revoked && now < self.expires_at
+    }
+}
+
 /// A hardware token from the portal's inventory. It becomes a factor when its user confirms it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AssignedToken {
@@ -88,8 +115,6 @@ pub struct AssignedToken {
     /// reassigning the token does not make used codes valid again.
     #[serde(with = "secret::bytes")]
     pub last_state: FactorState,
-    /// Whether the token is being reassigned, and so cannot be confirmed.
-    pub is_withdrawn: bool,
 }
 
 /// A previous email address of the account.
@@ -112,6 +137,9 @@ pub struct RecoveryLink {
     pub nonce: [u8; 16],
     /// When the link was issued.
     pub issued_at: Timestamp,
+    /// `None` if the operator has no account, as on the command line.
+    #[serde(default)]
+    pub issuer: Option<Issuer>,
 }
 
 impl FormerAddress {
@@ -127,12 +155,14 @@ impl Account {
         Self {
             user_name,
             display_name: None,
+            invitation: None,
             disabled_at: None,
             role: None,
             hardware_tokens: Vec::new(),
             address_history: Vec::new(),
             created_at: now,
             last_sign_in: now,
+            last_active_at: Some(now),
             language,
             required_strength: FactorStrength::Mail,
             has_had_second_factor: false,
@@ -227,17 +257,9 @@ impl Account {
         }
     }
 
-    /// Records a replaced email address. Returns the dropped entries: expired addresses, and `record` if the list is
-    /// full.
-    pub fn remember_address(
-        &mut self,
-        record: FactorRecord,
-        authorized_by: FactorStrength,
-        now: Timestamp,
-    ) -> Vec<FactorRecord> {
-        let is_expired = |former: &mut FormerAddress| now >= former.restorable_until();
-        let mut dropped: Vec<FactorRecord> =
-            self.former_addresses.extract_if(.., is_expired).map(|former| former.record).collect();
+    /// Makes a replaced email address restorable, unless the list of such addresses is full.
+    pub fn remember_address(&mut self, record: FactorRecord, authorized_by: FactorStrength, now: Timestamp) {
+        self.former_addresses.retain(|former| now < former.restorable_until());
         if self.former_addresses.len() < MAX_FORMER_ADDRESSES {
             self.former_addresses.push(FormerAddress {
                 record,
@@ -245,10 +267,7 @@ impl Account {
                 replaced_by: self.changes.upcoming(),
                 authorized_by,
             });
-        } else {
-            dropped.push(record);
         }
-        dropped
     }
 
     /// Returns the addresses that can be restored, oldest first.
@@ -329,10 +348,9 @@ mod tests {
         let mut account = account();
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {
-            assert!(account.remember_address(address(number), FactorStrength::Mail, now).is_empty());
+            account.remember_address(address(number), FactorStrength::Mail, now);
         }
-        let dropped = account.remember_address(address(8), FactorStrength::Mail, now);
-        assert_eq!(dropped.iter().map(|record| record.id).collect::<Vec<_>>(), [address(8).id]);
+        account.remember_address(address(8), FactorStrength::Mail, now);
         assert!(account.take_former_address(address(8).id, now).is_none());
         let restored = account.take_former_address(address(2).id, now).expect("it is remembered");
         assert_eq!((restored.record.id, account.former_addresses(now).count()), (address(2).id, 2));
@@ -347,10 +365,7 @@ mod tests {
         assert_eq!(account.former_addresses(expires_at - Duration::from_millis(1)).count(), 1);
         assert_eq!(account.former_addresses(expires_at).count(), 0);
         assert!(account.take_former_address(address(1).id, expires_at).is_none());
-        assert_eq!(
-            account.remember_address(address(2), FactorStrength::Mail, expires_at).len(),
-            1,
-            "the first one has expired"
-        );
+        account.remember_address(address(2), FactorStrength::Mail, expires_at);
+        assert_eq!(account.former_addresses.len(), 1, "the first one has expired");
     }
 }

@@ -1,16 +1,30 @@
 //! Sequence numbers for account changes, and tracking of used "This wasn't me" links.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
-use super::{FactorId, Timestamp};
+use super::{FactorId, Timestamp, UserId};
 
 /// How many used "This wasn't me" links are tracked. Older links become reusable, but can only revoke access.
 const MAX_REPORTS: usize = 32;
+
+/// How many periods of withdrawal are kept apart. Beyond that, the oldest two become one, which withdraws more.
+const MAX_WITHDRAWALS: usize = 32;
 
 /// Orders the changes of one account. A hybrid logical clock in milliseconds: it increases with each change even if the
 /// clocks of instances differ, and does not repeat after a restore from a backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ChangeNumber(i64);
+
+/// Who has issued an invitation, a recovery link or an API key, and when. What an account has issued goes with it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Issuer {
+    /// The account.
+    pub account: UserId,
+    /// The account's change number of the issuing.
+    pub change: ChangeNumber,
+}
 
 /// The range of account changes covered by a "This wasn't me" link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +43,9 @@ pub struct ChangeHistory {
     latest: ChangeNumber,
     links_valid_from: ChangeNumber,
     reports: Vec<ReportScope>,
+    /// The periods whose invitations and recovery links are void, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    withdrawals: Vec<Range<ChangeNumber>>,
 }
 
 impl ChangeHistory {
@@ -64,6 +81,38 @@ impl ChangeHistory {
             .any(|report| report.address == link.address && report.since <= link.since && link.issued < report.issued)
     }
 
+    /// Voids the invitations and recovery links that were issued by the change `since` or later. An operator can have
+    /// issued more than one commit could change, so they are checked against this when they are used.
+    pub fn withdraw_since(&mut self, since: ChangeNumber, now: Timestamp) {
+        let until = self.advance(now);
+        self.withdrawals.retain(|period| period.start < since);
+        self.withdrawals.push(since..until);
+        if self.withdrawals.len() > MAX_WITHDRAWALS {
+            let oldest = self.withdrawals.remove(0);
+            self.withdrawals[0].start = oldest.start;
+        }
+    }
+
+    /// Voids all invitations and recovery links that were issued so far.
+    pub fn withdraw_all(&mut self, now: Timestamp) {
+        self.withdraw_since(ChangeNumber::default(), now);
+    }
+
+    /// Returns whether what was issued by this change is void.
+    pub fn is_withdrawn(&self, issued: ChangeNumber) -> bool {
+        self.withdrawals.iter().any(|period| period.contains(&issued))
+    }
+
+    /// Returns the change number of the latest withdrawal.
+    pub fn last_withdrawal(&self) -> Option<ChangeNumber> {
+        self.withdrawals.last().map(|period| period.end)
+    }
+
+    /// Returns whether the change with this number, or a later one, was a report.
+    pub fn has_report_since(&self, change: ChangeNumber) -> bool {
+        self.reports.iter().any(|report| report.issued >= change)
+    }
+
     /// Invalidates all existing "This wasn't me" links.
     pub fn invalidate_links(&mut self, now: Timestamp) {
         self.links_valid_from = self.advance(now);
@@ -82,5 +131,37 @@ impl ChangeHistory {
     /// Returns whether a "This wasn't me" link has been invalidated.
     pub fn is_void(&self, link: ReportScope) -> bool {
         link.issued < self.links_valid_from
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: Timestamp = Timestamp::from_secs(1_000);
+
+    #[test]
+    fn withdrawal_covers_its_first_change_and_nothing_earlier_or_later() {
+        let mut history = ChangeHistory::default();
+        let earlier = history.advance(NOW);
+        let reported = history.advance(NOW);
+        history.withdraw_since(reported, NOW);
+        let later = history.advance(NOW);
+        assert_eq!([earlier, reported, later].map(|change| history.is_withdrawn(change)), [false, true, false]);
+        history.withdraw_all(NOW);
+        assert_eq!([earlier, reported, later].map(|change| history.is_withdrawn(change)), [true; 3]);
+    }
+
+    #[test]
+    fn many_withdrawals_take_bounded_space_and_revive_nothing() {
+        let mut history = ChangeHistory::default();
+        let mut withdrawn = Vec::new();
+        for _ in 0..100 {
+            let issued = history.advance(NOW);
+            history.withdraw_since(issued, NOW);
+            withdrawn.push(issued);
+        }
+        assert_eq!(history.withdrawals.len(), MAX_WITHDRAWALS);
+        assert!(withdrawn.into_iter().all(|issued| history.is_withdrawn(issued)));
     }
 }

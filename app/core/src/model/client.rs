@@ -9,7 +9,7 @@ use subtle::{Choice, ConstantTimeEq as _};
 use uuid::Uuid;
 
 use super::typed_text::token_chars;
-use super::{ClientId, ClientOptions, EmailAddress, IdError, Secret, Timestamp};
+use super::{ClientId, ClientOptions, EmailAddress, IdError, Issuer, Secret, Timestamp, UserId};
 
 /// The maximum input length for an API key or secret, in bytes.
 const MAX_PASTED_BYTES: usize = 512;
@@ -183,13 +183,30 @@ pub struct Client {
     /// When the owner disabled the API key, if they did.
     pub disabled_at: Option<Timestamp>,
     /// Whether the owner's account is disabled. The key does not work meanwhile.
-    pub is_suspended: bool,
+    #[serde(rename = "is_suspended")]
+    pub is_owner_disabled: bool,
+    /// Why the key does not work until somebody resumes it. Enabling the owner's account does not.
+    #[serde(default)]
+    pub suspended_by: Option<SuspensionCause>,
+    /// The account that had or reserved the address when the latest secret was issued, or when the owner kept the key.
+    /// Until activation: when the key was requested.
+    #[serde(default)]
+    pub issuer: Option<Issuer>,
     /// Set once API key rotation starts. The old key is then accepted only to finish the rotation.
     pub rotated: Option<OutgoingRotation>,
     /// Set while this client is the target of an API key rotation. Valid only if the source client's record agrees.
     pub incoming: Option<IncomingRotation>,
     /// Per-client settings.
     pub options: ClientOptions,
+}
+
+/// What suspended an API key until it is reviewed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SuspensionCause {
+    /// "This wasn't me". The account that issued the key, or an operator, can resume it.
+    Report,
+    /// The deletion of the owner's account. Only an operator can resume the key.
+    Deletion,
 }
 
 /// The state of a client, derived from its record.
@@ -231,7 +248,9 @@ impl Client {
             activated: None,
             last_used_at: None,
             disabled_at: None,
-            is_suspended: false,
+            is_owner_disabled: false,
+            suspended_by: None,
+            issuer: None,
             rotated: None,
             incoming: None,
             options: ClientOptions::default(),
@@ -243,9 +262,22 @@ impl Client {
         self.address.normalized() == address.normalized()
     }
 
+    /// Returns whether the key does not work because of something that happened to its owner's account.
+    pub const fn is_suspended(&self) -> bool {
+        self.is_owner_disabled || self.suspended_by.is_some()
+    }
+
+    /// Returns whether a report has suspended the key, and `account` is the one that may keep it.
+    pub fn awaits_review_by(&self, account: UserId) -> bool {
+        self.suspended_by == Some(SuspensionCause::Report)
+            && self.disabled_at.is_none()
+            && self.issuer.is_some_and(|issuer| issuer.account == account)
+    }
+
     /// Returns the number of API secrets issued but not yet confirmed as saved. Returns 0 for inactive clients.
     pub fn unsaved_secrets(&self) -> usize {
-        let activation = self.activated.as_ref().filter(|_| self.state() == ClientState::Active);
+        let activation =
+            self.activated.as_ref().filter(|_| self.state() == ClientState::Active && !self.is_suspended());
         activation.map_or(0, |activation| activation.unsaved.len())
     }
 
@@ -366,6 +398,18 @@ mod tests {
         for bad in ["", "ab", &" ".repeat(513), &"ab".repeat(21), &"zz".repeat(20)] {
             assert_eq!(bad.parse::<ApiKey>(), Err(IdError), "{bad}");
         }
+    }
+
+    #[test]
+    fn suspended_client_of_version_0_1_0_stays_suspended() {
+        let address = "ada@example.org".parse().expect("an address");
+        let client = Client::new([1; 16].into(), [2; 20].into(), address, Timestamp::from_secs(1_000));
+        let mut record = serde_json::to_value(client).expect("JSON");
+        let fields = record.as_object_mut().expect("a record");
+        fields.retain(|name, _| name != "suspended_by" && name != "issuer");
+        fields.insert("is_suspended".to_owned(), true.into());
+        let client: Client = serde_json::from_value(record).expect("a readable record");
+        assert!(client.is_owner_disabled && client.suspended_by.is_none() && client.issuer.is_none());
     }
 
     #[test]

@@ -17,7 +17,6 @@ pub struct Session {
     /// A stable identifier that survives session id rotation.
     pub handle: SessionHandle,
     /// The id of the visitor or account that owns the session.
-    #[serde(rename = "holder")]
     pub user: UserId,
     /// Whether the user is a visitor or an account.
     pub kind: SessionKind,
@@ -37,7 +36,6 @@ pub struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PendingSignIn {
     /// The account.
-    #[serde(rename = "holder")]
     pub user: UserId,
     /// The account's address, to which the email code was sent.
     pub address: EmailAddress,
@@ -87,14 +85,14 @@ pub struct SessionContext {
     pub network: Network,
     /// Browser details from the request headers.
     pub browser: Browser,
-    /// Whether the session has gained privileges during this request.
-    pub elevation: Elevation,
+    /// Whether the session gets a new id after this request, for example because it has gained privileges.
+    pub rotation: IdRotation,
 }
 
 impl SessionContext {
     /// Creates a request context that is not tied to a session cookie.
     pub fn new(session: Session, network: Network, browser: Browser) -> Self {
-        Self { session, network, browser, elevation: Elevation::default() }
+        Self { session, network, browser, rotation: IdRotation::default() }
     }
 
     /// Returns whether the session belongs to an account.
@@ -104,35 +102,35 @@ impl SessionContext {
 
     /// Returns the session's generation, which a verification during this request may have advanced.
     pub fn generation(&self) -> u32 {
-        self.session.generation.max(self.elevation.generation())
+        self.session.generation.max(self.rotation.generation())
     }
 }
 
-/// Makes the session middleware rotate the session id. Clones share their state, and it cannot be cleared.
+/// Makes the session module rotate the session id. Clones share their state, and it cannot be cleared.
 #[derive(Clone, Debug, Default)]
-pub struct Elevation(Arc<ElevationState>);
+pub struct IdRotation(Arc<RotationState>);
 
 #[derive(Debug, Default)]
-struct ElevationState {
-    occurred: AtomicBool,
+struct RotationState {
+    is_requested: AtomicBool,
     generation: AtomicU32,
 }
 
-impl Elevation {
-    /// Asks for a new session id if `elevated` is true.
-    pub fn record(&self, elevated: bool) {
-        self.0.occurred.fetch_or(elevated, Ordering::Relaxed);
+impl IdRotation {
+    /// Asks for a new session id.
+    pub fn request(&self) {
+        self.0.is_requested.store(true, Ordering::Relaxed);
     }
 
     /// Asks for a new session id, for a generation that this request has written to the account's record.
-    pub fn record_generation(&self, generation: u32) {
+    pub fn request_for_generation(&self, generation: u32) {
         self.0.generation.fetch_max(generation, Ordering::Relaxed);
-        self.record(true);
+        self.request();
     }
 
-    /// Returns whether the session gained privileges during this request.
-    pub fn occurred(&self) -> bool {
-        self.0.occurred.load(Ordering::Relaxed)
+    /// Returns whether this request has asked for a new session id.
+    pub fn is_requested(&self) -> bool {
+        self.0.is_requested.load(Ordering::Relaxed)
     }
 
     /// Returns the newest generation that this request has written, or 0.

@@ -14,6 +14,9 @@ use super::{ChangeNumber, FactorId, Secret, SessionHandle, Timestamp, secret};
 pub struct FactorKind(Cow<'static, str>);
 
 impl FactorKind {
+    /// The kind of the factor that holds a user's address. It is here because the model cannot import `factor`.
+    pub(crate) const EMAIL: Self = Self::new("email");
+
     /// Creates a kind from its name, which consists of lower-case ASCII letters and dashes.
     pub const fn new(name: &'static str) -> Self {
         Self(Cow::Borrowed(name))

@@ -2,6 +2,7 @@
 //! particular factor kind.
 
 mod account;
+mod action_counts;
 mod address;
 mod app_password;
 mod applications;
@@ -27,19 +28,20 @@ pub mod typed_text;
 mod user;
 mod user_name;
 
-pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
+pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, PendingInvitation, RecoveryLink};
+pub use action_counts::{ActionCounts, MAX_REPETITIONS};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse, Membership};
 pub use applications::OpenedApplications;
 pub use argon2_params::Argon2Params;
-pub use changes::{ChangeHistory, ChangeNumber, ReportScope};
+pub use changes::{ChangeHistory, ChangeNumber, Issuer, ReportScope};
 pub use client::{
     Activation, ApiKey, ApiSecret, Client, ClientState, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId,
-    Usage,
+    SuspensionCause, Usage,
 };
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
-pub use context::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionContext, SessionKind};
+pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};

@@ -84,6 +84,11 @@ pub enum Refusal {
         /// When the recovery codes can be regenerated.
         until: Timestamp,
     },
+    /// The session has repeated an action too often.
+    TooManyChanges {
+        /// When it may repeat it again.
+        until: Timestamp,
+    },
     /// Step-up authentication is required.
     StepUp {
         /// The factor kinds accepted for the step-up.
@@ -111,6 +116,8 @@ pub enum Refusal {
     SignUpClosed,
     /// An operator has disabled the account.
     AccountDisabled,
+    /// The account has never signed in, and its invitation has expired or was revoked.
+    InvitationExpired,
     /// The portal offers this only to people who are signed in.
     AccountRequired,
     /// Only an operator can make this change to the account.
@@ -181,7 +188,7 @@ impl Refusal {
             Self::Cloned { .. } => "key-cloned",
             Self::TooManyKeys => "too-many-keys",
             Self::TooManyChallenges { .. } => "too-many-challenges",
-            Self::TooManyRenewals { .. } => "too-many-requests",
+            Self::TooManyRenewals { .. } | Self::TooManyChanges { .. } => "too-many-requests",
             Self::StepUp { .. } => "step-up",
             Self::SecondFactorNeeded | Self::LastUsableFactor => "second-factor-needed",
             Self::ApprovedKeyNeeded => "approved-key-needed",
@@ -192,6 +199,7 @@ impl Refusal {
             Self::AccountDisabled => "account-disabled",
             Self::AccountRequired => "account-required",
             Self::SignUpClosed
+            | Self::InvitationExpired
             | Self::OperatorOnly
             | Self::NoSignIn
             | Self::LinkExpired

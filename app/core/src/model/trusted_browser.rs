@@ -10,7 +10,7 @@ use super::{BrowserName, DeviceId, Session, SessionHandle, Timestamp};
 const MAX_TRUSTED_BROWSERS: usize = 20;
 
 /// A browser that the user marked as trusted during a two-factor sign-in.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TrustedBrowser {
     /// The session in which the browser was trusted. Used only as the entry's id.
     pub session: SessionHandle,
@@ -27,7 +27,7 @@ pub struct TrustedBrowser {
 }
 
 /// The trusted browsers of an account, the oldest first.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct TrustedBrowsers(Vec<TrustedBrowser>);
 

@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, FactorStrength, OpenedApplications,
-    RoleGrant, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
+    Account, ActionCounts, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, FactorStrength,
+    OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
 /// A successful factor verification in a session. Used to compute access levels and step-up requirements.
@@ -14,7 +14,6 @@ pub struct Proof {
     /// The id of the verified factor.
     pub factor: FactorId,
     /// The factor's assurance level.
-    #[serde(rename = "grade")]
     pub strength: FactorStrength,
     /// The verification time.
     pub at: Timestamp,
@@ -68,6 +67,9 @@ pub struct SessionOrigin {
     /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
     #[serde(default)]
     pub generation: u32,
+    /// What the session has done within the last hour.
+    #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
+    pub actions: ActionCounts,
 }
 
 /// The user record of an anonymous visitor, an account or an API client's user.
@@ -123,6 +125,21 @@ impl User {
         self.account.as_ref().is_some_and(|account| account.disabled_at.is_some())
     }
 
+    /// Returns the invitation of an account that has never signed in.
+    pub fn invitation(&self) -> Option<&PendingInvitation> {
+        self.account.as_ref()?.invitation.as_ref()
+    }
+
+    /// Returns whether this is an account that has never signed in.
+    pub fn is_invited(&self) -> bool {
+        self.invitation().is_some()
+    }
+
+    /// Returns whether the account has the role of an administrator, and is enabled.
+    pub fn is_administrator(&self) -> bool {
+        !self.is_disabled() && self.role().is_some_and(|grant| grant.role == Role::Administrator)
+    }
+
     /// Returns the account's role.
     pub fn role(&self) -> Option<&RoleGrant> {
         self.account.as_ref()?.role.as_ref()
@@ -131,6 +148,12 @@ impl User {
     /// Returns the account's tokens for the admin API, including expired ones.
     pub fn admin_tokens(&self) -> &[AdminToken] {
         self.role().map_or(&[], |grant| &grant.tokens)
+    }
+
+    /// Returns whether the user has shown that they can read the mailbox of their current address. They have not if
+    /// they are only invited, or if an operator has set the address and no email code was verified since.
+    pub fn has_proved_address(&self) -> bool {
+        !self.is_invited() && self.find_by_kind(&FactorKind::EMAIL).is_some_and(|email| email.last_used_at.is_some())
     }
 
     /// Returns the factor with this id.

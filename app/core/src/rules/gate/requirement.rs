@@ -85,7 +85,7 @@ pub struct SessionProofs<'a> {
     pub address: &'a EmailAddress,
     /// The groups of the account.
     pub groups: &'a [GroupName],
-    /// When the account last verified an email code for its address.
+    /// When the account last verified an email code for its address. `None` if the address has not been proved.
     pub mailbox_verified_at: Option<Timestamp>,
     /// Whether the account has a second factor.
     pub has_second_factor: bool,
@@ -100,7 +100,8 @@ pub struct SessionProofs<'a> {
 pub enum Shortfall {
     /// The account is not on the rule's allow list, so step-up cannot help.
     Account,
-    /// The account is allowed only by its email domain, and must verify its mailbox again.
+    /// The account must verify an email code: its address has not been proved, or it is allowed only by its email
+    /// domain and the last proof is too old.
     Mailbox,
     /// The session needs this level.
     Level(u8),
@@ -147,8 +148,9 @@ impl Requirement {
             return Err(Shortfall::Level(rule.level));
         }
         let is_domain = |member: &Member| matches!(member, Member::Listed(AllowListEntry::Domain(_)));
-        let is_mailbox_recent = session.mailbox_verified_at.is_some_and(|at| now <= at + MAX_MAILBOX_PROOF_AGE);
-        if !is_mailbox_recent
+        // Applications trust the address, whatever the rule admits the account by.
+        let mailbox_verified_at = session.mailbox_verified_at.ok_or(Shortfall::Mailbox)?;
+        if now > mailbox_verified_at + MAX_MAILBOX_PROOF_AGE
             && !rule.members.is_empty()
             && rule.matches(session.address, session.groups).all(is_domain)
         {

@@ -298,3 +298,25 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     // The more recent email code is ignored because the account has a second factor.
     assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(FactorStrength::Code)));
 }
+
+#[test]
+fn unproved_address_meets_no_requirement() {
+    let now = Timestamp::from_secs(10_000);
+    let ada: EmailAddress = "ada@example.org".parse().expect("an address");
+    let proofs = [Proof::new(FactorId::from([1; 16]), FactorStrength::Code, now)];
+    let unproved = SessionProofs {
+        address: &ada,
+        groups: &["staff".parse().expect("a name")],
+        mailbox_verified_at: None,
+        has_second_factor: false,
+        level: Level::for_app_password(2),
+        proofs: &proofs,
+    };
+    let proved = SessionProofs { mailbox_verified_at: Some(now), ..unproved };
+    for who in [None, Some("ada@example.org"), Some("@example.org"), Some("group:staff")] {
+        let members = who.into_iter().map(|who| who.parse().expect("a member")).collect();
+        let requirement = Requirement { members, ..Requirement::level(1) };
+        assert_eq!(requirement.check(&unproved, now), Err(Shortfall::Mailbox), "{who:?}");
+        assert_eq!(requirement.check(&proved, now), Ok(()), "{who:?}");
+    }
+}

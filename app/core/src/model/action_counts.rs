@@ -1,0 +1,63 @@
+//! Limits how often a session repeats an action, so that it cannot flood the audit log.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Refusal, Timestamp};
+
+/// How often a session may repeat one action within a period.
+pub const MAX_REPETITIONS: u32 = 100;
+
+const PERIOD: Duration = Duration::from_hours(1);
+
+/// A fixed-window rate limit for each action of a session. It is part of the user record, so that counting takes no
+/// round trip of its own.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ActionCounts {
+    since: Option<Timestamp>,
+    counts: BTreeMap<String, u32>,
+}
+
+impl ActionCounts {
+    /// Returns whether nothing was counted.
+    pub fn is_empty(&self) -> bool {
+        self.counts.is_empty()
+    }
+
+    /// Counts an action.
+    ///
+    /// # Errors
+    /// [`Refusal::TooManyChanges`] after [`MAX_REPETITIONS`] within an hour.
+    pub fn count(&mut self, action: &str, now: Timestamp) -> Result<(), Refusal> {
+        if self.since.is_some_and(|since| now >= since + PERIOD) {
+            *self = Self::default();
+        }
+        // A time in the future was written by a clock that was ahead.
+        let since = *self.since.insert(self.since.map_or(now, |since| since.min(now)));
+        let count = self.counts.entry(action.to_owned()).or_default();
+        if *count >= MAX_REPETITIONS {
+            return Err(Refusal::TooManyChanges { until: since + PERIOD });
+        }
+        *count += 1;
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn repeated_action_is_refused_until_the_hour_ends_and_leaves_others_alone() {
+        let now = Timestamp::from_secs(1_000);
+        let mut counts = ActionCounts::default();
+        for _ in 0..MAX_REPETITIONS {
+            assert_eq!(counts.count("factor.renamed", now), Ok(()));
+        }
+        assert_eq!(counts.count("factor.renamed", now), Err(Refusal::TooManyChanges { until: now + PERIOD }));
+        assert_eq!(counts.count("factor.added", now), Ok(()));
+        assert_eq!(counts.count("factor.renamed", now + PERIOD), Ok(()));
+    }
+}
