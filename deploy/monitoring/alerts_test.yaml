@@ -34,9 +34,9 @@ tests:
     interval: 1m
     input_series:
       - { series: 'postern_store_errors_total{instance="ill", operation="ping"}', values: "0 0+30x20" }
-      - { series: 'postern_store_errors_total{instance="ill", operation="write"}', values: "0x21" }
+      - { series: 'postern_store_errors_total{instance="ill", operation="commit"}', values: "0x21" }
       # A fail-over.
-      - { series: 'postern_store_errors_total{instance="well", operation="write"}', values: "0 0 400x19" }
+      - { series: 'postern_store_errors_total{instance="well", operation="commit"}', values: "0 0 400x19" }
     promql_expr_test:
       - expr: *firing
         eval_time: 5m

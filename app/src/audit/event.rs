@@ -17,6 +17,11 @@ pub(super) fn current_request_id() -> Option<String> {
     REQUEST_ID.try_with(|id| format!("{id:016x}")).ok()
 }
 
+/// Returns the text with which the ids of the events at this time begin.
+pub(super) fn first_id_at(at: Timestamp) -> String {
+    format!("{:012x}", at.as_millis().clamp(0, (1 << 48) - 1))
+}
+
 macro_rules! actions {
     ($($variant:ident $name:literal,)*) => {
         /// What happened. The names are stored and exported, so they never change.
@@ -54,6 +59,7 @@ actions! {
     ApiKeyActivated "api_key.activated",
     ApiKeyDeleted "api_key.deleted",
     ApiKeyDisabled "api_key.disabled",
+    ApiKeyResumed "api_key.resumed",
     ApiKeyRotated "api_key.rotated",
     AppPasswordCreated "app_password.created",
     AppPasswordRemoved "app_password.removed",
@@ -62,6 +68,7 @@ actions! {
     ApplicationRegistered "application.registered",
     ApplicationRemoved "application.removed",
     ApplicationSecretReplaced "application.secret_replaced",
+    EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
     CommandRun "command.run",
     FactorAdded "factor.added",
@@ -81,6 +88,8 @@ actions! {
     HardwareTokenWithdrawn "hardware_token.withdrawn",
     InvitationRevoked "invitation.revoked",
     InvitationSent "invitation.sent",
+    LogLevelChanged "log_level.changed",
+    OperatorRefused "operator.refused",
     QuorumCodeShown "quorum.code_shown",
     QuorumDealt "quorum.dealt",
     QuorumRedealt "quorum.redealt",
@@ -88,7 +97,9 @@ actions! {
     RecoveryCodesRenewed "recovery.codes_renewed",
     RecoveryLinkIssued "recovery.link_issued",
     RecoveryLinkRedeemed "recovery.link_redeemed",
+    RefreshTokenReused "refresh_token.reused",
     RoleGranted "role.granted",
+    RoleKeyConfirmed "role.key_confirmed",
     RoleRevoked "role.revoked",
     SessionsEnded "session.ended",
     SignInFailed "session.failed",
@@ -97,6 +108,7 @@ actions! {
     TrustRevoked "session.trust_revoked",
     SigningKeysRotated "signing_key.rotated",
     StoreRestored "store.restored",
+    StoreUpgraded "store.upgraded",
 }
 
 impl Action {
@@ -169,9 +181,13 @@ pub enum ActorKind {
     Session,
     AppPassword,
     AdminToken,
+    /// The password of the status routes.
+    AdminPassword,
     CommandLine,
     /// The demo's administrator.
     Demo,
+    /// Postern itself, in a background task.
+    System,
 }
 
 impl ActorKind {
@@ -181,8 +197,10 @@ impl ActorKind {
             Self::Session => "session",
             Self::AppPassword => "app_password",
             Self::AdminToken => "admin_token",
+            Self::AdminPassword => "admin_password",
             Self::CommandLine => "command_line",
             Self::Demo => "demo",
+            Self::System => "system",
         }
     }
 }
@@ -208,6 +226,7 @@ pub struct ActorToken {
 
 impl Actor {
     pub const ANONYMOUS: Self = Self { kind: ActorKind::Anonymous, id: None, name: None, token: None };
+    pub const SYSTEM: Self = Self { kind: ActorKind::System, id: None, name: None, token: None };
 
     pub fn account(kind: ActorKind, id: UserId, user: &User) -> Self {
         let name = user.account.as_ref().map(|account| account.user_name.to_string());
@@ -215,7 +234,7 @@ impl Actor {
     }
 }
 
-/// An entry of the audit log.
+/// An entry of the audit log. Version 0.1.0 stored this form, with named fields, and the upgrade reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuditEvent {
     /// Unique, and ordered by time: hexadecimal digits, of which the first 12 are `at` in milliseconds.
@@ -259,13 +278,24 @@ impl AuditEvent {
         self.subject.as_ref().map(|subject| subject.id)
     }
 
-    /// Returns whether the event needed no administrative role, so that anybody could repeat it at will.
-    pub(super) fn is_unprivileged(&self) -> bool {
-        match self.actor.kind {
-            _ if matches!(self.action.category(), "admin_token" | "group" | "role") => false,
-            ActorKind::Anonymous => true,
-            ActorKind::Session | ActorKind::AppPassword => self.actor.id == self.subject_id(),
-            ActorKind::AdminToken | ActorKind::CommandLine | ActorKind::Demo => false,
+    /// Returns an anonymous event at this second of the Unix epoch.
+    #[cfg(test)]
+    pub(super) fn sample(action: Action, secs: i64) -> Self {
+        let at = Timestamp::from_secs(secs);
+        Self {
+            id: format!("{:0<32}", first_id_at(at)),
+            at,
+            action,
+            actor: Actor::ANONYMOUS,
+            subject: None,
+            application: None,
+            factor: None,
+            level: None,
+            network: None,
+            request_id: None,
+            address: None,
+            detail: None,
+            count: 1,
         }
     }
 }
@@ -280,7 +310,7 @@ pub struct AuditRecord {
     pub time: String,
     /// What happened, such as `account.disabled`.
     pub action: String,
-    /// `session`, `app_password`, `admin_token`, `command_line`, `demo` or `anonymous`.
+    /// `session`, `app_password`, `admin_token`, `admin_password`, `command_line`, `demo`, `system` or `anonymous`.
     pub actor_type: String,
     /// The user name of the acting account, or the Unix user of a command.
     pub actor: Option<String>,

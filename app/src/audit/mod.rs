@@ -1,23 +1,36 @@
 //! The audit log: who did what to which account, and who opened which application.
 //!
-//! An event passes through two stages, so that a crash loses none:
+//! The commit that makes a change also stores its event as *pending*. About a second later, a serving process moves the
+//! event to a hash chain and writes it to the process log. See `docs/decisions/audit-log.md`.
 //!
-//! 1. It is written to the *outbox*, atomically with the record that it describes and in that record's slot (`outbox`).
-//! 2. It is appended to the hash chain of one partition, indexed, and then removed from the outbox (`chain`). Appending
-//!    is idempotent, so any instance may repeat it.
-//!
-//! `query` reads the indexes, and `verify` checks the chains. See `docs/decisions/audit-log.md`.
+//! | Module | Contents |
+//! |---|---|
+//! | `event`, `packed` | events, their exported form and their stored form |
+//! | `chain`, `tables` | the records and their keys |
+//! | `log`, `failures` | recording events, and summarising failures |
+//! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
+//! | `query`, `verify` | reading and checking |
+//! | `backup` | keeping the chains whole in backups and restores |
 
+mod append;
+mod backup;
 mod chain;
 mod event;
-mod outbox;
+mod failures;
+mod log;
+mod packed;
 mod query;
+mod retention;
+mod tables;
 mod verify;
 
+pub use append::LOG_TARGET;
+pub(crate) use backup::{AuditSnapshot, merge_after_restore};
 pub use chain::DailyCounts;
-pub(crate) use chain::{AuditSnapshot, epoch_day};
+pub(crate) use chain::epoch_day;
 pub use event::{Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, Subject, with_request_id};
-pub use outbox::AuditLog;
-pub(crate) use outbox::StagedEvent;
+pub use log::AuditLog;
 pub use query::AuditFilter;
+pub use retention::{Limit, StoreMemory, Usage};
+pub(crate) use tables::{initial_key, is_audit_key};
 pub use verify::{ChainHead, Verification};

@@ -1,16 +1,21 @@
-//! Checks that no audit event was changed, removed or hidden from an index.
+//! Checks that no audit event was changed or removed. It reads the segments in the same way as exports do, so whatever
+//! hides an event from them shows here.
 
 use data_encoding::HEXLOWER;
 use postern_core::engine::InternalError;
-use postern_core::port::Key;
+use postern_core::port::Order;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::chain::{BATCH, Head, PARTITIONS, indexed_sequence};
-use super::outbox::AuditLog;
+use super::chain::{Chain, Class, Position};
+use super::event::first_id_at;
+use super::log::{AuditLog, EVENTS_PER_COMMIT};
 
 /// How many problems are reported.
 const MAX_PROBLEMS: usize = 100;
+
+/// How many segments are in memory at a time.
+const SEGMENTS_PER_READ: usize = 32;
 
 /// The result of checking the audit log.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -18,6 +23,8 @@ const MAX_PROBLEMS: usize = 100;
 pub struct Verification {
     /// The number of events that were checked.
     pub events: u64,
+    /// How many of them are not in a chain yet. The removal of such an event cannot be detected.
+    pub pending: u64,
     /// What is wrong, at most 100 findings. Empty if the log is intact.
     pub problems: Vec<String>,
     /// The newest entry of each chain. Comparing them with the process log shows whether a chain was rolled back.
@@ -28,7 +35,7 @@ pub struct Verification {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ChainHead {
     /// The name of the chain.
-    pub partition: String,
+    pub chain: String,
     /// The number of the entry.
     pub sequence: u64,
     /// Its SHA-256 hash in hexadecimal digits.
@@ -36,85 +43,127 @@ pub struct ChainHead {
 }
 
 impl Verification {
-    fn report(&mut self, partition: &str, sequence: u64, problem: &str) {
+    fn report(&mut self, problem: impl Into<String>) {
         if self.problems.len() < MAX_PROBLEMS {
-            self.problems.push(format!("{partition}, entry {sequence}: {problem}"));
+            self.problems.push(problem.into());
         }
     }
 }
 
 impl AuditLog {
-    /// Walks all chains, in constant memory. Events may be appended and pruned meanwhile.
+    /// Walks all chains, in constant memory. Events may be appended and dropped meanwhile.
     pub(crate) async fn verify(&self) -> Result<Verification, InternalError> {
         let mut result = Verification::default();
-        for slot in PARTITIONS.slots() {
-            match InternalError::skip_unreadable(self.head(slot.clone()).await.map(Some))? {
-                Some(head) => self.verify_chain(&slot, &head, &mut result).await?,
-                None => result.problems.push(format!("{slot}: the head was modified")),
+        let head = match self.head().await {
+            Err(error) if error.is_corruption() => {
+                result.report("the head of the log was modified");
+                return Ok(result);
             }
+            head => head?,
+        };
+        if let Some(at) = head.lost_at.filter(|at| first_id_at(*at) >= self.oldest_kept_id()) {
+            result.report(format!("the log or its head was missing at {at}, so earlier events may be lost"));
         }
+        self.verify_pending(&mut result).await?;
+        for chain in &head.chains {
+            self.verify_chain(chain, &mut result).await?;
+            let hash = HEXLOWER.encode(&chain.end.hash);
+            result.heads.push(ChainHead { chain: chain.name.clone(), sequence: chain.end.sequence, hash });
+        }
+        self.verify_head_is_current(&mut result).await?;
         Ok(result)
     }
 
-    async fn verify_chain(&self, slot: &str, head: &Head, result: &mut Verification) -> Result<(), InternalError> {
-        let mut expected = head.first;
-        let mut previous = None;
-        let mut after = head.first.checked_sub(1);
-        loop {
-            let entries = self.entries(slot, after).await?;
-            after = entries.last().map(|(sequence, _)| *sequence);
-            // Loaded after the entries, so that it covers all that were appended or pruned meanwhile.
-            let current = self.head(slot.to_owned()).await?;
-            if let Some(sequence) = after.filter(|sequence| *sequence >= current.next) {
-                result.report(slot, sequence, "is after the head, which was rolled back");
-            }
-            let mut indexed = Vec::new();
-            for (sequence, record) in entries.iter().filter(|(sequence, _)| *sequence < head.next) {
-                let opened = self.open_entry(slot, *sequence, record);
-                let is_expired = opened.as_ref().is_ok_and(|(_, event)| event.at < self.oldest_kept());
-                let has_gap = std::mem::replace(&mut expected, sequence + 1) != *sequence;
-                if has_gap && !is_expired && *sequence > current.first {
-                    result.report(slot, sequence - 1, "is missing");
-                }
-                let previous_hash = previous.take().filter(|_| !has_gap);
-                let Ok((entry, event)) = opened else {
-                    result.report(slot, *sequence, "was modified");
-                    continue;
-                };
-                if previous_hash.is_some_and(|hash| hash != entry.previous) {
-                    result.report(slot, *sequence, "does not continue the chain");
-                }
-                indexed.extend(self.index_keys(slot, &event).filter(|_| !is_expired).map(|key| (key, *sequence)));
-                previous = Some(entry.hash());
+    async fn verify_pending(&self, result: &mut Verification) -> Result<(), InternalError> {
+        let mut after = Some(self.oldest_kept_id());
+        while after.is_some() {
+            let page = self.pending(Order::Ascending, after, EVENTS_PER_COMMIT).await?;
+            for stored in page.items {
                 result.events += 1;
+                result.pending += 1;
+                if stored.event.is_none() {
+                    result.report(format!("the pending event {} was modified", stored.id));
+                }
             }
-            self.verify_indexes(slot, &indexed, result).await?;
-            if entries.len() < BATCH || expected >= head.next {
-                break;
-            }
+            after = page.next;
         }
-        let Some(last) = head.next.checked_sub(1) else { return Ok(()) };
-        if expected < head.next && self.head(slot.to_owned()).await?.first < head.next {
-            result.report(slot, last, "is missing");
-        } else if previous.is_some_and(|hash| expected == head.next && hash != head.hash) {
-            result.report(slot, last, "does not match the head");
-        }
-        result.heads.push(ChainHead { partition: slot.to_owned(), sequence: last, hash: HEXLOWER.encode(&head.hash) });
         Ok(())
     }
 
-    async fn verify_indexes(
+    async fn verify_chain(&self, chain: &Chain, result: &mut Verification) -> Result<(), InternalError> {
+        let name = &chain.name;
+        let mut reached = chain.start.clone();
+        let mut after = Some(chain.start.last_id.clone());
+        // What is appended meanwhile is not read: the segment that was the newest may have grown since.
+        while after.is_some() && reached.sequence < chain.end.sequence {
+            let segments = self.segments(name, Order::Ascending, after, SEGMENTS_PER_READ).await?;
+            after = segments.last().map(|stored| stored.first_id.clone());
+            for stored in segments {
+                let Some(segment) = stored.segment else {
+                    result.report(format!("{name}: the segment {} was modified", stored.first_id));
+                    continue;
+                };
+                self.verify_link(chain, &reached, &segment.start, result).await?;
+                for (_, position) in segment.replay() {
+                    result.events += u64::from(position.sequence <= chain.end.sequence);
+                    if position.sequence == chain.end.sequence && position != chain.end {
+                        result.report(format!("{name}: entry {} does not match the head", position.sequence));
+                    }
+                    reached = position;
+                }
+                if reached != segment.end {
+                    result.report(format!("{name}: the segment {} was modified", stored.first_id));
+                    reached = segment.end;
+                }
+            }
+        }
+        if reached.sequence < chain.end.sequence {
+            self.verify_link(chain, &reached, &chain.end, result).await?;
+        }
+        Ok(())
+    }
+
+    /// Checks that a chain goes on where it has got to, or that the events in between were dropped or have expired.
+    async fn verify_link(
         &self,
-        slot: &str,
-        expected: &[(Key, u64)],
+        chain: &Chain,
+        reached: &Position,
+        next: &Position,
         result: &mut Verification,
     ) -> Result<(), InternalError> {
-        let keys: Vec<Key> = expected.iter().map(|(key, _)| key.clone()).collect();
-        for ((_, sequence), record) in
-            expected.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?)
-        {
-            if record.as_ref().and_then(indexed_sequence) != Some(*sequence) {
-                result.report(slot, *sequence, "is missing from an index");
+        if reached == next {
+            return Ok(());
+        }
+        let name = &chain.name;
+        if next.sequence <= reached.sequence {
+            result.report(format!("{name}: entry {} does not continue the chain", next.sequence + 1));
+            return Ok(());
+        }
+        // Loaded after the segments, so that it covers all that were dropped meanwhile.
+        let mut head = self.stored_head().await?.unwrap_or_default();
+        self.apply_drops(&mut head, chain.class);
+        let is_dropped = head.chain(name).is_some_and(|current| current.start.sequence >= next.sequence);
+        if !is_dropped && next.last_id >= self.oldest_kept_id() {
+            result.report(format!("{name}: entries {} to {} are missing", reached.sequence + 1, next.sequence));
+        }
+        Ok(())
+    }
+
+    /// Checks that there are no segments beyond the head, which would hide them from readers.
+    async fn verify_head_is_current(&self, result: &mut Verification) -> Result<(), InternalError> {
+        let mut newest = Vec::new();
+        for class in Class::ALL {
+            for name in class.chain_names() {
+                let stored = self.segments(&name, Order::Descending, None, 1).await?.pop();
+                newest.extend(stored.and_then(|stored| stored.segment));
+            }
+        }
+        // Loaded after the segments, so that it covers all that were appended meanwhile.
+        let head = self.head().await?;
+        for segment in newest {
+            let last = segment.end.sequence;
+            if head.chain(&segment.chain).is_none_or(|chain| chain.end.sequence < last) {
+                result.report(format!("{}: entry {last} is after the head, which was rolled back", segment.chain));
             }
         }
         Ok(())

@@ -5,6 +5,7 @@ use std::io::{self, BufWriter, Write};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::Duration;
 
+use postern_app::audit;
 use tracing::{Level, Metadata, Subscriber};
 use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
 use tracing_subscriber::filter::{FilterFn, Targets};
@@ -40,7 +41,7 @@ impl Logger {
         output: impl Write + Send + 'static,
         is_terminal: bool,
     ) -> anyhow::Result<(Self, FlushGuard)> {
-        let (filter, handle) = reload::Layer::new(config.log.parse::<Targets>()?);
+        let (filter, handle) = reload::Layer::new(parse_filter(&config.log)?);
         let (writer, guard) = non_blocking(output);
         let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(&config.log) };
         let format = format_layer(config.log_format, is_terminal, BoxMakeWriter::new(writer));
@@ -59,7 +60,7 @@ impl Logger {
 
     /// Replaces the filter, unless the new one is invalid.
     pub(crate) fn set_filter(&self, text: &str) -> anyhow::Result<()> {
-        let filter = text.parse::<Targets>()?;
+        let filter = parse_filter(text)?;
         let mut current = self.filter.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((handle, _)) = &self.subscriber {
             handle.reload(filter)?;
@@ -86,6 +87,11 @@ impl Logger {
             }
         }
     }
+}
+
+/// Parses a log filter. Audit events pass whatever it says.
+fn parse_filter(text: &str) -> anyhow::Result<Targets> {
+    Ok(text.parse::<Targets>()?.with_target(audit::LOG_TARGET, Level::INFO))
 }
 
 fn non_blocking(output: impl Write + Send + 'static) -> (NonBlocking, FlushGuard) {
@@ -194,6 +200,15 @@ mod tests {
         let lines = capture_logs(LogFormat::Json, false);
         assert!(lines.contains("connection lost") && lines.contains("ready"), "{lines}");
         assert!(!lines.contains("secret") && !lines.contains("cookie") && !lines.contains("fred"), "{lines}");
+    }
+
+    #[test]
+    fn no_filter_turns_audit_events_off() {
+        for text in ["off", "warn", "postern=error", "error,postern::audit=off"] {
+            let filter = parse_filter(text).expect("a filter");
+            assert!(filter.would_enable(audit::LOG_TARGET, &Level::INFO), "{text}");
+            assert!(!filter.would_enable("postern::auth", &Level::INFO), "{text}");
+        }
     }
 
     #[test]

@@ -1,0 +1,192 @@
+//! Moves pending events to their chains, and writes them to the process log.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{EmailAddress, FactorKind};
+use postern_core::port::{Expect, Order};
+
+use super::chain::{COUNTED_DAYS, Chain, Segment, Unlogged, epoch_day};
+use super::event::AuditEvent;
+use super::log::{AuditLog, EVENTS_PER_COMMIT, StoredEvent};
+use super::packed::PackedEvent;
+use super::tables;
+
+/// The target of the events in the process log. No log filter turns it off.
+pub const LOG_TARGET: &str = "postern::audit";
+
+/// How long the process that has chained events has for logging them, before another one does.
+const LOGGING_PERIOD: Duration = Duration::from_secs(5);
+
+/// How long events wait for a process that logs them. Short enough to keep these copies out of backups.
+const UNLOGGED_TTL: Duration = Duration::from_hours(23);
+
+/// How many interrupted commits one call of [`AuditLog::log_abandoned`] makes up for.
+const MAX_ABANDONED: usize = 16;
+
+impl AuditLog {
+    /// Moves the pending events to their chains, writes them to the process log, and returns their number. Only serving
+    /// processes call this, because theirs is the log that a SIEM reads. Returns early if another one is at work.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    pub async fn chain_pending(&self) -> Result<usize, InternalError> {
+        let mut chained = 0;
+        let mut after = None;
+        loop {
+            let page = self.pending(Order::Ascending, after, EVENTS_PER_COMMIT).await?;
+            let Some(count) = self.chain_batch(page.items).await? else { return Ok(chained) };
+            chained += count;
+            after = page.next;
+            if after.is_none() {
+                return Ok(chained);
+            }
+        }
+    }
+
+    /// Returns the number of events, or `None` on a conflict.
+    async fn chain_batch(&self, pending: Vec<StoredEvent>) -> Result<Option<usize>, InternalError> {
+        let now = self.backend.now();
+        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut events = Vec::new();
+        for StoredEvent { id, revision, event } in pending {
+            // An unreadable record stays, for verification to report.
+            let Some(event) = event else { continue };
+            let key = tables::pending(&id);
+            tx.expect(&key, Expect::Revision(revision));
+            tx.delete(&key);
+            events.push(event);
+        }
+        let Some(key) = events.first().map(|event| tables::unlogged(&event.id)) else { return Ok(Some(0)) };
+        let count = events.len();
+        let unlogged = Unlogged { chained_at: now, additions: self.append(&mut tx, events).await? };
+        tx.put(&key, &unlogged, Some(now + UNLOGGED_TTL))?;
+        if !tx.commit().await? {
+            return Ok(None);
+        }
+        unlogged.additions.iter().for_each(log);
+        self.backend.store.delete(&key, Expect::Anything, now).await?;
+        Ok(Some(count))
+    }
+
+    /// Logs the events that a process has chained just before it died or lost the store.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn log_abandoned(&self) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        for (id, record) in self.backend.store.range(&tables::unlogged_range(MAX_ABANDONED), now).await? {
+            let key = tables::unlogged(&id);
+            let Ok(unlogged) = self.backend.records.open(&key, &record.value) else { continue };
+            if unlogged.chained_at + LOGGING_PERIOD <= now {
+                unlogged.additions.iter().for_each(log);
+                self.backend.store.delete(&key, Expect::Anything, now).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Begins the log if there is none, and appends events of an earlier version without logging them. Skips those that
+    /// have expired or are there already, so it can be repeated. Successive calls should go from old to new events.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the id of an event is malformed.
+    pub async fn import(&self, mut events: Vec<AuditEvent>) -> Result<(), InternalError> {
+        self.begin().await?;
+        let oldest_kept = self.oldest_kept_id();
+        events.retain(|event| event.id > oldest_kept);
+        events.sort_by(|a, b| a.id.cmp(&b.id));
+        events.dedup_by(|a, b| a.id == b.id);
+        for batch in events.chunks(EVENTS_PER_COMMIT) {
+            let present = self.ids_between(batch[0].at, &batch[batch.len() - 1].id).await?;
+            let new: Vec<AuditEvent> = batch.iter().filter(|event| !present.contains(&event.id)).cloned().collect();
+            let mut tx = Transaction::new(&self.backend.records, self.backend.now());
+            loop {
+                self.append(&mut tx, new.clone()).await?;
+                if tx.commit().await? {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Puts the head and the segments that these events change. Returns the new part of each chain.
+    async fn append(&self, tx: &mut Transaction<'_>, events: Vec<AuditEvent>) -> Result<Vec<Segment>, InternalError> {
+        let mut head = match tx.get(&tables::head()).await? {
+            Some(head) => head,
+            None => self.derive_head().await?,
+        };
+        // Both are keyed by the index of the chain.
+        let mut changed = BTreeMap::<usize, Vec<Segment>>::new();
+        let mut additions = BTreeMap::<usize, Segment>::new();
+        for mut event in events {
+            head.count(&event);
+            let index = head.choose_chain(&mut event);
+            let chain = &mut head.chains[index];
+            let segments = changed.entry(index).or_default();
+            if segments.is_empty() {
+                segments.extend(self.newest_segment(chain).await?);
+            }
+            let packed = PackedEvent::new(event.clone())?;
+            let end = chain.end.after(&event.id, &packed);
+            let open = segments.pop_if(|segment| segment.has_room(event.at, &end));
+            let mut segment = open.unwrap_or_else(|| Segment::new(chain, &event.id));
+            segment.push(packed.clone(), end.clone());
+            additions.entry(index).or_insert_with(|| Segment::new(chain, &event.id)).push(packed, end.clone());
+            chain.end = end;
+            chain.newest_segment.clone_from(&segment.first_id);
+            segments.push(segment);
+        }
+        for segment in changed.values().flatten() {
+            tx.put(&tables::segment(&segment.chain, &segment.first_id), segment, None)?;
+        }
+        let today = epoch_day(tx.now);
+        head.days.retain(|day, _| day.abs_diff(today) <= COUNTED_DAYS.unsigned_abs());
+        tx.put(&tables::head(), &head, None)?;
+        Ok(additions.into_values().collect())
+    }
+
+    /// Returns the segment with which a chain ends. One that is damaged or differs from the head is evidence, and is
+    /// not continued.
+    async fn newest_segment(&self, chain: &Chain) -> Result<Option<Segment>, InternalError> {
+        if chain.is_empty() {
+            return Ok(None);
+        }
+        let key = tables::segment(&chain.name, &chain.newest_segment);
+        let loaded = InternalError::skip_unreadable(self.backend.records.load(&key, self.backend.now()).await)?;
+        Ok(loaded.map(|(segment, _)| segment).filter(|segment| segment.end == chain.end))
+    }
+}
+
+/// Writes events to the process log, for a SIEM. With the hashes, that copy also shows if a chain is later rolled back.
+fn log(addition: &Segment) {
+    for (event, position) in addition.replay() {
+        tracing::info!(
+            target: LOG_TARGET,
+            parent: None,
+            id = event.id,
+            time = %event.at,
+            action = event.action.name(),
+            actor_type = event.actor.kind.name(),
+            actor_id = event.actor.id.map(String::from),
+            actor = event.actor.name.as_deref().filter(|_| event.actor.id.is_none()),
+            actor_token_id = event.actor.token.as_ref().map(|token| token.id.to_string()),
+            subject_id = event.subject_id().map(String::from),
+            application = event.application,
+            factor = event.factor.as_ref().map(FactorKind::as_str),
+            session_level = event.level,
+            network = event.network,
+            request_id = event.request_id,
+            address = event.address.as_ref().map(EmailAddress::masked),
+            detail = event.detail,
+            count = event.count,
+            chain = addition.chain,
+            sequence = position.sequence,
+            hash = HEXLOWER.encode(&position.hash),
+            "audit event"
+        );
+    }
+}

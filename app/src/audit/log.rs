@@ -1,0 +1,231 @@
+//! Records events, and loads the records that all readers of the log share.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::model::Network;
+use postern_core::port::{Expect, Order, Revision};
+use tokio::sync::Notify;
+
+use super::chain::{Class, Head, Position, Segment};
+use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at};
+use super::failures::Failures;
+use super::packed::PackedEvent;
+use super::tables;
+use crate::backend::Backend;
+
+/// The maximum number of events in one commit.
+pub(super) const EVENTS_PER_COMMIT: usize = 250;
+
+/// Writes and reads the audit log. A process has one, and clones it.
+#[derive(Clone)]
+pub struct AuditLog {
+    pub(super) backend: Arc<Backend>,
+    shared: Arc<Shared>,
+}
+
+#[derive(Default)]
+struct Shared {
+    failures: Mutex<Failures>,
+    unrecorded_drops: Mutex<BTreeMap<String, Position>>,
+    wake: Notify,
+    /// Orders the events of one millisecond.
+    sequence: AtomicU32,
+}
+
+/// A record of a pending event.
+pub(super) struct StoredEvent {
+    pub id: String,
+    pub revision: Revision,
+    /// `None` if the record is unreadable.
+    pub event: Option<AuditEvent>,
+}
+
+/// A record of a segment.
+pub(super) struct StoredSegment {
+    pub first_id: String,
+    /// `None` if the record is unreadable.
+    pub segment: Option<Segment>,
+}
+
+impl AuditLog {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, shared: Arc::default() }
+    }
+
+    /// Creates the empty log of a new store, unless there is a log. Verification reports a log that was never begun as
+    /// lost, so this must not be called for any other store.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn begin(&self) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        self.backend.records.write(&tables::head(), Expect::Absent, &Head::default(), None, now).await?;
+        Ok(())
+    }
+
+    /// Returns an event that happens now, in the current request.
+    pub fn event(&self, action: Action, actor: Actor, network: Option<Network>) -> AuditEvent {
+        let at = self.backend.now();
+        let sequence = self.shared.sequence.fetch_add(1, Ordering::Relaxed);
+        let random: [u8; 16] = self.backend.entropy.id();
+        AuditEvent {
+            id: format!("{}{sequence:08x}{}", first_id_at(at), HEXLOWER.encode(&random[..6])),
+            at,
+            action,
+            actor,
+            subject: None,
+            application: None,
+            factor: None,
+            level: None,
+            network: network.map(|network| network.to_string()),
+            request_id: current_request_id(),
+            address: None,
+            detail: None,
+            count: 1,
+        }
+    }
+
+    /// Adds an event to a transaction on identity data. Events with the same id count as one.
+    ///
+    /// # Errors
+    /// Fails if the event is too large.
+    pub fn stage(&self, tx: &mut Transaction<'_>, event: AuditEvent) -> Result<(), InternalError> {
+        let key = tables::pending(&event.id);
+        tx.put(&key, &PackedEvent::new(event)?, None)?;
+        let shared = Arc::clone(&self.shared);
+        tx.after_commit(async move { shared.wake.notify_one() });
+        Ok(())
+    }
+
+    /// Records an event in a commit of its own. Call it before the action takes effect, so that a crash cannot leave an
+    /// action without its event.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn record(&self, event: AuditEvent) -> Result<(), InternalError> {
+        self.record_all(vec![event]).await
+    }
+
+    /// Records events, in as many commits as they need.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. Some of the events may have been recorded then.
+    pub async fn record_all(&self, events: Vec<AuditEvent>) -> Result<(), InternalError> {
+        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
+        let mut events = events.into_iter();
+        while events.len() > 0 {
+            for event in events.by_ref().take(EVENTS_PER_COMMIT) {
+                self.stage(&mut tx, event)?;
+            }
+            // Without conditions, there is no conflict.
+            tx.commit().await?;
+        }
+        Ok(())
+    }
+
+    /// Counts a failure in memory, until [`Self::take_failures`]. A crash loses the count. The event's subject must
+    /// be an account that exists; what a stranger has typed belongs in its address.
+    pub fn count_failure(&self, event: AuditEvent) {
+        lock(&self.shared.failures).count(event);
+    }
+
+    /// Removes and returns the summaries of the counted failures, oldest first.
+    pub fn take_failures(&self) -> Vec<AuditEvent> {
+        lock(&self.shared.failures).take()
+    }
+
+    /// Waits until this process has committed an event since the last call.
+    pub async fn wait(&self) {
+        self.shared.wake.notified().await;
+    }
+
+    /// Returns a text that sorts before the ids within `audit.retention`, and after all others.
+    pub(super) fn oldest_kept_id(&self) -> String {
+        first_id_at(self.backend.now() - self.backend.settings.audit_retention)
+    }
+
+    /// Notes that this process has deleted the start of chains, but could not write the head.
+    pub(super) fn remember_drops(&self, head: &Head) {
+        let starts = head.chains.iter().map(|chain| (chain.name.clone(), chain.start.clone()));
+        lock(&self.shared.unrecorded_drops).extend(starts);
+    }
+
+    /// Applies what [`Self::remember_drops`] has noted to a head.
+    pub(super) fn apply_drops(&self, head: &mut Head, class: Class) {
+        let starts = lock(&self.shared.unrecorded_drops);
+        for chain in head.chains.iter_mut().filter(|chain| chain.class == class) {
+            if let Some(start) = starts.get(&chain.name).filter(|start| start.last_id > chain.start.last_id) {
+                chain.drop_before(start);
+            }
+        }
+    }
+
+    pub(super) async fn stored_head(&self) -> Result<Option<Head>, InternalError> {
+        Ok(self.backend.records.load(&tables::head(), self.backend.now()).await?.map(|(head, _)| head))
+    }
+
+    /// Returns the head, or one that is derived from the segments if it is missing.
+    pub(super) async fn head(&self) -> Result<Head, InternalError> {
+        match self.stored_head().await? {
+            Some(head) => Ok(head),
+            None => self.derive_head().await,
+        }
+    }
+
+    /// Returns a replacement for a missing head, so that the log goes on. Its mark keeps verification failing.
+    pub(super) async fn derive_head(&self) -> Result<Head, InternalError> {
+        let mut head = Head { lost_at: Some(self.backend.now()), ..Head::default() };
+        for class in Class::ALL {
+            for name in class.chain_names() {
+                for order in [Order::Ascending, Order::Descending] {
+                    let outermost = self.segments(&name, order, None, 1).await?.pop();
+                    let Some(segment) = outermost.and_then(|stored| stored.segment) else { break };
+                    head.include(segment);
+                }
+            }
+        }
+        Ok(head)
+    }
+
+    /// Returns a page of the pending events.
+    pub(super) async fn pending(
+        &self,
+        order: Order,
+        after: Option<String>,
+        limit: usize,
+    ) -> Result<Paged<StoredEvent>, InternalError> {
+        let range = tables::pending_range(order, after, limit);
+        let mut items = Vec::new();
+        for (id, record) in self.backend.store.range(&range, self.backend.now()).await? {
+            let packed = self.backend.records.open(&tables::pending(&id), &record.value).ok();
+            items.push(StoredEvent { id, revision: record.revision, event: packed.and_then(|it| it.unpack()) });
+        }
+        let next = items.last().filter(|_| items.len() == limit).map(|stored| stored.id.clone());
+        Ok(Paged { items, next })
+    }
+
+    /// Returns a page of the segments of a chain. Lists, exports and verification all read through this.
+    pub(super) async fn segments(
+        &self,
+        chain: &str,
+        order: Order,
+        after: Option<String>,
+        limit: usize,
+    ) -> Result<Vec<StoredSegment>, InternalError> {
+        let range = tables::segment_range(chain, order, after, limit);
+        let mut segments = Vec::new();
+        for (first_id, record) in self.backend.store.range(&range, self.backend.now()).await? {
+            let opened = self.backend.records.open(&tables::segment(chain, &first_id), &record.value);
+            segments.push(StoredSegment { first_id, segment: InternalError::skip_unreadable(opened.map(Some))? });
+        }
+        Ok(segments)
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

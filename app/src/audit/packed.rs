@@ -1,0 +1,153 @@
+//! The stored form of an event: positional MessagePack with binary ids.
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::InternalError;
+use postern_core::model::{EmailAddress, FactorKind, Timestamp};
+use serde::{Deserialize, Serialize};
+use serde_bytes::{ByteArray, ByteBuf};
+
+use super::event::{Action, Actor, ActorKind, ActorToken, AuditEvent, Subject};
+
+/// An encoded event. It is stored as it was hashed, even if the format grows.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(super) struct PackedEvent(ByteBuf);
+
+/// The order of the fields is the format. A new one goes to the end, with `#[serde(default)]`.
+#[derive(Serialize, Deserialize)]
+struct Fields {
+    id: ByteArray<16>,
+    /// Milliseconds from the time in the id, so nearly always 0.
+    time_offset: i64,
+    action: Action,
+    actor_kind: ActorKind,
+    actor_id: Option<ByteArray<16>>,
+    actor_name: Option<String>,
+    actor_token: Option<(ByteArray<16>, String)>,
+    /// Whether the subject is the actor, in which case it is not repeated.
+    is_about_actor: bool,
+    subject: Option<(ByteArray<16>, String)>,
+    application: Option<String>,
+    factor: Option<FactorKind>,
+    level: Option<u8>,
+    network: Option<String>,
+    request_id: Option<ByteArray<8>>,
+    address: Option<EmailAddress>,
+    detail: Option<String>,
+    count: u32,
+}
+
+impl PackedEvent {
+    /// Fails if the id or the request id of the event is malformed.
+    pub fn new(event: AuditEvent) -> Result<Self, InternalError> {
+        let actor = event.actor;
+        let id = decode_hex(&event.id)?;
+        let is_actor =
+            |subject: &Subject| actor.id == Some(subject.id) && actor.name.as_ref() == Some(&subject.user_name);
+        let is_about_actor = event.subject.as_ref().is_some_and(is_actor);
+        let subject = event.subject.filter(|_| !is_about_actor);
+        let fields = Fields {
+            id,
+            time_offset: event.at.as_millis().wrapping_sub(millis_of(id)),
+            action: event.action,
+            actor_kind: actor.kind,
+            actor_id: actor.id.map(|id| ByteArray::new(*id.as_bytes())),
+            actor_name: actor.name,
+            actor_token: actor.token.map(|token| (ByteArray::new(*token.id.as_bytes()), token.name)),
+            is_about_actor,
+            subject: subject.map(|subject| (ByteArray::new(*subject.id.as_bytes()), subject.user_name)),
+            application: event.application,
+            factor: event.factor,
+            level: event.level,
+            network: event.network,
+            request_id: event.request_id.as_deref().map(decode_hex).transpose()?,
+            address: event.address,
+            detail: event.detail,
+            count: event.count,
+        };
+        rmp_serde::to_vec(&fields).map(|bytes| Self(bytes.into())).map_err(|_| unsupported_format())
+    }
+
+    /// Returns `None` if the format is not supported.
+    pub fn unpack(&self) -> Option<AuditEvent> {
+        let fields: Fields = rmp_serde::from_slice(self.as_bytes()).ok()?;
+        let actor = Actor {
+            kind: fields.actor_kind,
+            id: fields.actor_id.map(|id| id.into_array().into()),
+            name: fields.actor_name,
+            token: fields.actor_token.map(|(id, name)| ActorToken { id: id.into_array().into(), name }),
+        };
+        let subject = if fields.is_about_actor {
+            actor.id.zip(actor.name.clone()).map(|(id, user_name)| Subject { id, user_name })
+        } else {
+            fields.subject.map(|(id, user_name)| Subject { id: id.into_array().into(), user_name })
+        };
+        Some(AuditEvent {
+            id: HEXLOWER.encode(&fields.id.into_array()),
+            at: Timestamp::from_millis(millis_of(fields.id).wrapping_add(fields.time_offset)),
+            action: fields.action,
+            actor,
+            subject,
+            application: fields.application,
+            factor: fields.factor,
+            level: fields.level,
+            network: fields.network,
+            request_id: fields.request_id.map(|id| HEXLOWER.encode(&id.into_array())),
+            address: fields.address,
+            detail: fields.detail,
+            count: fields.count,
+        })
+    }
+
+    pub fn as_bytes(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+/// Returns the time with which an id begins.
+fn millis_of(id: ByteArray<16>) -> i64 {
+    id.into_array().into_iter().take(6).fold(0, |millis, byte| (millis << 8) | i64::from(byte))
+}
+
+fn decode_hex<const N: usize>(text: &str) -> Result<ByteArray<N>, InternalError> {
+    let bytes = HEXLOWER.decode(text.as_bytes()).map_err(|_| unsupported_format())?;
+    <[u8; N]>::try_from(bytes).map(ByteArray::new).map_err(|_| unsupported_format())
+}
+
+fn unsupported_format() -> InternalError {
+    InternalError::Unreadable { name: "audit event".to_owned(), reason: "unsupported event format".to_owned() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_field_survives_packing() {
+        let bare = AuditEvent::sample(Action::SignInFailed, 1);
+        let full = AuditEvent {
+            at: Timestamp::from_millis(-5),
+            actor: Actor {
+                kind: ActorKind::AdminToken,
+                id: Some([1; 16].into()),
+                name: Some("ada".to_owned()),
+                token: Some(ActorToken { id: [2; 16].into(), name: "Reports".to_owned() }),
+            },
+            subject: Some(Subject { id: [3; 16].into(), user_name: "bob".to_owned() }),
+            application: Some("wiki".to_owned()),
+            factor: Some(FactorKind::new("totp")),
+            level: Some(2),
+            network: Some("192.0.2.7".to_owned()),
+            request_id: Some("00000000000000ff".to_owned()),
+            address: Some("Bob@example.org".parse().expect("an address")),
+            detail: Some("staff".to_owned()),
+            count: 7,
+            ..bare.clone()
+        };
+        let subject = Some(Subject { id: [1; 16].into(), user_name: "ada".to_owned() });
+        let about_actor = AuditEvent { subject, ..full.clone() };
+        for event in [bare, full, about_actor] {
+            assert_eq!(PackedEvent::new(event.clone()).expect("a valid event").unpack(), Some(event));
+        }
+    }
+}

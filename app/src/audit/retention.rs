@@ -1,0 +1,302 @@
+//! Drops the oldest segments, by `audit.retention`, by `audit.max_bytes`, and before the log fills Redis.
+
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, RecordKey, Transaction};
+use postern_core::port::{Expect, Order};
+use serde::{Deserialize, Serialize};
+
+use super::chain::{Class, Head, Segment};
+use super::event::{Action, Actor, first_id_at};
+use super::log::AuditLog;
+use super::tables;
+
+/// How many of the oldest segments of each chain one round looks at.
+const SEGMENTS_PER_READ: usize = 64;
+
+/// The number of segments after which a round deletes no more.
+const SEGMENTS_PER_COMMIT: usize = 500;
+
+/// How long expired events, which no reader sees, are left to accumulate.
+const EXPIRY_DELAY: Duration = Duration::from_hours(1);
+
+/// From this percentage of a limit on, operators are warned.
+const WARNING_PERCENT: u64 = 80;
+
+/// A class that has exceeded its share is cut to this percentage of it, so that drops are rare.
+const SHRINK_PERCENT: u64 = 90;
+
+/// The log gives way to keep the memory of the store below this percentage.
+const MEMORY_TARGET_PERCENT: u64 = 80;
+
+/// The percentage of the memory of the store that the log keeps, whatever else fills it.
+const MEMORY_RESERVED_PERCENT: u64 = 25;
+
+/// From this percentage of its memory on, a store that refuses a write is taken to be full.
+const MEMORY_FULL_PERCENT: u64 = 95;
+
+/// The memory of the Redis primary that holds the log, in bytes.
+#[derive(Clone, Copy, Debug)]
+pub struct StoreMemory {
+    pub used: u64,
+    pub max: u64,
+}
+
+/// The size of the log, in bytes.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Usage {
+    /// All events.
+    pub bytes: u64,
+    /// The changes to accounts and the actions of operators.
+    pub change_bytes: u64,
+    /// The setting `audit.max_bytes`.
+    pub max_bytes: u64,
+}
+
+/// How much the log may hold at the moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limit {
+    bytes: u64,
+    is_store_full: bool,
+}
+
+impl Usage {
+    /// Returns the limit. `memory` must be measured after the usage, or a concurrent drop would count as other data.
+    pub fn limit(&self, memory: Option<StoreMemory>) -> Limit {
+        let Some(StoreMemory { used, max }) = memory else {
+            return Limit { bytes: self.max_bytes, is_store_full: false };
+        };
+        let bytes = self.allowed_bytes(memory);
+        let is_store_full = used >= percent(max, MEMORY_FULL_PERCENT);
+        // If something else has filled the store, dropping events would cost them and free nothing that helps.
+        let is_futile = used >= max && used.saturating_sub(self.bytes) + bytes >= max;
+        Limit { bytes: if is_futile { u64::MAX } else { bytes }, is_store_full }
+    }
+
+    /// Returns a sentence for operators if events are dropped for lack of space, or soon will be.
+    pub fn warning(&self, memory: Option<StoreMemory>) -> Option<String> {
+        let allowed = self.allowed_bytes(memory);
+        let setting = if allowed < self.max_bytes { "the maxmemory of Redis" } else { "audit.max_bytes" };
+        let sizes = [("events", self.bytes, allowed), ("account and operator changes", self.change_bytes, allowed / 2)];
+        let (what, bytes, limit) =
+            sizes.into_iter().find(|(_, bytes, max)| *bytes >= percent(*max, WARNING_PERCENT))?;
+        Some(format!(
+            "{what} take {bytes} of the {limit} bytes at which the oldest are dropped; export them, or raise {setting}"
+        ))
+    }
+
+    fn allowed_bytes(&self, memory: Option<StoreMemory>) -> u64 {
+        let Some(StoreMemory { used, max }) = memory else { return self.max_bytes };
+        let room = percent(max, MEMORY_TARGET_PERCENT).saturating_sub(used.saturating_sub(self.bytes));
+        room.max(percent(max, MEMORY_RESERVED_PERCENT)).min(self.max_bytes)
+    }
+}
+
+impl Limit {
+    /// Returns whether the store is out of memory, or nearly so.
+    pub const fn is_store_full(&self) -> bool {
+        self.is_store_full
+    }
+
+    /// Changes may take half of the space, whatever the activity. Activity gets all that they leave.
+    fn share(&self, class: Class, head: &Head) -> u64 {
+        match class {
+            Class::Changes => self.bytes / 2,
+            Class::Activity => self.bytes - head.bytes(Class::Changes).min(self.bytes / 2),
+        }
+    }
+}
+
+const fn percent(bytes: u64, percent: u64) -> u64 {
+    bytes / 100 * percent
+}
+
+/// A segment that may be dropped.
+struct Candidate {
+    /// The index of its chain in the head.
+    chain: usize,
+    segment: Segment,
+    /// Its key, and those of the unreadable records before it, which stay as evidence until then.
+    keys: Vec<RecordKey<Segment>>,
+    /// Whether the chain may go on with segments that were not read.
+    is_last_read: bool,
+}
+
+impl AuditLog {
+    /// Returns the size of the log, without pending events.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    pub async fn usage(&self) -> Result<Usage, InternalError> {
+        let head = self.stored_head().await?.unwrap_or_default();
+        let change_bytes = head.bytes(Class::Changes);
+        let bytes = change_bytes + head.bytes(Class::Activity);
+        Ok(Usage { bytes, change_bytes, max_bytes: self.backend.settings.audit_max_bytes })
+    }
+
+    /// Drops the segments that have expired or exceed the limit, oldest first, and records that as events.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. It must then be called again soon, because a drop may not be recorded yet.
+    pub async fn prune(&self, limit: Limit) -> Result<(), InternalError> {
+        let changes = self.prune_class(Class::Changes, limit).await;
+        // In a full store, the first drop may only be recordable once the second has made room.
+        let activity = self.prune_class(Class::Activity, limit).await;
+        changes.and(activity)
+    }
+
+    async fn prune_class(&self, class: Class, limit: Limit) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = tables::head();
+        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut is_shrinking = false;
+        loop {
+            let Some((mut head, revision)) = self.backend.records.load(&key, now).await? else { return Ok(()) };
+            let before = head.clone();
+            self.apply_drops(&mut head, class);
+            let share = limit.share(class, &head);
+            let keys = self.cut(&mut head, class, share, &mut is_shrinking).await?;
+            let (count, newest_id) = dropped_between(&before, &head);
+            if count == 0 && keys.is_empty() {
+                return Ok(());
+            }
+            let delete = |tx: &mut Transaction<'_>| {
+                tx.expect(&key, Expect::Revision(revision));
+                for segment in &keys {
+                    tx.delete(segment);
+                }
+            };
+            let reason = if newest_id < self.oldest_kept_id() { "retention" } else { "lack of space" };
+            let event = self.event(Action::EventsDropped, Actor::SYSTEM, None);
+            delete(&mut tx);
+            tx.put(&key, &head, None)?;
+            self.stage(&mut tx, event.detail(format_args!("{count} events of {}: {reason}", class.name())))?;
+            match tx.commit().await {
+                Ok(_) => {}
+                Err(InternalError::Store(_)) if limit.is_store_full && !keys.is_empty() => {
+                    // A full Redis accepts only deletions. A later round writes the head, once there is room.
+                    tracing::warn!(class = class.name(), events = count, "dropping audit events from a full store");
+                    delete(&mut tx);
+                    if tx.commit().await? {
+                        self.remember_drops(&head);
+                    }
+                }
+                Err(error) => return Err(error),
+            }
+        }
+    }
+
+    /// Moves the starts of the chains of a class past the next segments to drop, and returns the keys of these.
+    /// `is_shrinking` is set once the class has exceeded its share.
+    async fn cut(
+        &self,
+        head: &mut Head,
+        class: Class,
+        share: u64,
+        is_shrinking: &mut bool,
+    ) -> Result<Vec<RecordKey<Segment>>, InternalError> {
+        let overdue = first_id_at(self.backend.now() - self.backend.settings.audit_retention - EXPIRY_DELAY);
+        let may_have_expired = head.chains_of(class).any(|chain| !chain.is_empty() && chain.start.last_id < overdue);
+        if !may_have_expired && !*is_shrinking && head.bytes(class) <= share {
+            return Ok(Vec::new());
+        }
+        let oldest_kept = self.oldest_kept_id();
+        let mut candidates = Vec::new();
+        // Counts only the segments that exist. Otherwise a drop could cover up that somebody has removed some.
+        let mut bytes = 0_u64;
+        for (index, chain) in head.chains.iter_mut().enumerate() {
+            if chain.class != class || chain.is_empty() {
+                continue;
+            }
+            let oldest = self.oldest_segments(index, &chain.name).await?;
+            let first_kept = oldest.iter().find(|candidate| candidate.segment.end.sequence > chain.start.sequence);
+            let start = first_kept.map_or(&chain.end, |candidate| &candidate.segment.start).clone();
+            bytes += chain.end.bytes.saturating_sub(start.bytes);
+            if start.last_id < oldest_kept {
+                chain.drop_before(&start);
+            }
+            candidates.extend(oldest);
+        }
+        *is_shrinking |= bytes > share;
+        let max_bytes = if *is_shrinking { percent(share, SHRINK_PERCENT) } else { share };
+        candidates.sort_by(|a, b| a.segment.end.last_id.cmp(&b.segment.end.last_id));
+        let mut keys = Vec::new();
+        for Candidate { chain, segment, keys: own_keys, is_last_read } in candidates {
+            let chain = &mut head.chains[chain];
+            // A restore can bring back segments that were dropped during the backup. They just go.
+            if segment.end.sequence > chain.start.sequence {
+                if bytes <= max_bytes && segment.end.last_id >= oldest_kept {
+                    break;
+                }
+                bytes = bytes.saturating_sub(segment.end.bytes - segment.start.bytes);
+                chain.drop_before(&segment.end);
+            }
+            keys.extend(own_keys);
+            if is_last_read || keys.len() >= SEGMENTS_PER_COMMIT {
+                break;
+            }
+        }
+        Ok(keys)
+    }
+
+    async fn oldest_segments(&self, index: usize, chain: &str) -> Result<Vec<Candidate>, InternalError> {
+        let segments = self.segments(chain, Order::Ascending, None, SEGMENTS_PER_READ).await?;
+        let has_more = segments.len() == SEGMENTS_PER_READ;
+        let mut candidates = Vec::new();
+        let mut keys = Vec::new();
+        for stored in segments {
+            keys.push(tables::segment(chain, &stored.first_id));
+            if let Some(segment) = stored.segment {
+                candidates.push(Candidate {
+                    chain: index,
+                    segment,
+                    keys: std::mem::take(&mut keys),
+                    is_last_read: false,
+                });
+            }
+        }
+        if let Some(last) = candidates.last_mut() {
+            last.is_last_read = has_more;
+        }
+        Ok(candidates)
+    }
+}
+
+/// Returns the number of events that were dropped between two states of the head, and the id of the newest one.
+fn dropped_between(before: &Head, after: &Head) -> (u64, String) {
+    let mut count = 0;
+    let mut newest_id = "";
+    for (before, after) in before.chains.iter().zip(&after.chains).filter(|(a, b)| a.start != b.start) {
+        count += after.start.sequence - before.start.sequence;
+        newest_id = newest_id.max(after.start.last_id.as_str());
+    }
+    (count, newest_id.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const fn usage(bytes: u64, change_bytes: u64) -> Usage {
+        Usage { bytes, change_bytes, max_bytes: 10_000 }
+    }
+
+    #[test]
+    fn log_gives_way_only_if_that_frees_the_store() {
+        let limit = |bytes, used| usage(bytes, 0).limit(Some(StoreMemory { used, max: 1_000 }));
+        assert_eq!(limit(300, 400), Limit { bytes: 700, is_store_full: false });
+        assert_eq!(limit(900, 1_000), Limit { bytes: 700, is_store_full: true });
+        assert_eq!(limit(300, 1_000), Limit { bytes: 250, is_store_full: true });
+        assert_eq!(limit(300, 1_100), Limit { bytes: u64::MAX, is_store_full: true });
+        assert_eq!(usage(900, 0).limit(None), Limit { bytes: 10_000, is_store_full: false });
+    }
+
+    #[test]
+    fn warning_comes_before_any_drop_and_names_the_setting() {
+        assert_eq!(usage(7_900, 3_900).warning(None), None);
+        assert!(usage(8_000, 0).warning(None).is_some_and(|text| text.ends_with("raise audit.max_bytes")));
+        assert!(usage(4_000, 4_000).warning(None).is_some_and(|text| text.starts_with("account and operator")));
+        let memory = Some(StoreMemory { used: 700, max: 1_000 });
+        assert!(usage(600, 0).warning(memory).is_some_and(|text| text.contains("maxmemory")));
+    }
+}
